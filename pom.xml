@@ -16,23 +16,23 @@
   </licenses>
 
   <modules>
-    <module>base</module>
-    <module>api</module>
-    <module>raft</module>
-    <module>io</module>
-    <module>wal</module>
-    <module>bolt</module>
-    <module>backend</module>
-    <module>mvcc</module>
-    <module>rpc</module>
-    <module>client</module>
-    <module>server</module>
-    <module>sim</module>
-    <module>ctl</module>
-    <module>utl</module>
-    <module>proof</module>
-    <module>proof-jetcd</module>
-    <module>bench</module>
+    <module>lib/base</module>
+    <module>lib/io</module>
+    <module>lib/api</module>
+    <module>lib/rpc</module>
+    <module>lib/client</module>
+    <module>engine/raft</module>
+    <module>engine/wal</module>
+    <module>engine/bolt</module>
+    <module>engine/backend</module>
+    <module>engine/mvcc</module>
+    <module>server/etcd</module>
+    <module>tools/etcdctl</module>
+    <module>tools/etcdutl</module>
+    <module>proof/sim</module>
+    <module>proof/prove</module>
+    <module>proof/jetcd</module>
+    <module>proof/bench</module>
   </modules>
 
   <properties>

@@ -1,19 +1,19 @@
 #!/usr/bin/env bash
 # The slow way into a command line tool: becomes one java process, and leaves a note on how to get there quickly next time.
 #
-#   .tool MODULE MAIN_CLASS TRAINING_CLASS ARGUMENTS…
+#   .tool ctl|utl MAIN_CLASS TRAINING_CLASS ARGUMENTS…
 set -eu
 self=$(readlink -f "$0")
 root=${self%/bin/.tool}
 # shellcheck source=bin/.jdk
 . "$root/bin/.jdk"
-module=$1 main=$2 training=$3
+tool=$1 main=$2 training=$3
 shift 3
-dist="$root/$module/target/dist"
-build_once "$root" "$dist" "$module"
+dist="$root/tools/etcd$tool/target/dist"
+build_once "$root" "$dist"
 java=$(find_java)
 unicode_locale
-tool_flags "$module"
+tool_flags "$tool"
 [ "$main" != io.binnacle.ctl.Resident ] || flags[1]=-XX:TieredStopAtLevel=4 # one process does the work of many
 plain=("${flags[@]}")
 if [ -n "${BINNACLE_JAVA_OPTS:-}" ]; then

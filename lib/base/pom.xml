@@ -1,0 +1,58 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.binnacle</groupId>
+    <artifactId>binnacle</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>binnacle-base</artifactId>
+  <name>Binnacle base</name>
+  <description>Leaf values that several rooms need.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>com.google.errorprone</groupId>
+      <artifactId>error_prone_annotations</artifactId>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>dist</id>
+            <phase>none</phase>
+          </execution>
+          <!-- For io.binnacle.base.Release. Above the root of the repository there is nothing that tells of these sources: then git prints a
+               way up before the commit, and the commit stays unknown, as it does without git. -->
+          <execution>
+            <id>release</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <exec executable="git" dir="${project.basedir}/../.." outputproperty="git.output" errorproperty="git.error"
+                      failifexecutionfails="false" failonerror="false">
+                  <arg line="rev-parse --show-cdup HEAD"/>
+                </exec>
+                <condition property="commit" value="${git.output}" else="unknown">
+                  <matches pattern="^\s*[0-9a-f]{40,64}\s*$" string="${git.output}"/>
+                </condition>
+                <echo file="${project.build.outputDirectory}/io/binnacle/base/release">${project.version} ${commit}</echo>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>
