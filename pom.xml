@@ -26,6 +26,9 @@
     <module>engine/bolt</module>
     <module>engine/backend</module>
     <module>engine/mvcc</module>
+    <module>server/jsonapi</module>
+    <module>server/member</module>
+    <module>server/proxy</module>
     <module>server/etcd</module>
     <module>tools/etcdctl</module>
     <module>tools/etcdutl</module>
@@ -178,6 +181,11 @@
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -341,6 +349,21 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.4.2</version>
+          <executions>
+            <!-- Test fixtures for the modules above. Built even when tests are skipped, because Maven still resolves them. -->
+            <execution>
+              <id>fixtures</id>
+              <goals>
+                <goal>test-jar</goal>
+              </goals>
+              <configuration>
+                <skip>false</skip>
+                <excludes>
+                  <exclude>logback-test.xml</exclude>
+                </excludes>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>

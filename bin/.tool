@@ -14,7 +14,7 @@ build_once "$root" "$dist"
 java=$(find_java)
 unicode_locale
 tool_flags "$tool"
-[ "$main" != io.binnacle.ctl.Resident ] || flags[1]=-XX:TieredStopAtLevel=4 # one process does the work of many
+[ "$main" != io.binnacle.etcdctl.Resident ] || flags[1]=-XX:TieredStopAtLevel=4 # one process does the work of many
 plain=("${flags[@]}")
 if [ -n "${BINNACLE_JAVA_OPTS:-}" ]; then
   # shellcheck disable=SC2206
@@ -47,7 +47,7 @@ note() {
 }
 
 if [ ${#aot[@]} -gt 0 ] && [ "${flags[*]}" = "${plain[*]}" ] && [ "${BINNACLE_AOT-on}" = on ] && [ -w "$dist" ] &&
-    [ "$main" != io.binnacle.ctl.Resident ]; then
+    [ "$main" != io.binnacle.etcdctl.Resident ]; then
   cache=${aot[1]##*/}
   note || true
 fi

@@ -9,7 +9,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>binnacle-proof-jetcd</artifactId>
+  <artifactId>binnacle-jetcd</artifactId>
   <name>Binnacle proof with jetcd</name>
   <description>The server, as a process, under the Java client jetcd; a module and a JVM of its own, for jetcd brings Vert.x and guava.</description>
 
@@ -40,7 +40,7 @@
     <!-- Only what starts and watches processes. -->
     <dependency>
       <groupId>io.binnacle</groupId>
-      <artifactId>binnacle-proof</artifactId>
+      <artifactId>binnacle-prove</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
       <exclusions>

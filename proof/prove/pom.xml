@@ -9,8 +9,8 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>binnacle-proof</artifactId>
-  <name>Binnacle proof</name>
+  <artifactId>binnacle-prove</artifactId>
+  <name>Binnacle prove</name>
   <description>Proofs on whole server processes: transcripts, kill, swap, damage, real clients; a client and a watcher of processes only.</description>
 
   <dependencies>
@@ -27,12 +27,12 @@
     <!-- The tools, which recorded runs are replayed with inside the JVM of the tests. -->
     <dependency>
       <groupId>io.binnacle</groupId>
-      <artifactId>binnacle-ctl</artifactId>
+      <artifactId>binnacle-etcdctl</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
-      <artifactId>binnacle-utl</artifactId>
+      <artifactId>binnacle-etcdutl</artifactId>
       <version>${project.version}</version>
     </dependency>
     <!-- Members inside the JVM of the tests, which start in a fraction of the time of a process. -->

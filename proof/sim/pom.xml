@@ -61,7 +61,7 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
-      <artifactId>binnacle-server</artifactId>
+      <artifactId>binnacle-member</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

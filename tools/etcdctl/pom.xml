@@ -9,8 +9,8 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>binnacle-ctl</artifactId>
-  <name>Binnacle ctl</name>
+  <artifactId>binnacle-etcdctl</artifactId>
+  <name>Binnacle etcdctl</name>
   <description>etcdctl: a client of any etcd v3 cluster.</description>
 
   <dependencies>

@@ -9,8 +9,8 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>binnacle-utl</artifactId>
-  <name>Binnacle utl</name>
+  <artifactId>binnacle-etcdutl</artifactId>
+  <name>Binnacle etcdutl</name>
   <description>etcdutl: work on the files of a stopped member and on snapshot files.</description>
 
   <dependencies>

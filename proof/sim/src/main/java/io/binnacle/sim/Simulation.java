@@ -1,9 +1,9 @@
 package io.binnacle.sim;
 
 import io.binnacle.api.etcdserverpb.Member;
+import io.binnacle.member.consensus.MemberSetup;
 import io.binnacle.mvcc.EventBatch;
 import io.binnacle.raft.Message;
-import io.binnacle.server.consensus.MemberSetup;
 import io.binnacle.sim.check.FinalChecks;
 import io.binnacle.sim.check.Invariants;
 import io.binnacle.sim.check.KvHistory;

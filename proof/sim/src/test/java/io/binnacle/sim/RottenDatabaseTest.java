@@ -7,7 +7,7 @@ import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.etcdserverpb.HashKVRequest;
 import io.binnacle.api.etcdserverpb.HashKVResponse;
 import io.binnacle.bolt.BoltException;
-import io.binnacle.server.consensus.StartError;
+import io.binnacle.member.consensus.StartError;
 import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.binnacle.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.io.Agent;
-import io.binnacle.server.consensus.LocalMember;
+import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
 import java.util.Objects;

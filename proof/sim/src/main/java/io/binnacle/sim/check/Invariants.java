@@ -1,9 +1,9 @@
 package io.binnacle.sim.check;
 
+import io.binnacle.member.consensus.Leadership;
+import io.binnacle.member.consensus.Published;
 import io.binnacle.mvcc.Event;
 import io.binnacle.mvcc.EventBatch;
-import io.binnacle.server.consensus.Leadership;
-import io.binnacle.server.consensus.Published;
 import io.binnacle.sim.world.Life;
 import io.binnacle.sim.world.Violation;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.binnacle.sim.check;
 
+import io.binnacle.member.consensus.Leadership;
 import io.binnacle.raft.Message;
-import io.binnacle.server.consensus.Leadership;
 import io.binnacle.sim.world.Life;
 import io.binnacle.sim.world.Violation;
 import java.util.HashMap;

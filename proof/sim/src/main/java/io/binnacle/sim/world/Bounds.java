@@ -1,7 +1,7 @@
 package io.binnacle.sim.world;
 
+import io.binnacle.member.consensus.MemberLimits;
 import io.binnacle.mvcc.StoreLimits;
-import io.binnacle.server.consensus.MemberLimits;
 import java.util.SplittableRandom;
 
 /**

@@ -1,18 +1,18 @@
 package io.binnacle.sim.world;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.cluster.PeerCalls;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.consensus.RemoteCluster;
+import io.binnacle.member.consensus.SnapshotSource;
+import io.binnacle.member.consensus.Transport;
+import io.binnacle.member.consensus.TransportInbox;
+import io.binnacle.member.peer.PeerAnswer;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.MessageType;
 import io.binnacle.rpc.Metadata;
-import io.binnacle.server.apply.Member;
-import io.binnacle.server.apply.SemVer;
-import io.binnacle.server.cluster.PeerCalls;
-import io.binnacle.server.consensus.LocalMember;
-import io.binnacle.server.consensus.RemoteCluster;
-import io.binnacle.server.consensus.SnapshotSource;
-import io.binnacle.server.consensus.Transport;
-import io.binnacle.server.consensus.TransportInbox;
-import io.binnacle.server.peer.PeerAnswer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

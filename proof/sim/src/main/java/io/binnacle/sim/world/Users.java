@@ -1,11 +1,11 @@
 package io.binnacle.sim.world;
 
 import io.binnacle.io.Offload;
+import io.binnacle.member.service.AuthService;
+import io.binnacle.member.service.Logins;
+import io.binnacle.member.service.Passwords;
+import io.binnacle.member.service.Services;
 import io.binnacle.rpc.RpcMethod;
-import io.binnacle.server.service.AuthService;
-import io.binnacle.server.service.Logins;
-import io.binnacle.server.service.Passwords;
-import io.binnacle.server.service.Services;
 import java.security.SecureRandom;
 import java.util.List;
 

@@ -1,78 +1,47 @@
 package io.binnacle.server.boot;
 
-import io.binnacle.base.command.ShownLine;
-import io.binnacle.server.consensus.StartError;
-import io.binnacle.server.log.LogError;
-import io.binnacle.server.log.LogSettings;
-import io.binnacle.server.log.Logs;
+import io.binnacle.etcd.InProcessMember;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** A member inside another program, with etcd's flags and no environment. Any thread; what it logs goes where the program's log goes. */
+/**
+ * A member that runs inside another program. It takes etcd's flags, ignores the environment and logs through the program's SLF4J.
+ * Thread-safe.
+ */
 public final class EmbeddedMember implements AutoCloseable {
-    private final Server server;
-    private final CompletableFuture<Void> ready;
+    private final InProcessMember member;
 
-    private EmbeddedMember(Server server, CompletableFuture<Void> ready) {
-        this.server = server;
-        this.ready = ready;
+    private EmbeddedMember(InProcessMember member) {
+        this.member = member;
     }
 
     /**
-     * Sends what members log to standard error as JSON lines, from this level on; for the whole program.
+     * Logs to standard error as JSON lines, at this level and above. Affects the whole program.
      *
-     * @throws IllegalArgumentException if there is no such level
+     * @throws IllegalArgumentException if the level is unknown
      */
     public static void log(String level) {
-        try {
-            Logs.setUp(new LogSettings(level, List.of("stderr"), false, null), JournalSocket.SYSTEM);
-        } catch (LogError unknown) {
-            throw new IllegalArgumentException(unknown.getMessage(), unknown);
-        }
+        InProcessMember.log(level);
     }
 
     /**
-     * Starts a member; it serves clients once {@link #ready} is done.
+     * Starts a member. It serves clients once {@link #ready} completes.
      *
-     * @throws IOException if flags, directory or a port do not allow it, or the disk fails
+     * @throws IOException if a flag is invalid, the directory or a port is unusable, or the disk fails
      */
     public static EmbeddedMember start(List<String> flags) throws IOException, InterruptedException {
-        Server server;
-        try {
-            CompletableFuture<Void> ready = new CompletableFuture<>();
-            server = Server.start(Etcd.configure(Flags.parse(EtcdFlags.all(), flags), Map.of(), _ -> {}), ShownLine.of(flags),
-                    why -> ready.completeExceptionally(new IOException(why)), () -> {});
-            EmbeddedMember member = new EmbeddedMember(server, ready);
-            Thread waiting = new Thread(member::await, "embedded");
-            waiting.setDaemon(true);
-            waiting.start();
-            return member;
-        } catch (FlagError | ConfigError | StartError refused) {
-            throw new IOException(refused.getMessage(), refused);
-        }
+        return new EmbeddedMember(InProcessMember.start(flags));
     }
 
-    private void await() {
-        try {
-            server.serveWhenReady();
-            ready.complete(null);
-        } catch (StartError refused) {
-            ready.completeExceptionally(new IOException(refused.getMessage(), refused));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    /** Done when clients are let in; failed when the member cannot go on. */
+    /** Completes when the member accepts clients; fails if it cannot get that far. */
     public CompletableFuture<Void> ready() {
-        return ready.copy();
+        return member.ready();
     }
 
-    /** Ends it in order. */
+    /** Shuts the member down gracefully. */
     @Override
     public void close() {
-        server.close();
+        member.close();
     }
 }

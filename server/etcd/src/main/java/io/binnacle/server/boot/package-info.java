@@ -1,9 +1,4 @@
-/**
- * Flags, configuration and {@code main}: wires the agents of one member and decides nothing else; health, metrics and
- * logs of the process.
- *
- * <p>Entry point is {@code Etcd}. This is the one package that knows all others.
- */
+/** The supported Java API. Its names never change, so this package does not follow its module's name. */
 @NullMarked
 package io.binnacle.server.boot;
 

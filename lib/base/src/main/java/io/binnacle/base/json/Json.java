@@ -1,0 +1,158 @@
+package io.binnacle.base.json;
+
+import io.binnacle.base.Bytes;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A JSON document as a tree, for the small ones that members store and send each other. What is asked of a value that is not there, or is
+ * of another kind, is absent, empty, false or null as well. Immutable.
+ */
+public final class Json {
+
+    /** What a value is. */
+    public enum Kind {
+        /** There is none. */
+        ABSENT,
+        /** The word {@code null}. */
+        NULL,
+        /** {@code true} or {@code false}. */
+        BOOLEAN,
+        /** A number of any form. */
+        NUMBER,
+        /** Text. */
+        STRING,
+        /** Elements in order. */
+        ARRAY,
+        /** Named fields. */
+        OBJECT
+    }
+
+    /**
+     * None of our documents nests deeper than three times; so the sender of a text does not choose how much stack it
+     * takes.
+     */
+    private static final int DEPTH_MAX = 64;
+
+    private static final Json ABSENT = new Json(Kind.ABSENT, "", List.of(), Map.of());
+
+    private final Kind kind;
+    private final String text;
+    private final List<Json> elements;
+    private final Map<String, Json> fields;
+
+    private Json(Kind kind, String text, List<Json> elements, Map<String, Json> fields) {
+        this.kind = kind;
+        this.text = text;
+        this.elements = elements;
+        this.fields = fields;
+    }
+
+    /**
+     * Reads one document.
+     *
+     * @throws BadJson if the text is none, in the words of Go's {@code json.Unmarshal}, or nests too deep
+     */
+    public static Json parse(Bytes text) throws BadJson {
+        JsonValues values = new JsonValues(Integer.MAX_VALUE);
+        values.feed(text);
+        values.ended();
+        Bytes document = switch (values.next()) {
+            case JsonValues.Value(Bytes json) -> json;
+            case JsonValues.Broken(String reason) when !reason.equals(JsonValues.CUT_SHORT) -> throw new BadJson(reason);
+            default -> throw new BadJson("unexpected end of JSON input");
+        };
+        checkEnd(text, document.length());
+        return value(new JsonText(document), 0);
+    }
+
+    /** Nothing but blanks may stand around the document. */
+    private static void checkEnd(Bytes text, int documentBytes) throws BadJson {
+        int at = 0;
+        while (JsonValues.isBlank(text.at(at))) at++;
+        for (at += documentBytes; at < text.length(); at++) {
+            int c = text.at(at) & 0xff;
+            if (!JsonValues.isBlank(c)) throw new BadJson("invalid character " + JsonValues.quoted(c) + " after top-level value");
+        }
+    }
+
+    private static Json value(JsonText text, int depth) throws BadJson {
+        if (depth > DEPTH_MAX) throw new BadJson("exceeded max depth");
+        int first = text.peek();
+        return switch (first) {
+            case '{' -> object(text, depth);
+            case '[' -> array(text, depth);
+            case '"' -> new Json(Kind.STRING, text.string(), List.of(), Map.of());
+            case 't', 'f' -> new Json(Kind.BOOLEAN, text.token(), List.of(), Map.of());
+            case 'n' -> new Json(Kind.NULL, text.token(), List.of(), Map.of());
+            default -> new Json(Kind.NUMBER, text.token(), List.of(), Map.of());
+        };
+    }
+
+    private static Json object(JsonText text, int depth) throws BadJson {
+        Map<String, Json> fields = new LinkedHashMap<>();
+        text.take();
+        while (text.peek() != '}') fields.put(text.string(), value(text, depth + 1)); // of equal names the last counts, as in Go
+        text.take();
+        return new Json(Kind.OBJECT, "", List.of(), Collections.unmodifiableMap(fields));
+    }
+
+    private static Json array(JsonText text, int depth) throws BadJson {
+        List<Json> elements = new ArrayList<>();
+        text.take();
+        while (text.peek() != ']') elements.add(value(text, depth + 1));
+        text.take();
+        return new Json(Kind.ARRAY, "", List.copyOf(elements), Map.of());
+    }
+
+    /** What it is. */
+    public Kind kind() {
+        return kind;
+    }
+
+    /** The value of a field. */
+    public Json get(String name) {
+        return fields.getOrDefault(name, ABSENT);
+    }
+
+    /** The fields in their order. */
+    public Map<String, Json> fields() {
+        return fields;
+    }
+
+    /** The elements of an array. */
+    public List<Json> elements() {
+        return elements;
+    }
+
+    /** A string's characters; a number or word as it is written. */
+    public String text() {
+        return text;
+    }
+
+    /** The texts of all elements. */
+    public List<String> texts() {
+        return elements.stream().map(Json::text).toList();
+    }
+
+    /** Whether it is the word {@code true}. */
+    public boolean isTrue() {
+        return kind == Kind.BOOLEAN && text.equals("true");
+    }
+
+    /**
+     * A number that is written without fraction and exponent and fits into 64 bits with sign; null if it is not one.
+     */
+    public @Nullable Long whole() {
+        if (kind != Kind.NUMBER) return null;
+        try {
+            return Long.parseLong(text);
+        } catch (NumberFormatException other) {
+            return null; // as documented
+        }
+    }
+}

@@ -1,0 +1,300 @@
+package io.binnacle.base.json;
+
+import io.binnacle.base.Bytes;
+import java.util.Arrays;
+
+/**
+ * Cuts JSON values out of bytes that come in pieces, each byte looked at once. What is not JSON is told in the words of
+ * Go's decoder, which clients see. Owned by one loop.
+ */
+public final class JsonValues {
+
+    /** As deep as Go's decoder goes. */
+    static final int DEPTH_MAX = 10_000;
+    /** Why a value is broken that the end of all bytes cuts short. */
+    static final String CUT_SHORT = "unexpected EOF";
+
+    /** What comes next. */
+    public sealed interface Next {}
+
+    /** A whole value, without the blanks around it. */
+    public record Value(Bytes json) implements Next {}
+
+    /** More bytes are needed. */
+    public record Unfinished() implements Next {}
+
+    /** The bytes have ended between two values. */
+    public record End() implements Next {}
+
+    /** No JSON; nothing comes after it. */
+    public record Broken(String reason) implements Next {}
+
+    /** A value longer than allowed; nothing comes after it. */
+    public record TooLong(int bytes) implements Next {}
+
+    private static final Next UNFINISHED = new Unfinished();
+    private static final Next END = new End();
+
+    /** What the next byte may be. */
+    private enum State {
+        VALUE, VALUE_OR_CLOSE, KEY, KEY_OR_CLOSE, AFTER, STRING, ESCAPE, HEX, MINUS, ZERO, DIGITS, POINT, FRACTION, EXPONENT,
+        EXPONENT_SIGN, EXPONENT_DIGITS, LITERAL
+    }
+
+    /** What became of a byte. */
+    private enum Step {
+        TAKEN, ENDS_VALUE, NEXT_VALUES, WRONG
+    }
+
+    /** What is open: its parts in turn. */
+    private static final byte OBJECT_KEY = 1;
+    private static final byte OBJECT_VALUE = 2;
+    private static final byte ARRAY = 3;
+
+    private final int bytesMax;
+    private byte[] buffer = new byte[512];
+    private int start; // of the value
+    private int at; // the next byte to look at
+    private int end;
+    private boolean ended;
+    private Next last = UNFINISHED; // once Broken or TooLong, for ever
+    private State state = State.VALUE;
+    private byte[] open = new byte[16];
+    private int depth;
+    private String literal = "";
+    private int matched; // of the literal, or hexadecimal digits
+    private String context = ""; // where the wrong byte stands
+
+    /** With the longest value that is accepted. */
+    public JsonValues(int bytesMax) {
+        this.bytesMax = bytesMax;
+    }
+
+    /** Takes the next piece. */
+    public void feed(Bytes piece) {
+        if (end + piece.length() > buffer.length) {
+            int kept = end - start;
+            byte[] target = kept + piece.length() <= buffer.length ? buffer : new byte[Math.max(2 * kept, kept + piece.length())];
+            System.arraycopy(buffer, start, target, 0, kept);
+            buffer = target;
+            at -= start;
+            start = 0;
+            end = kept;
+        }
+        piece.copyTo(buffer, end);
+        end += piece.length();
+    }
+
+    /** There are no more pieces. */
+    public void ended() {
+        ended = true;
+    }
+
+    /** The next value. */
+    public Next next() {
+        if (!(last instanceof Unfinished)) return last;
+        while (at < end) {
+            int c = buffer[at] & 0xff;
+            if (at == start && isBlank(c)) {
+                start = ++at;
+                continue;
+            }
+            switch (step(c)) {
+                case TAKEN -> at++;
+                case ENDS_VALUE -> {
+                    at++;
+                    return cut();
+                }
+                case NEXT_VALUES -> {
+                    return cut();
+                }
+                case WRONG -> {
+                    last = new Broken("invalid character " + quoted(c) + " " + context);
+                    return last;
+                }
+            }
+            if (at - start > bytesMax) {
+                last = new TooLong(end - start);
+                return last;
+            }
+        }
+        if (!ended) return UNFINISHED;
+        if (at == start) return END;
+        if (depth == 0 && mayEnd()) return cut();
+        last = new Broken(CUT_SHORT);
+        return last;
+    }
+
+    private Value cut() {
+        Bytes json = Bytes.of(Arrays.copyOfRange(buffer, start, at));
+        start = at;
+        state = State.VALUE;
+        return new Value(json);
+    }
+
+    private boolean mayEnd() {
+        return switch (state) {
+            case AFTER, ZERO, DIGITS, FRACTION, EXPONENT_DIGITS -> true;
+            default -> false;
+        };
+    }
+
+    static boolean isBlank(int c) {
+        return c == ' ' || c == '\t' || c == '\r' || c == '\n';
+    }
+
+    private Step step(int c) {
+        return switch (state) {
+            case VALUE -> value(c);
+            case VALUE_OR_CLOSE -> c == ']' ? after(c) : value(c);
+            case KEY -> key(c);
+            case KEY_OR_CLOSE -> {
+                if (c != '}') yield key(c);
+                open[depth - 1] = OBJECT_VALUE;
+                yield after(c);
+            }
+            case AFTER -> after(c);
+            case STRING -> string(c);
+            case ESCAPE -> escape(c);
+            case HEX -> hex(c);
+            case MINUS -> c == '0' ? to(State.ZERO) : isDigit(c) ? to(State.DIGITS) : wrong("in numeric literal");
+            case ZERO -> fractionOrEnd(c);
+            case DIGITS -> isDigit(c) ? Step.TAKEN : fractionOrEnd(c);
+            case POINT -> isDigit(c) ? to(State.FRACTION) : wrong("after decimal point in numeric literal");
+            case FRACTION -> isDigit(c) ? Step.TAKEN : exponentOrEnd(c);
+            case EXPONENT -> c == '+' || c == '-' ? to(State.EXPONENT_SIGN) : exponentDigit(c);
+            case EXPONENT_SIGN -> exponentDigit(c);
+            case EXPONENT_DIGITS -> isDigit(c) ? Step.TAKEN : after(c);
+            case LITERAL -> literal(c);
+        };
+    }
+
+    private Step to(State next) {
+        state = next;
+        return Step.TAKEN;
+    }
+
+    private Step wrong(String where) {
+        context = where;
+        return Step.WRONG;
+    }
+
+    private static boolean isDigit(int c) {
+        return c >= '0' && c <= '9';
+    }
+
+    private Step value(int c) {
+        if (isBlank(c)) return Step.TAKEN;
+        return switch (c) {
+            case '{' -> push(OBJECT_KEY, State.KEY_OR_CLOSE);
+            case '[' -> push(ARRAY, State.VALUE_OR_CLOSE);
+            case '"' -> to(State.STRING);
+            case '-' -> to(State.MINUS);
+            case '0' -> to(State.ZERO);
+            case 't' -> begin("true");
+            case 'f' -> begin("false");
+            case 'n' -> begin("null");
+            default -> isDigit(c) ? to(State.DIGITS) : wrong("looking for beginning of value");
+        };
+    }
+
+    private Step push(byte what, State next) {
+        if (depth == DEPTH_MAX) return wrong("exceeded max depth");
+        if (depth == open.length) open = Arrays.copyOf(open, 2 * depth);
+        open[depth++] = what;
+        return to(next);
+    }
+
+    private Step begin(String word) {
+        literal = word;
+        matched = 1;
+        return to(State.LITERAL);
+    }
+
+    private Step literal(int c) {
+        if (c != literal.charAt(matched)) {
+            return wrong("in literal " + literal + " (expecting " + quoted(literal.charAt(matched)) + ")");
+        }
+        return ++matched == literal.length() ? to(State.AFTER) : Step.TAKEN;
+    }
+
+    private Step key(int c) {
+        if (isBlank(c)) return Step.TAKEN;
+        return c == '"' ? to(State.STRING) : wrong("looking for beginning of object key string");
+    }
+
+    private Step string(int c) {
+        if (c == '"') return to(State.AFTER);
+        if (c == '\\') return to(State.ESCAPE);
+        return c < 0x20 ? wrong("in string literal") : Step.TAKEN;
+    }
+
+    private Step escape(int c) {
+        matched = 0;
+        return switch (c) {
+            case 'b', 'f', 'n', 'r', 't', '\\', '/', '"' -> to(State.STRING);
+            case 'u' -> to(State.HEX);
+            default -> wrong("in string escape code");
+        };
+    }
+
+    private Step hex(int c) {
+        if (Character.digit(c, 16) < 0) return wrong("in \\u hexadecimal character escape");
+        return ++matched == 4 ? to(State.STRING) : Step.TAKEN;
+    }
+
+    private Step fractionOrEnd(int c) {
+        return c == '.' ? to(State.POINT) : exponentOrEnd(c);
+    }
+
+    private Step exponentOrEnd(int c) {
+        return c == 'e' || c == 'E' ? to(State.EXPONENT) : after(c);
+    }
+
+    private Step exponentDigit(int c) {
+        return isDigit(c) ? to(State.EXPONENT_DIGITS) : wrong("in exponent of numeric literal");
+    }
+
+    /** Behind a value or a key. */
+    private Step after(int c) {
+        if (depth == 0) return Step.NEXT_VALUES;
+        if (isBlank(c)) return to(State.AFTER);
+        byte what = open[depth - 1];
+        if (what == OBJECT_KEY) {
+            open[depth - 1] = OBJECT_VALUE;
+            return c == ':' ? to(State.VALUE) : wrong("after object key");
+        }
+        if (c == ',' && what == OBJECT_VALUE) {
+            open[depth - 1] = OBJECT_KEY;
+            return to(State.KEY);
+        }
+        if (c == ',') return to(State.VALUE);
+        if (c != (what == ARRAY ? ']' : '}')) {
+            return wrong(what == ARRAY ? "after array element" : "after object key:value pair");
+        }
+        depth--;
+        state = State.AFTER;
+        return depth == 0 ? Step.ENDS_VALUE : Step.TAKEN;
+    }
+
+    /** A byte as Go shows it: it takes bytes for characters of Latin-1. */
+    static String quoted(int c) {
+        return switch (c) {
+            case '\'' -> "'\\''";
+            case '"' -> "'\"'";
+            case '\\' -> "'\\\\'";
+            case 7 -> "'\\a'";
+            case '\b' -> "'\\b'";
+            case '\t' -> "'\\t'";
+            case '\n' -> "'\\n'";
+            case 11 -> "'\\v'";
+            case '\f' -> "'\\f'";
+            case '\r' -> "'\\r'";
+            default -> {
+                if (c < 0x20 || c == 0x7f) yield String.format("'\\x%02x'", c);
+                if ((c >= 0x80 && c <= 0xa0) || c == 0xad) yield String.format("'\\u%04x'", c);
+                yield "'" + (char) c + "'";
+            }
+        };
+    }
+}

@@ -1,0 +1,100 @@
+package io.binnacle.base.json;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.base.Bytes;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Values are found whole wherever the pieces are cut, and what is no JSON is told as Go tells it. */
+class JsonValuesTest {
+
+    @Test
+    void valuesAreFoundWhereverThePiecesAreCut() {
+        String text = " {\"a\":[1,-2.5e+3,true,\"x\\u00e9\\\"}\"],\"b\":{}}{} [ ] \"s\" 12\nnull ";
+        List<String> whole = List.of("{\"a\":[1,-2.5e+3,true,\"x\\u00e9\\\"}\"],\"b\":{}}", "{}", "[ ]", "\"s\"", "12", "null", "end");
+
+        for (int size = 1; size <= text.length(); size++) assertThat(all(text, size)).as("pieces of %d", size).isEqualTo(whole);
+    }
+
+    @Test
+    void whatIsNoJsonIsToldInGosWords() {
+        List<String> cases = List.of(
+                "{", "unexpected EOF",
+                "tru", "unexpected EOF",
+                "-", "unexpected EOF",
+                "key=Zm9v", "invalid character 'k' looking for beginning of value",
+                "not json", "invalid character 'o' in literal null (expecting 'u')",
+                "{a", "invalid character 'a' looking for beginning of object key string",
+                "{\"a\",", "invalid character ',' after object key",
+                "{\"a\":1 2", "invalid character '2' after object key:value pair",
+                "{\"a\":1,}", "invalid character '}' looking for beginning of object key string",
+                "[1 2", "invalid character '2' after array element",
+                "[1,]", "invalid character ']' looking for beginning of value",
+                "\"a\n", "invalid character '\\n' in string literal",
+                "\"\\x", "invalid character 'x' in string escape code",
+                "\"\\u12g", "invalid character 'g' in \\u hexadecimal character escape",
+                "-a", "invalid character 'a' in numeric literal",
+                "1.a", "invalid character 'a' after decimal point in numeric literal",
+                "1e'", "invalid character '\\'' in exponent of numeric literal",
+                "1e+\"", "invalid character '\"' in exponent of numeric literal",
+                "\u0001", "invalid character '\\x01' looking for beginning of value",
+                "[".repeat(10_001), "invalid character '[' exceeded max depth");
+
+        for (int at = 0; at < cases.size(); at += 2) {
+            assertThat(all(cases.get(at), 3)).as(cases.get(at)).isEqualTo(List.of(cases.get(at + 1)));
+        }
+        assertThat(all("{} x", 1)).containsExactly("{}", "invalid character 'x' looking for beginning of value");
+        assertThat(all("01", 1)).containsExactly("0", "1", "end");
+    }
+
+    @Test
+    void aValueThatIsTooLongEndsIt() {
+        JsonValues values = new JsonValues(10);
+        values.feed(Bytes.utf8("{} \"" + "x".repeat(50)));
+
+        assertThat(values.next()).isEqualTo(new JsonValues.Value(Bytes.utf8("{}")));
+        assertThat(values.next()).isInstanceOf(JsonValues.TooLong.class);
+    }
+
+    private static List<String> all(String text, int size) {
+        JsonValues values = new JsonValues(1 << 20);
+        List<String> found = new ArrayList<>();
+        Bytes bytes = Bytes.utf8(text);
+        for (int at = 0; at < bytes.length() && !ends(found); at += size) {
+            values.feed(bytes.slice(at, Math.min(bytes.length(), at + size)));
+            drain(values, found);
+        }
+        values.ended();
+        if (!ends(found)) drain(values, found);
+        return found;
+    }
+
+    private static boolean ends(List<String> found) {
+        return !found.isEmpty() && found.getLast().startsWith("invalid");
+    }
+
+    private static void drain(JsonValues values, List<String> found) {
+        while (true) {
+            switch (values.next()) {
+                case JsonValues.Value(Bytes json) -> found.add(json.toUtf8());
+                case JsonValues.Unfinished _ -> {
+                    return;
+                }
+                case JsonValues.End _ -> {
+                    found.add("end");
+                    return;
+                }
+                case JsonValues.Broken(String reason) -> {
+                    found.add(reason);
+                    return;
+                }
+                case JsonValues.TooLong(int bytes) -> {
+                    found.add("too long: " + bytes);
+                    return;
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.binnacle.base.json;
+
+import org.jspecify.annotations.NullMarked;

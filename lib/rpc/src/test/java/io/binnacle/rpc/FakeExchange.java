@@ -1,0 +1,202 @@
+package io.binnacle.rpc;
+
+import io.binnacle.base.Bytes;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** A request that keeps its answer. */
+public final class FakeExchange implements HttpExchange {
+
+    private final String method;
+    private final String target;
+    private final Metadata headers;
+    private final Bytes sent;
+    private Metadata always = Metadata.EMPTY;
+    private Runnable gone = () -> {};
+    private boolean finished;
+    private boolean left;
+    /** What the client shows over TLS; without one the connection is not encrypted. */
+    public List<X509Certificate> certificates = List.of();
+    public int status;
+    /** Takes what the client of an upgraded connection sends; null before. */
+    public @Nullable HttpBody upgraded;
+    public Metadata answered = Metadata.EMPTY;
+    public Bytes body = Bytes.EMPTY;
+
+    public FakeExchange(String method, String target, Metadata headers) {
+        this(method, target, headers, Bytes.EMPTY);
+    }
+
+    public FakeExchange(String method, String target, Metadata headers, Bytes sent) {
+        this.method = method;
+        this.target = target;
+        this.headers = headers;
+        this.sent = sent;
+    }
+
+    /** Runs everything at once, and no timer ever. */
+    public static final Loop INLINE = new Loop() {
+        @Override
+        public void execute(Runnable task) {
+            task.run();
+        }
+
+        @Override
+        public boolean inLoop() {
+            return true;
+        }
+
+        @Override
+        public Timer schedule(Runnable task, long delayNanos) {
+            return () -> {}; // time stands still here
+        }
+
+        @Override
+        public int index() {
+            return 0;
+        }
+
+        @Override
+        public int count() {
+            return 1;
+        }
+
+        @Override
+        public long nanoTime() {
+            return 0;
+        }
+    };
+
+    /** What the body is to be. */
+    public Bytes sent() {
+        return sent;
+    }
+
+    @Override
+    public String method() {
+        return method;
+    }
+
+    @Override
+    public String target() {
+        return target;
+    }
+
+    @Override
+    public boolean http10() {
+        return false;
+    }
+
+    @Override
+    public Metadata headers() {
+        return headers;
+    }
+
+    @Override
+    public Loop loop() {
+        return INLINE;
+    }
+
+    @Override
+    public String remoteAddress() {
+        return "127.0.0.1:1";
+    }
+
+    @Override
+    public boolean secure() {
+        return !certificates.isEmpty();
+    }
+
+    @Override
+    public List<X509Certificate> peerCertificates() {
+        return certificates;
+    }
+
+    @Override
+    public void readAll(int bytesMax, Consumer<Bytes> whole, Runnable tooLong) {
+        if (sent.length() > bytesMax) tooLong.run();
+        else whole.accept(sent);
+    }
+
+    @Override
+    public void read(HttpBody received) {
+        if (!sent.isEmpty()) received.chunk(sent);
+        received.end();
+    }
+
+    @Override
+    public void pauseBody(boolean paused) {}
+
+    @Override
+    public void addToAnswer(Metadata fields) {
+        always = always.and(fields);
+    }
+
+    @Override
+    public void respond(int code, Metadata with, Bytes text) {
+        if (left) return;
+        start(code, with);
+        body = text;
+        finished = true;
+    }
+
+    @Override
+    public void start(int code, Metadata with) {
+        if (left) return;
+        if (status != 0) throw new AssertionError("answered twice");
+        status = code;
+        answered = always.and(with);
+    }
+
+    @Override
+    public void write(Bytes bytes) {
+        byte[] joined = new byte[body.length() + bytes.length()];
+        body.copyTo(joined, 0);
+        bytes.copyTo(joined, body.length());
+        body = Bytes.of(joined);
+    }
+
+    @Override
+    public boolean writable() {
+        return true;
+    }
+
+    @Override
+    public void onWritable(Runnable resumed) {}
+
+    @Override
+    public void end() {
+        finished = true;
+    }
+
+    @Override
+    public void onClosed(Runnable told) {
+        gone = told;
+    }
+
+    /** The client leaves. */
+    public void leave() {
+        left = true;
+        Runnable told = gone;
+        gone = () -> {};
+        told.run();
+    }
+
+    @Override
+    public boolean ended() {
+        return finished || left;
+    }
+
+    @Override
+    public void abort() {
+        throw new AssertionError("aborted");
+    }
+
+    @Override
+    public void upgrade(Metadata with, HttpBody received) {
+        start(101, with);
+        upgraded = received;
+    }
+}

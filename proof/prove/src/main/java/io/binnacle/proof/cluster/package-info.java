@@ -1,9 +1,0 @@
-/**
- * Proofs on clusters of whole server processes, ours and real etcd's mixed: {@link io.binnacle.proof.cluster.Cluster} runs the members,
- * {@link io.binnacle.proof.cluster.SteadyWriters} writes meanwhile and knows what was acknowledged. Knows nothing of what is inside a
- * server.
- */
-@NullMarked
-package io.binnacle.proof.cluster;
-
-import org.jspecify.annotations.NullMarked;

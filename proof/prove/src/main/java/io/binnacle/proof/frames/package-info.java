@@ -1,9 +1,0 @@
-/**
- * Damaged HTTP/2 and gRPC frames to one server: no hang, no leak, no dead loop, and no harm to others.
- *
- * <p>Entry point: {@link io.binnacle.proof.frames.FramesProof}. Owning thread: the caller's. Must not know: what the answers mean.
- */
-@NullMarked
-package io.binnacle.proof.frames;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Who may do what: every RPC by every kind of caller, on any server that speaks etcd's API. Entry point: {@link
- * io.binnacle.proof.permission.PermissionMatrix}. The caller's thread; knows nothing of the servers' insides.
- */
-@NullMarked
-package io.binnacle.proof.permission;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * Certificates that are replaced while clients write.
- *
- * <p>Entry point: {@link io.binnacle.proof.rotation.RotationProof}. Owning thread: the caller's. Must not know: how a server reads them.
- */
-@NullMarked
-package io.binnacle.proof.rotation;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,242 @@
+package io.binnacle.prove;
+
+import io.binnacle.prove.cases.ToolCases;
+import io.binnacle.prove.cluster.LeaderKillProof;
+import io.binnacle.prove.cluster.MixedProof;
+import io.binnacle.prove.cluster.MoveProof;
+import io.binnacle.prove.cluster.Namespaces;
+import io.binnacle.prove.cluster.PartitionProof;
+import io.binnacle.prove.cluster.RollingProof;
+import io.binnacle.prove.ctl.CtlScenario;
+import io.binnacle.prove.extremes.ExtremesProof;
+import io.binnacle.prove.frames.FramesProof;
+import io.binnacle.prove.fuzz.FuzzProof;
+import io.binnacle.prove.golden.DamageCase;
+import io.binnacle.prove.golden.GoldenCheck;
+import io.binnacle.prove.golden.GoldenDirectory;
+import io.binnacle.prove.golden.Undamaged;
+import io.binnacle.prove.kill.DefragKillProof;
+import io.binnacle.prove.kill.KillProof;
+import io.binnacle.prove.process.Directories;
+import io.binnacle.prove.process.RealEtcd;
+import io.binnacle.prove.process.Repository;
+import io.binnacle.prove.process.ServerCommand;
+import io.binnacle.prove.process.StartFailure;
+import io.binnacle.prove.rotation.RotationProof;
+import io.binnacle.prove.swap.SwapProof;
+import io.binnacle.prove.transcript.Replayer;
+import io.binnacle.prove.transcript.Report;
+import io.binnacle.prove.transcript.Scenario;
+import io.binnacle.prove.transcript.Selection;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
+
+/** The proofs, each with its full count and the part of it that runs between two notes of progress. */
+enum Proof {
+    TRANSCRIPTS(1, 1),
+    CTL(1, 1),
+    TOOLS(1, 1),
+    GOLDEN(1, 1),
+    DAMAGE(1, 1),
+    KILL(300, 10),
+    DEFRAG(100, 5),
+    SWAP(200, 1),
+    FUZZ(1_000_000, 20_000),
+    EXTREMES(1_000_000, 10_000),
+    FRAMES(1_000_000, 100_000),
+    SIM(10_000, 200), // a process compiles for a minute before it is quick
+    SOAK(60, 10),
+    MUTATIONS(1, 1),
+    LEADER(100, 10),
+    MIXED(8, 1),
+    ROLLING(4, 1),
+    PARTITION(10, 1),
+    ROTATION(100, 100);
+
+    private static final int DIFFERENCES_SHOWN_MAX = 20;
+    private static final int PARTITIONED = 3;
+    private static final long COMMAND_MINUTES_MAX = 90;
+    /** More than a simulator gets through in a part of a soak. */
+    private static final long SEEDS_PER_SOAK_MINUTE = 1_000_000;
+
+    private final int fullCount;
+    private final int chunk;
+
+    Proof(int fullCount, int chunk) {
+        this.fullCount = fullCount;
+        this.chunk = chunk;
+    }
+
+    int fullCount() {
+        return fullCount;
+    }
+
+    int chunk() {
+        return chunk;
+    }
+
+    String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Runs a part; the answer is empty, or what is wrong. */
+    Optional<String> run(ServerCommand server, Path temp, long seed, int count) throws IOException {
+        RealEtcd newer = RealEtcd.v37().orElseThrow();
+        Path directory = Files.createDirectory(temp.resolve(word() + seed));
+        try {
+            return switch (this) {
+                case TRANSCRIPTS -> transcripts(server, directory);
+                case CTL -> ctl(newer, server, directory);
+                case TOOLS -> tools(newer, server);
+                case GOLDEN -> golden(newer, server, directory);
+                case DAMAGE -> damage(newer, server, directory);
+                case KILL -> new KillProof(server, directory, seed).run(count).map(w -> "--seed " + seed + ": " + w);
+                case DEFRAG -> new DefragKillProof(server, newer, directory, seed).run(count).map(w -> "--seed " + seed + ": " + w);
+                case SWAP -> new SwapProof(server, newer, RealEtcd.v36().orElseThrow(), directory, seed)
+                        .run(seed % 2 == 0, seed % 4 < 2)
+                        .map(w -> "--seed " + seed + ": " + w);
+                case EXTREMES -> new ExtremesProof(server, newer.server(), directory, seed).run(count);
+                case FRAMES -> new FramesProof(server, directory, seed).run(count).map(w -> "--seed " + seed + ": " + w);
+                case SIM -> command("bin/sim", "--quiet", "--from", Long.toString(seed), "--count", Integer.toString(count));
+                case SOAK -> command("bin/sim", "--quiet", "--soak", Integer.toString(count), "--from", Long.toString(seed * SEEDS_PER_SOAK_MINUTE));
+                case MUTATIONS -> command("proof/sim/mutations/run");
+                case LEADER -> new LeaderKillProof(server, directory).run(count);
+                case MIXED -> mixed(server, seed, directory);
+                case ROLLING -> new RollingProof(seed % 2 == 0 ? newer.server() : RealEtcd.v36().orElseThrow().server(), server, directory,
+                        RollingProof.GAP_MAX).run();
+                case PARTITION -> partitions(newer, server, directory);
+                case ROTATION -> new RotationProof(server, directory).run(count);
+                case FUZZ -> new FuzzProof(newer.server(), server, directory, seed).run(count).map(w -> "--seed " + seed + ": " + w);
+            };
+        } catch (StartFailure e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        } finally {
+            Directories.delete(directory);
+        }
+    }
+
+    /** Runs a command of this repository that says by itself what it does, and ends with 0 where nothing is wrong. */
+    private static Optional<String> command(String... words) throws IOException {
+        List<String> command = new ArrayList<>(List.of(words));
+        command.set(0, Repository.root().resolve(words[0]).toString());
+        Process process = new ProcessBuilder(command).inheritIO().start();
+        try {
+            if (process.waitFor(COMMAND_MINUTES_MAX, TimeUnit.MINUTES)) {
+                return process.exitValue() == 0 ? Optional.empty() : Optional.of(command + " ended with " + process.exitValue());
+            }
+            process.destroyForcibly();
+            return Optional.of(command + " did not end within " + COMMAND_MINUTES_MAX + " minutes");
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            process.destroyForcibly();
+            throw new IllegalStateException("interrupted while running " + command, interrupted);
+        }
+    }
+
+    /** One or two of ours with real etcd of either version, by the seed; every fourth, a cluster of etcd that moves to ours. */
+    private static Optional<String> mixed(ServerCommand server, long seed, Path directory) throws StartFailure {
+        if (seed % 4 == 3) {
+            List<Optional<RealEtcd>> versions = List.of(RealEtcd.v35(), RealEtcd.v36(), RealEtcd.v37());
+            RealEtcd from = versions.get((int) (seed / 4 % versions.size())).orElseThrow();
+            return new MoveProof(from.server(), server, directory).run().map(w -> "--seed " + seed + ": " + w);
+        }
+        ServerCommand other = (seed % 2 == 0 ? RealEtcd.v37() : RealEtcd.v36()).orElseThrow().server();
+        List<ServerCommand> members = List.of(server, seed / 2 % 2 == 0 ? server : other, other);
+        return new MixedProof(members, directory, seed, true, List.of()).run().map(w -> "--seed " + seed + ": " + w);
+    }
+
+    private static Optional<String> partitions(RealEtcd newer, ServerCommand server, Path directory) throws StartFailure {
+        try (Namespaces network = Namespaces.create(PARTITIONED).orElseThrow(() -> new IllegalStateException("no network namespaces here"))) {
+            PartitionProof proof = new PartitionProof(server, newer, network, directory);
+            Optional<String> wrong = proof.run();
+            System.out.println(proof.steps());
+            return wrong;
+        }
+    }
+
+    private static Optional<String> transcripts(ServerCommand server, Path directory) throws IOException, StartFailure {
+        boolean real = server.name().startsWith("etcd");
+        Selection promised = Selection.read(Repository.root().resolve("proof/prove/src/test/resources/transcripts.txt"));
+        StringBuilder wrong = new StringBuilder();
+        for (Scenario scenario : Scenario.readAll(recordings().resolve("api"))) {
+            IntPredicate wanted = real ? _ -> true : promised.steps(scenario.name());
+            if (real || promised.scenarios().contains(scenario.name())) {
+                Report report = Replayer.replay(scenario, server, Files.createDirectory(directory.resolve(scenario.name())), wanted);
+                System.out.println(report.summary());
+                wrong.append(report.detail(DIFFERENCES_SHOWN_MAX));
+            }
+        }
+        return text(wrong);
+    }
+
+    private static Optional<String> ctl(RealEtcd tools, ServerCommand server, Path directory) throws IOException, StartFailure {
+        List<String> script = CtlScenario.script();
+        Map<String, String> expected =
+                new CtlScenario(tools, tools.server(), Files.createDirectory(directory.resolve("expected"))).run(script);
+        Map<String, String> actual = new CtlScenario(tools, server, Files.createDirectory(directory.resolve("actual"))).run(script);
+        StringBuilder wrong = new StringBuilder();
+        expected.forEach((command, output) -> {
+            if (!output.equals(actual.get(command))) {
+                wrong.append(command).append("\n--- etcd\n").append(output).append("--- ").append(server.name()).append('\n')
+                        .append(actual.get(command));
+            }
+        });
+        return text(wrong);
+    }
+
+    /** The recorded runs with our tools, on this server and on real etcd; for real etcd with its own tools, which shows that the replay is right. */
+    private static Optional<String> tools(RealEtcd newer, ServerCommand server) {
+        Path shared = Repository.shared().orElseThrow(() -> new IllegalStateException("no recorded data"));
+        List<ToolCases> all = server.name().startsWith("etcd") ? List.of(ToolCases.real(newer, server, shared))
+                : List.of(ToolCases.oursInside(server, shared), ToolCases.ours(newer.server(), shared));
+        StringBuilder wrong = new StringBuilder();
+        for (ToolCases cases : all) {
+            cases.run(_ -> true, System.out::println).forEach((name, difference) -> wrong.append(name).append(": ").append(difference).append('\n'));
+        }
+        return text(wrong);
+    }
+
+    private static Optional<String> golden(RealEtcd newer, ServerCommand server, Path directory) throws IOException {
+        StringBuilder wrong = new StringBuilder();
+        for (GoldenDirectory golden : GoldenDirectory.singleMembers(recordings().resolve("etcd/data"))) {
+            Path target = directory.resolve(golden.name());
+            List<String> differences = GoldenCheck.differences(golden, server, newer.server(), target);
+            System.out.println(golden.name() + (differences.isEmpty() ? ": equal" : ": differs"));
+            if (!differences.isEmpty()) {
+                wrong.append(golden.name()).append(": ").append(String.join("; ", differences)).append('\n');
+            }
+            Directories.delete(target);
+        }
+        return text(wrong);
+    }
+
+    private static Optional<String> damage(RealEtcd newer, ServerCommand server, Path directory) throws IOException {
+        Undamaged undamaged = new Undamaged(recordings().resolve("etcd/data"), newer.server(), directory);
+        StringBuilder wrong = new StringBuilder();
+        for (DamageCase one : DamageCase.readAll(recordings().resolve("etcd/damage/server.json"))) {
+            Path target = directory.resolve(one.name());
+            DamageCase.Outcome outcome = one.play(recordings().resolve("etcd/data"), server, target, undamaged);
+            if (!one.accepts(outcome, server.name().startsWith("etcd"))) {
+                wrong.append(one.name()).append(": etcd ").append(one.expected()).append(", got ").append(outcome).append("\n\n");
+            }
+            Directories.delete(target);
+        }
+        return text(wrong);
+    }
+
+    private static Path recordings() {
+        return Repository.shared().orElseThrow(() -> new IllegalStateException("no recorded data")).resolve("golden");
+    }
+
+    private static Optional<String> text(StringBuilder wrong) {
+        return wrong.isEmpty() ? Optional.empty() : Optional.of(wrong.toString());
+    }
+}

@@ -1,0 +1,200 @@
+package io.binnacle.prove.cases;
+
+import com.google.protobuf.ByteString;
+import io.binnacle.api.etcdserverpb.AlarmRequest;
+import io.binnacle.api.etcdserverpb.AlarmResponse;
+import io.binnacle.api.etcdserverpb.AlarmType;
+import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
+import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
+import io.binnacle.api.etcdserverpb.LeaseLeasesRequest;
+import io.binnacle.api.etcdserverpb.LeaseLeasesResponse;
+import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
+import io.binnacle.api.etcdserverpb.LeaseRevokeResponse;
+import io.binnacle.api.etcdserverpb.LeaseStatus;
+import io.binnacle.api.etcdserverpb.PutRequest;
+import io.binnacle.api.etcdserverpb.RangeRequest;
+import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.prove.client.Answer;
+import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.process.StartFailure;
+import io.binnacle.prove.process.Waiting;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+
+/** Does the preparations and steps of a case. One thread. */
+final class CaseActions {
+    private static final Duration STEP_MAX = Duration.ofSeconds(60);
+
+    private final CaseBed bed;
+    private final Path directory;
+    private final Path files;
+    private final Map<String, Tool> tools;
+
+    /** {@code tools} by program name; {@code files} is the folder that cases copy from. */
+    CaseActions(CaseBed bed, Path directory, Path files, Map<String, Tool> tools) {
+        this.bed = bed;
+        this.directory = directory;
+        this.files = files;
+        this.tools = Map.copyOf(tools);
+    }
+
+    void before(String action) throws IOException, StartFailure {
+        int blank = action.indexOf(' ');
+        String word = blank < 0 ? action : action.substring(0, blank);
+        String rest = bed.filled(blank < 0 ? "" : action.substring(blank + 1));
+        String[] words = rest.split(" ", -1);
+        switch (word) {
+            case "etcdctl", "etcdutl" -> tool(word, ToolCase.words(rest));
+            case "lease" -> lease(Long.parseUnsignedLong(words[0], 16), Long.parseLong(words[1]));
+            case "alarm" -> alarm(AlarmType.valueOf(rest));
+            case "puthex" -> put(words[0], words.length > 1 ? words[1] : "");
+            case "putfile" -> putFile(words[0], words[1]);
+            case "file" -> Files.writeString(directory.resolve(words[0]), ToolCase.words("[" + rest.substring(words[0].length() + 1) + "]").getFirst());
+            case "fill" -> fill(words[0], Integer.parseInt(words[1]));
+            case "mkdir" -> Files.createDirectories(directory.resolve(rest));
+            case "copy" -> Files.copy(files.resolve(words[0]), directory.resolve(words[1]));
+            case "truncate" -> damage(words[0], file -> file.setLength(Long.parseLong(words[1])));
+            case "patch" -> damage(words[0], file -> {
+                file.seek(Long.parseLong(words[1]));
+                file.write(HexFormat.of().parseHex(words[2]));
+            });
+            case "addlearner" -> bed.id("added", bed.add(rest));
+            case "mirror" -> mirror(rest);
+            case "settled" -> bed.settled();
+            case "healthy" -> Waiting.pause(Duration.ofMillis(5_500)); // nothing tells for how long a peer has been active
+            case "stop" -> bed.stop();
+            case "kill" -> bed.kill();
+            case "start" -> bed.restart();
+            case "revoke-all-leases" -> revokeAll();
+            default -> throw new IllegalArgumentException("what is " + action + "?");
+        }
+    }
+
+    void step(String action, RunningTool run) throws IOException, StartFailure {
+        int blank = action.indexOf(' ');
+        String word = blank < 0 ? action : action.substring(0, blank);
+        String rest = bed.filled(blank < 0 ? "" : action.substring(blank + 1));
+        switch (word) {
+            case "run" -> before(rest);
+            case "watchers" -> Waiting.until(action, STEP_MAX, () -> bed.metrics().watchers() == Long.parseLong(rest));
+            case "lines" -> Waiting.until(action, STEP_MAX, () -> lines(run.stdout()) >= Integer.parseInt(rest));
+            case "errlines" -> Waiting.until(action, STEP_MAX, () -> lines(run.stderr()) >= Integer.parseInt(rest));
+            case "keys" -> Waiting.until(action, STEP_MAX, () -> keys(rest.split(" ", -1)[0]) == Long.parseLong(rest.split(" ", -1)[1]));
+            case "keys-some" -> Waiting.until(action, STEP_MAX, () -> keys(rest) > 0);
+            case "stdin" -> run.write(ToolCase.words("[" + rest + "]").getFirst());
+            case "eof" -> run.endInput();
+            case "signal" -> run.signal(rest);
+            case "sleep" -> Waiting.pause(Duration.ofMillis(Long.parseLong(rest)));
+            default -> throw new IllegalArgumentException("what is " + action + "?");
+        }
+    }
+
+    private static int lines(byte[] output) {
+        int count = 0;
+        for (byte b : output) {
+            count += b == '\n' ? 1 : 0;
+        }
+        return count;
+    }
+
+    private void tool(String program, List<String> arguments) {
+        RunningTool run = start(program, arguments);
+        Integer exit = run.await(STEP_MAX);
+        if (exit == null || exit != 0) {
+            throw new IllegalStateException(program + " " + arguments + " ended with " + exit + ": " + new String(run.stderr(), java.nio.charset.StandardCharsets.UTF_8));
+        }
+    }
+
+    private RunningTool start(String program, List<String> arguments) {
+        Map<String, String> environment = new HashMap<>(Map.of("PATH", System.getenv("PATH")));
+        if (program.equals("etcdctl") && arguments.stream().noneMatch(a -> a.startsWith("--endpoints"))) {
+            environment.put("ETCDCTL_ENDPOINTS", bed.filled("${ep}"));
+        }
+        return java.util.Objects.requireNonNull(tools.get(program)).start(arguments, environment, directory, new byte[0], false);
+    }
+
+    private void mirror(String rest) {
+        int end = rest.indexOf(']') + 1;
+        List<String> arguments = new ArrayList<>(List.of("make-mirror"));
+        arguments.addAll(ToolCase.words(rest.substring(0, end)));
+        arguments.add(bed.filled("${ep}"));
+        String[] condition = rest.substring(end).trim().split(" ", -1);
+        RunningTool run = start("etcdctl", arguments);
+        Waiting.until("the mirror", STEP_MAX, () -> keys(condition[0]) == Long.parseLong(condition[1]));
+        run.await(Duration.ofMillis(1));
+    }
+
+    private void lease(long id, long ttl) {
+        try (EtcdClient client = bed.client(0)) {
+            client.call("/etcdserverpb.Lease/LeaseGrant", LeaseGrantRequest.newBuilder().setID(id).setTTL(ttl).build(), LeaseGrantResponse.parser()).orThrow();
+        }
+    }
+
+    private void revokeAll() {
+        try (EtcdClient client = bed.client(0)) {
+            LeaseLeasesResponse leases = client.call("/etcdserverpb.Lease/LeaseLeases", LeaseLeasesRequest.getDefaultInstance(), LeaseLeasesResponse.parser()).orThrow();
+            for (LeaseStatus lease : leases.getLeasesList()) {
+                client.call("/etcdserverpb.Lease/LeaseRevoke", LeaseRevokeRequest.newBuilder().setID(lease.getID()).build(), LeaseRevokeResponse.parser()).orThrow();
+            }
+        }
+    }
+
+    private void alarm(AlarmType type) {
+        try (EtcdClient client = bed.client(0)) {
+            long member = client.status().orThrow().getHeader().getMemberId();
+            AlarmRequest request = AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.ACTIVATE).setMemberID(member).setAlarm(type).build();
+            client.call("/etcdserverpb.Maintenance/Alarm", request, AlarmResponse.parser()).orThrow();
+        }
+    }
+
+    private void put(String key, String value) {
+        try (EtcdClient client = bed.client(0)) {
+            client.put(PutRequest.newBuilder().setKey(hex(key)).setValue(hex(value)).build()).orThrow();
+        }
+    }
+
+    private void putFile(String key, String file) throws IOException {
+        try (EtcdClient client = bed.client(0)) {
+            ByteString value = ByteString.copyFrom(Files.readAllBytes(directory.resolve(file)));
+            client.put(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).setValue(value).build()).orThrow();
+        }
+    }
+
+    private static ByteString hex(String digits) {
+        return ByteString.copyFrom(HexFormat.of().parseHex(digits));
+    }
+
+    private long keys(String prefix) {
+        byte[] end = prefix.getBytes(java.nio.charset.StandardCharsets.UTF_8);
+        end[end.length - 1]++;
+        try (EtcdClient client = bed.client(0)) {
+            RangeRequest request = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(prefix)).setRangeEnd(ByteString.copyFrom(end)).setCountOnly(true).build();
+            return client.range(request) instanceof Answer.Done<RangeResponse>(RangeResponse response) ? response.getCount() : -1;
+        }
+    }
+
+    private void fill(String name, int bytes) throws IOException {
+        byte[] content = new byte[bytes];
+        Arrays.fill(content, (byte) 'x');
+        Files.write(directory.resolve(name), content);
+    }
+
+    private interface Change {
+        void apply(RandomAccessFile file) throws IOException;
+    }
+
+    private void damage(String name, Change change) throws IOException {
+        try (RandomAccessFile file = new RandomAccessFile(directory.resolve(name).toFile(), "rw")) {
+            change.apply(file);
+        }
+    }
+}

@@ -1,0 +1,309 @@
+package io.binnacle.prove.cases;
+
+import io.binnacle.api.etcdserverpb.Member;
+import io.binnacle.api.etcdserverpb.MemberAddRequest;
+import io.binnacle.api.etcdserverpb.MemberAddResponse;
+import io.binnacle.api.etcdserverpb.MemberListRequest;
+import io.binnacle.api.etcdserverpb.MemberListResponse;
+import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
+import io.binnacle.api.etcdserverpb.MemberRemoveResponse;
+import io.binnacle.api.etcdserverpb.MoveLeaderRequest;
+import io.binnacle.api.etcdserverpb.MoveLeaderResponse;
+import io.binnacle.api.etcdserverpb.StatusResponse;
+import io.binnacle.prove.client.Answer;
+import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.StartFailure;
+import io.binnacle.prove.process.Waiting;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+
+/** The servers that one case runs against, and the values of its variables. One thread. */
+final class CaseBed implements AutoCloseable {
+    private static final Duration WAIT_MAX = Duration.ofSeconds(60);
+    private static final Duration START_MAX = Duration.ofMinutes(2); // a busy machine is not a stuck server
+    private static final int PORT_TRIES_MAX = 100;
+
+    private final CaseServers servers;
+    private final Path directory;
+    private final List<ServerSetup> setups = new ArrayList<>();
+    private final List<CaseServer> running = new ArrayList<>();
+    private final Map<String, String> variables = new HashMap<>();
+
+    CaseBed(CaseServers servers, Path directory) {
+        this.servers = servers;
+        this.directory = directory;
+        variables.put("dir", directory.toString());
+        variables.put("dead", "127.0.0.1:" + ServerSetup.freePort());
+    }
+
+    /** Starts what a case asks for. */
+    void start(List<String> kind) throws StartFailure {
+        List<String> flags = new ArrayList<>(kind.subList(1, kind.size()));
+        switch (kind.getFirst()) {
+            case "none" -> {}
+            case "single" -> single(flags, "http");
+            case "tls" -> single(List.of("--auto-tls"), "https");
+            case "learner" -> learner();
+            case "cluster3" -> cluster();
+            default -> throw new IllegalArgumentException("what server is " + kind + "?");
+        }
+    }
+
+    private void single(List<String> flags, String scheme) throws StartFailure {
+        int port = ServerSetup.freePort();
+        List<String> all = new ArrayList<>(flags);
+        if (flags.stream().noneMatch(f -> f.contains("heartbeat"))) {
+            all.addAll(List.of("--heartbeat-interval=20", "--election-timeout=200"));
+        }
+        all.addAll(List.of("--bcrypt-cost=4", "--listen-client-urls=" + scheme + "://127.0.0.1:" + port));
+        List<String> identity = List.of("--name=default", "--initial-cluster=default=http://localhost:2380",
+                "--initial-advertise-peer-urls=http://localhost:2380", "--advertise-client-urls=" + scheme + "://127.0.0.1:" + port);
+        launch(new ServerSetup(directory.resolve("data"), ServerSetup.LOOPBACK, port, ServerSetup.freePort(), identity, all));
+        variables.put("ep", "127.0.0.1:" + port);
+        id("id1", 0x8e9e05c52164694dL);
+        id("cluster", 0xcdf818194e3a8c32L);
+        if (scheme.equals("http")) {
+            awaitVersion();
+        }
+    }
+
+    private void launch(ServerSetup setup) throws StartFailure {
+        setups.add(setup);
+        CaseServer server = servers.launch(setup);
+        running.add(server);
+        server.awaitReady(START_MAX);
+    }
+
+    private void cluster() throws StartFailure {
+        int[] peers = new int[3];
+        List<String> urls = List.of();
+        for (int tries = 0; tries < PORT_TRIES_MAX; tries++) {
+            for (int i = 0; i < 3; i++) {
+                peers[i] = ServerSetup.freePort();
+            }
+            urls = java.util.Arrays.stream(peers).mapToObj(p -> "http://127.0.0.1:" + p)
+                    .sorted((a, b) -> Long.compareUnsigned(idOf(a), idOf(b))).toList();
+            if (clusterId(urls.stream().map(CaseBed::idOf).toList()) >>> 60 != 0 && urls.stream().allMatch(u -> idOf(u) >>> 60 != 0)) {
+                break;
+            }
+        }
+        String all = "m1=" + urls.get(0) + ",m2=" + urls.get(1) + ",m3=" + urls.get(2);
+        for (int i = 0; i < 3; i++) {
+            int port = ServerSetup.freePort();
+            variables.put("ep" + (i + 1), "127.0.0.1:" + port);
+            variables.put("peer" + (i + 1), urls.get(i).substring("http://".length()));
+            id("id" + (i + 1), idOf(urls.get(i)));
+            ServerSetup setup = setup("m" + (i + 1), urls.get(i), port, all, "new");
+            setups.add(setup);
+            running.add(servers.launch(setup));
+        }
+        variables.put("ep", variable("ep1"));
+        id("cluster", clusterId(urls.stream().map(CaseBed::idOf).toList()));
+        for (CaseServer server : running) {
+            server.awaitReady(START_MAX);
+        }
+        awaitVersion();
+        Waiting.until("m1 leads", WAIT_MAX, this::firstLeads);
+    }
+
+    private boolean firstLeads() {
+        long first = Long.parseUnsignedLong(variable("id1.dec"));
+        boolean all = true;
+        for (int i = 0; i < setups.size(); i++) {
+            try (EtcdClient client = client(i)) {
+                if (!(client.status() instanceof Answer.Done<StatusResponse>(StatusResponse status))) {
+                    return false;
+                }
+                if (status.getLeader() == status.getHeader().getMemberId() && status.getLeader() != first) {
+                    client.call("/etcdserverpb.Maintenance/MoveLeader", MoveLeaderRequest.newBuilder().setTargetID(first).build(),
+                            MoveLeaderResponse.parser());
+                }
+                all &= status.getLeader() == first;
+            }
+        }
+        return all;
+    }
+
+    private void learner() throws StartFailure {
+        String peer = freePeer();
+        int port = ServerSetup.freePort();
+        variables.put("ep", "127.0.0.1:" + port);
+        variables.put("ep1", variable("ep"));
+        variables.put("peer1", peer.substring("http://".length()));
+        id("id1", idOf(peer));
+        id("cluster", clusterId(List.of(idOf(peer))));
+        launch(setup("m1", peer, port, "m1=" + peer, "new"));
+        awaitVersion();
+        String second = "http://127.0.0.1:" + ServerSetup.freePort();
+        long id = addLearner(second, idOf(peer));
+        id("learner", id);
+        id("id2", id);
+        int secondPort = ServerSetup.freePort();
+        variables.put("ep2", "127.0.0.1:" + secondPort);
+        variables.put("peer2", second.substring("http://".length()));
+        launch(setup("m2", second, secondPort, "m1=" + peer + ",m2=" + second, "existing"));
+        Waiting.until("the learner is published and in step", WAIT_MAX, () -> members().stream().noneMatch(m -> m.getName().isEmpty()) && inStep());
+    }
+
+    private boolean inStep() {
+        try (EtcdClient one = client(0); EtcdClient two = client(1)) {
+            return one.status() instanceof Answer.Done<StatusResponse>(StatusResponse a)
+                    && two.status() instanceof Answer.Done<StatusResponse>(StatusResponse b) && a.getRaftIndex() == b.getRaftIndex();
+        }
+    }
+
+    /** A port whose ids have 16 digits and leave room for a learner with a greater one. */
+    private static String freePeer() {
+        for (int tries = 0; tries < PORT_TRIES_MAX; tries++) {
+            String peer = "http://127.0.0.1:" + ServerSetup.freePort();
+            long first = idOf(peer) >>> 60;
+            if (first > 0 && first < 8 && clusterId(List.of(idOf(peer))) >>> 60 != 0) {
+                return peer;
+            }
+        }
+        throw new IllegalStateException("no port whose ids have 16 digits and a small first one");
+    }
+
+    private long addLearner(String url, long above) {
+        for (int tries = 0; tries < 60; tries++) {
+            long id = add(url);
+            if (Long.compareUnsigned(id, above) > 0 && id >>> 60 != 0) {
+                return id;
+            }
+            try (EtcdClient client = client(0)) {
+                client.call("/etcdserverpb.Cluster/MemberRemove", MemberRemoveRequest.newBuilder().setID(id).build(), MemberRemoveResponse.parser())
+                        .orThrow();
+            }
+            Waiting.pause(Duration.ofMillis(1_050)); // the id is drawn from the second
+        }
+        throw new IllegalStateException("no learner with a greater id");
+    }
+
+    /** Adds a learner that is not started. */
+    long add(String url) {
+        try (EtcdClient client = client(0)) {
+            MemberAddRequest request = MemberAddRequest.newBuilder().addPeerURLs(url).setIsLearner(true).build();
+            return client.call("/etcdserverpb.Cluster/MemberAdd", request, MemberAddResponse.parser()).orThrow().getMember().getID();
+        }
+    }
+
+    private List<Member> members() {
+        try (EtcdClient client = client(0)) {
+            return client.call("/etcdserverpb.Cluster/MemberList", MemberListRequest.newBuilder().setLinearizable(true).build(),
+                    MemberListResponse.parser()).orThrow().getMembersList();
+        }
+    }
+
+    private ServerSetup setup(String name, String peer, int clientPort, String cluster, String state) {
+        int peerPort = Integer.parseInt(peer.substring(peer.lastIndexOf(':') + 1));
+        return new ServerSetup(directory.resolve(setups.isEmpty() ? "data" : "data" + (setups.size() + 1)),
+                ServerSetup.LOOPBACK, clientPort, peerPort,
+                List.of("--name=" + name, "--initial-cluster=" + cluster, "--initial-advertise-peer-urls=" + peer,
+                        "--advertise-client-urls=http://127.0.0.1:" + clientPort, "--initial-cluster-state=" + state),
+                List.of("--heartbeat-interval=50", "--election-timeout=500", "--bcrypt-cost=4"));
+    }
+
+    private void awaitVersion() {
+        try (EtcdClient client = client(0)) {
+            client.awaitReads();
+        }
+        Waiting.until("the cluster version is set", WAIT_MAX, () -> new MetricsPage(setups.getFirst().clientAddress()).clusterVersionKnown());
+    }
+
+    /** Waits until every member has stored its storage version. */
+    void settled() {
+        Waiting.until("storage versions", WAIT_MAX, () -> {
+            for (int i = 0; i < setups.size(); i++) {
+                try (EtcdClient client = client(i)) {
+                    if (!(client.status() instanceof Answer.Done<StatusResponse>(StatusResponse s)) || !s.getStorageVersion().equals("3.7.0")) {
+                        return false;
+                    }
+                }
+            }
+            return true;
+        });
+        Waiting.pause(Duration.ofMillis(300)); // the value is told before its transaction is committed, and a stop drops it
+    }
+
+    /** A client of a member, without credentials. */
+    EtcdClient client(int member) {
+        return new EtcdClient(setups.get(member).clientAddress(), "");
+    }
+
+    /** The metrics of the first member. */
+    MetricsPage metrics() {
+        return new MetricsPage(setups.getFirst().clientAddress());
+    }
+
+    void stop() {
+        running.forEach(CaseServer::stop);
+    }
+
+    void kill() {
+        running.forEach(CaseServer::kill);
+    }
+
+    void restart() throws StartFailure {
+        running.clear();
+        for (ServerSetup setup : setups) {
+            CaseServer server = servers.launch(setup);
+            running.add(server);
+            server.awaitReady(START_MAX);
+        }
+    }
+
+    void id(String name, long value) {
+        variables.put(name, Long.toHexString(value));
+        variables.put(name + ".dec", Long.toUnsignedString(value));
+    }
+
+    private String variable(String name) {
+        String value = variables.get(name);
+        if (value == null) {
+            throw new IllegalStateException("no variable " + name);
+        }
+        return value;
+    }
+
+    /** A text with values in place of its variables. */
+    String filled(String text) {
+        String result = text;
+        for (Map.Entry<String, String> variable : variables.entrySet()) {
+            result = result.replace("${" + variable.getKey() + "}", variable.getValue());
+        }
+        return result;
+    }
+
+    private static long idOf(String peerUrl) {
+        return sha1((peerUrl + "etcd-cluster").getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static long clusterId(List<Long> members) {
+        StringBuilder hex = new StringBuilder();
+        members.stream().sorted(Comparator.comparing(id -> id, Long::compareUnsigned)).forEach(id -> hex.append(HexFormat.of().toHexDigits(id)));
+        return sha1(HexFormat.of().parseHex(hex));
+    }
+
+    private static long sha1(byte[] bytes) {
+        try {
+            return java.nio.ByteBuffer.wrap(MessageDigest.getInstance("SHA-1").digest(bytes)).getLong();
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-1", e);
+        }
+    }
+
+    @Override
+    public void close() {
+        running.forEach(CaseServer::close);
+    }
+}

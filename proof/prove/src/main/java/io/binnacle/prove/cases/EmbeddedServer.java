@@ -1,0 +1,55 @@
+package io.binnacle.prove.cases;
+
+import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.StartFailure;
+import io.binnacle.server.boot.EmbeddedMember;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** A member inside this JVM. */
+record EmbeddedServer(EmbeddedMember member) implements CaseServer {
+    static CaseServer launch(ServerSetup setup) throws StartFailure {
+        try {
+            return new EmbeddedServer(EmbeddedMember.start(setup.arguments()));
+        } catch (IOException e) {
+            throw failure(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted", e);
+        }
+    }
+
+    private static StartFailure failure(Exception e) {
+        return StartFailure.of("a member inside", String.valueOf(e.getMessage()));
+    }
+
+    @Override
+    public void awaitReady(Duration most) throws StartFailure {
+        try {
+            member.ready().get(most.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            throw failure(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted", e);
+        }
+    }
+
+    @Override
+    public void stop() {
+        member.close();
+    }
+
+    @Override
+    public void kill() {
+        throw new IllegalStateException("a member inside this JVM cannot be killed");
+    }
+
+    @Override
+    public void close() {
+        member.close();
+    }
+}

@@ -1,0 +1,88 @@
+package io.binnacle.prove.cases;
+
+import io.binnacle.base.command.Console;
+import io.binnacle.base.command.Output;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A tool of this project that runs inside this JVM, for runs without signals and conversation; those need a process.
+ *
+ * @param entry what its main method calls
+ */
+public record InProcessTool(Entry entry) implements Tool {
+    /** What a tool is: a function of its words and what surrounds it. */
+    @FunctionalInterface
+    public interface Entry {
+        /** Runs to the end and gives the exit code. */
+        int run(List<String> arguments, Console console);
+    }
+
+    @Override
+    public RunningTool start(List<String> arguments, Map<String, String> environment, Path directory, byte[] stdin, boolean stdinStaysOpen) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        Console console = new Console(environment, directory, new ByteArrayInputStream(stdin), new Output(out), new Output(err), false);
+        CompletableFuture<Integer> exit = new CompletableFuture<>();
+        Thread thread = Thread.ofPlatform().daemon().start(() -> {
+            try {
+                exit.complete(entry.run(arguments, console));
+            } finally {
+                exit.completeExceptionally(new IllegalStateException("the tool threw"));
+            }
+        });
+        return new Run(out, err, exit, thread);
+    }
+
+    private record Run(ByteArrayOutputStream out, ByteArrayOutputStream err, CompletableFuture<Integer> exit, Thread thread)
+            implements RunningTool {
+        @Override
+        public byte[] stdout() {
+            return out.toByteArray();
+        }
+
+        @Override
+        public byte[] stderr() {
+            return err.toByteArray();
+        }
+
+        @Override
+        public void write(String text) {
+            throw new IllegalStateException("a run in this JVM takes no conversation");
+        }
+
+        @Override
+        public void endInput() {
+            throw new IllegalStateException("a run in this JVM takes no conversation");
+        }
+
+        @Override
+        public void signal(String name) {
+            throw new IllegalStateException("a run in this JVM takes no signals");
+        }
+
+        @Override
+        public @Nullable Integer await(Duration most) {
+            try {
+                return exit.get(most.toMillis(), TimeUnit.MILLISECONDS);
+            } catch (TimeoutException e) {
+                thread.interrupt();
+                return null;
+            } catch (ExecutionException e) {
+                return null;
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new IllegalStateException("interrupted", e);
+            }
+        }
+    }
+}

@@ -1,0 +1,295 @@
+package io.binnacle.prove.cluster;
+
+import io.binnacle.api.etcdserverpb.HashKVResponse;
+import io.binnacle.api.etcdserverpb.StatusResponse;
+import io.binnacle.prove.client.Answer;
+import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.process.Directories;
+import io.binnacle.prove.process.ServerCommand;
+import io.binnacle.prove.process.ServerProcess;
+import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.StartFailure;
+import io.binnacle.prove.process.Waiting;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Members on loopback, each a process of its own on a directory of its own. A member may be stopped, killed, and started again by another
+ * server on the same directory. One thread.
+ */
+public final class Cluster implements AutoCloseable {
+    private static final Duration SETTLE_MAX = Duration.ofSeconds(60);
+    private static final Duration PROBE_MAX = Duration.ofSeconds(3);
+
+    private final List<Node> nodes = new ArrayList<>();
+
+    /** One member: who serves it now, and the process if it runs. */
+    private static final class Node {
+        private ServerSetup setup;
+        private final EtcdClient client;
+        private @Nullable ServerProcess process;
+
+        Node(ServerSetup setup) {
+            this.setup = setup;
+            this.client = EtcdClient.impatient(setup.clientAddress(), PROBE_MAX);
+        }
+    }
+
+    private Cluster() {}
+
+    /**
+     * Founds a cluster of as many members as commands on loopback and waits until all serve.
+     *
+     * @param flags for every member
+     */
+    public static Cluster found(Path directory, List<ServerCommand> commands, List<String> flags) throws StartFailure {
+        return found(directory, commands, Collections.nCopies(commands.size(), ServerSetup.LOOPBACK), flags);
+    }
+
+    /** The same with an address for each member. */
+    public static Cluster found(Path directory, List<ServerCommand> commands, List<String> hosts, List<String> flags) throws StartFailure {
+        Cluster cluster = new Cluster();
+        List<Integer> peerPorts = commands.stream().map(_ -> ServerSetup.freePort()).toList();
+        List<String> members = new ArrayList<>();
+        for (int i = 0; i < commands.size(); i++) {
+            members.add("m" + i + "=" + ServerSetup.peerScheme(flags) + "://" + hosts.get(i) + ":" + peerPorts.get(i));
+        }
+        for (int i = 0; i < commands.size(); i++) {
+            cluster.nodes.add(new Node(setup(directory.resolve("m" + i), hosts.get(i), peerPorts.get(i), String.join(",", members), i, flags)));
+        }
+        try {
+            cluster.startAll(commands);
+            return cluster;
+        } catch (StartFailure | RuntimeException failure) {
+            cluster.close();
+            throw failure;
+        }
+    }
+
+    /**
+     * Founds a cluster of one on loopback and keeps places for others that may join it later.
+     *
+     * @param flags for every member
+     */
+    public static Cluster foundOne(Path directory, ServerCommand command, int places, List<String> flags) throws StartFailure {
+        Cluster cluster = new Cluster();
+        for (int i = 0; i < places; i++) {
+            int peerPort = ServerSetup.freePort();
+            String alone = "m" + i + "=" + ServerSetup.peerScheme(flags) + "://" + ServerSetup.LOOPBACK + ":" + peerPort;
+            cluster.nodes.add(new Node(setup(directory.resolve("m" + i), ServerSetup.LOOPBACK, peerPort, alone, i, flags)));
+        }
+        try {
+            cluster.start(0, command);
+            return cluster;
+        } catch (StartFailure | RuntimeException failure) {
+            cluster.close();
+            throw failure;
+        }
+    }
+
+    private static ServerSetup setup(Path directory, String host, int peerPort, String members, int number, List<String> flags) {
+        int clientPort = ServerSetup.freePort();
+        return new ServerSetup(directory, host, clientPort, peerPort,
+                identity(number, members, "new", host, peerPort, clientPort, flags), flags);
+    }
+
+    private static List<String> identity(int number, String members, String state, String host, int peerPort, int clientPort,
+            List<String> flags) {
+        return List.of(
+                "--name=m" + number,
+                "--initial-cluster=" + members,
+                "--initial-cluster-state=" + state,
+                "--initial-advertise-peer-urls=" + ServerSetup.peerScheme(flags) + "://" + host + ":" + peerPort,
+                "--advertise-client-urls=http://" + host + ":" + clientPort);
+    }
+
+    /** How many members there are, running or not. */
+    public int size() {
+        return nodes.size();
+    }
+
+    /** {@code host:port} of a member's client API. */
+    public String address(int member) {
+        return nodes.get(member).setup.clientAddress();
+    }
+
+    /** The addresses of all. */
+    public List<String> addresses() {
+        return nodes.stream().map(node -> node.setup.clientAddress()).toList();
+    }
+
+    /** A client of one member that fails quickly while that member is away. It belongs to the cluster. */
+    public EtcdClient client(int member) {
+        return nodes.get(member).client;
+    }
+
+    /** The process of a member that runs. */
+    public ServerProcess process(int member) {
+        ServerProcess process = nodes.get(member).process;
+        if (process == null) {
+            throw new IllegalStateException("member " + member + " does not run");
+        }
+        return process;
+    }
+
+    /** The URL at which other members reach this one. */
+    public String peerUrl(int member) {
+        return ServerSetup.peerScheme(nodes.get(member).setup.flags()) + "://" + nodes.get(member).setup.host() + ":" + nodes.get(member).setup.peerPort();
+    }
+
+    /** Whether a member's process was started and has not been ended by this cluster. */
+    public boolean runs(int member) {
+        return nodes.get(member).process != null;
+    }
+
+    /**
+     * Starts a member in an empty place, into a cluster that knows of it already, and waits until it serves; a learner serves too.
+     *
+     * @param members what {@code --initial-cluster} says
+     */
+    public void join(int member, ServerCommand command, String members) throws StartFailure {
+        Node node = nodes.get(member);
+        ServerSetup old = node.setup;
+        node.setup = new ServerSetup(old.dataDir(), old.host(), old.clientPort(), old.peerPort(),
+                identity(member, members, "existing", old.host(), old.peerPort(), old.clientPort(), old.flags()), old.flags());
+        start(member, command);
+    }
+
+    /** Gives a member that does not run another peer port. */
+    public void move(int member) {
+        Node node = nodes.get(member);
+        ServerSetup old = node.setup;
+        node.setup = new ServerSetup(old.dataDir(), old.host(), old.clientPort(), ServerSetup.freePort(), old.identity(), old.flags());
+    }
+
+    /** Starts a member that does not run with these flags besides its own, this one time. */
+    public void startWith(int member, ServerCommand command, List<String> flags) throws StartFailure {
+        Node node = nodes.get(member);
+        List<String> all = new ArrayList<>(node.setup.flags());
+        all.addAll(flags);
+        node.process = ServerProcess.launch(command, node.setup.withFlags(all));
+        node.process.requireReady(SETTLE_MAX);
+    }
+
+    /** Waits for the end of a member that ends by itself, and says how. */
+    public int awaitEnd(int member) {
+        Integer exit = process(member).awaitExit(SETTLE_MAX);
+        if (exit == null) {
+            throw new IllegalStateException("m" + member + " still runs; its log ends:\n" + process(member).log().tail(10));
+        }
+        nodes.get(member).process = null;
+        return exit;
+    }
+
+    /** Forgets what a member that does not run left behind. */
+    public void wipe(int member) throws IOException {
+        Directories.delete(nodes.get(member).setup.dataDir());
+    }
+
+    /** Ends a member by SIGTERM. */
+    public void stop(int member) {
+        int exit = process(member).stop();
+        nodes.get(member).process = null;
+        if (exit != 0 && exit != 143) {
+            throw new IllegalStateException("member " + member + " ended with " + exit);
+        }
+    }
+
+    /** Ends a member by SIGKILL. */
+    public void kill(int member) {
+        process(member).kill();
+        nodes.get(member).process = null;
+    }
+
+    /** Starts a member again on what it left, by this server, and waits until it serves. */
+    public void start(int member, ServerCommand command) throws StartFailure {
+        Node node = nodes.get(member);
+        node.process = ServerProcess.launch(command, node.setup);
+        node.process.requireReady(SETTLE_MAX);
+    }
+
+    /** Starts all members, none of which runs, and waits until all serve: none does before most of them run. */
+    public void startAll(List<ServerCommand> commands) throws StartFailure {
+        for (int i = 0; i < commands.size(); i++) {
+            Node node = nodes.get(i);
+            node.process = ServerProcess.launch(commands.get(i), node.setup);
+        }
+        for (int i = 0; i < commands.size(); i++) {
+            process(i).requireReady(SETTLE_MAX);
+        }
+    }
+
+    /** Waits until all running members name the same leader, and says which one. */
+    public int awaitLeader() {
+        int[] leader = {-1};
+        Waiting.until("one leader that all members know", SETTLE_MAX, () -> {
+            Optional<Integer> agreed = leader();
+            agreed.ifPresent(number -> leader[0] = number);
+            return agreed.isPresent();
+        });
+        return leader[0];
+    }
+
+    private Optional<Integer> leader() {
+        long leaderId = 0;
+        int number = -1;
+        for (int i = 0; i < nodes.size(); i++) {
+            if (nodes.get(i).process == null) {
+                continue;
+            }
+            if (!(client(i).status() instanceof Answer.Done<StatusResponse>(StatusResponse status)) || status.getLeader() == 0) {
+                return Optional.empty();
+            }
+            if (leaderId != 0 && leaderId != status.getLeader()) {
+                return Optional.empty();
+            }
+            leaderId = status.getLeader();
+            if (leaderId == status.getHeader().getMemberId()) {
+                number = i;
+            }
+        }
+        return number < 0 ? Optional.empty() : Optional.of(number);
+    }
+
+    /** Waits until all running members are at one revision with one hash; nobody may write meanwhile. */
+    public long awaitEqualHashes() {
+        long[] hash = {0};
+        Waiting.until("equal hashes on all members: " + hashes(), SETTLE_MAX, () -> {
+            Map<String, String> all = hashes();
+            hash[0] = all.isEmpty() ? 0 : all.values().iterator().next().hashCode();
+            return all.values().stream().distinct().count() == 1 && !all.containsValue("");
+        });
+        return hash[0];
+    }
+
+    /** Revision and hash of each running member, empty for one that gives none. */
+    public Map<String, String> hashes() {
+        Map<String, String> all = new TreeMap<>();
+        for (int i = 0; i < nodes.size(); i++) {
+            if (nodes.get(i).process != null) {
+                all.put("m" + i, client(i).hashKv(0) instanceof Answer.Done<HashKVResponse>(HashKVResponse h)
+                        ? h.getHeader().getRevision() + "/" + h.getHash() + "/" + h.getCompactRevision()
+                        : "");
+            }
+        }
+        return all;
+    }
+
+    @Override
+    public void close() {
+        for (Node node : nodes) {
+            if (node.process != null) {
+                node.process.close();
+            }
+            node.client.close();
+        }
+    }
+}

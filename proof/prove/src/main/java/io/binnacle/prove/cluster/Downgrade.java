@@ -1,0 +1,50 @@
+package io.binnacle.prove.cluster;
+
+import io.binnacle.api.etcdserverpb.DowngradeRequest;
+import io.binnacle.api.etcdserverpb.DowngradeResponse;
+import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.process.ServerLog;
+import io.binnacle.prove.process.Waiting;
+import java.time.Duration;
+import java.util.List;
+
+/** The steps before servers of 3.7 may hand their directories to etcd 3.6. Any thread. */
+public final class Downgrade {
+    private static final Duration STEP_MAX = Duration.ofSeconds(30);
+
+    private Downgrade() {}
+
+    /** Asks the cluster for it, through any member. */
+    public static void enable(EtcdClient client) {
+        DowngradeRequest enable = DowngradeRequest.newBuilder()
+                .setAction(DowngradeRequest.DowngradeAction.ENABLE)
+                .setVersion("3.6")
+                .build();
+        client.call("/etcdserverpb.Maintenance/Downgrade", enable, DowngradeResponse.parser()).orThrow();
+    }
+
+    /**
+     * Waits until a member's directory can be handed over: its storage version fell, and a snapshot holds all that came before, since 3.6
+     * refuses entries of 3.7.
+     */
+    public static void awaitReady(EtcdClient client, ServerLog log) {
+        awaitStorageVersion(client, "3.6.0");
+        Waiting.until("a snapshot after the lower cluster version", STEP_MAX, () -> {
+            List<String> lines = log.lines();
+            return lastWith(lines, "saved snapshot to disk") > lastWith(lines, "updated cluster version");
+        });
+    }
+
+    private static int lastWith(List<String> lines, String text) {
+        int at = lines.size() - 1;
+        while (at >= 0 && !lines.get(at).contains(text)) {
+            at--;
+        }
+        return at;
+    }
+
+    /** Waits until a member says this storage version. */
+    public static void awaitStorageVersion(EtcdClient client, String version) {
+        Waiting.until("storage version " + version, STEP_MAX, () -> client.status().orThrow().getStorageVersion().equals(version));
+    }
+}

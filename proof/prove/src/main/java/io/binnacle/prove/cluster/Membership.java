@@ -1,0 +1,102 @@
+package io.binnacle.prove.cluster;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.binnacle.prove.process.RealEtcd;
+import io.binnacle.prove.process.ToolRun;
+import io.binnacle.prove.process.Waiting;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Who belongs to a cluster, asked and changed by real {@code etcdctl}. One thread. */
+final class Membership {
+    private static final JsonMapper JSON = JsonMapper.builder().build();
+    private static final Pattern INITIAL_CLUSTER = Pattern.compile("ETCD_INITIAL_CLUSTER=\"([^\"]*)\"");
+    private static final Duration CHANGE_MAX = Duration.ofSeconds(40);
+
+    private final Cluster cluster;
+    private final RealEtcd tools;
+
+    Membership(Cluster cluster, RealEtcd tools) {
+        this.cluster = cluster;
+        this.tools = tools;
+    }
+
+    /** Runs {@code etcdctl} against one member. */
+    ToolRun ctl(int through, String... words) {
+        List<String> command = new ArrayList<>(List.of(tools.ctl(), "--endpoints=" + cluster.address(through)));
+        command.addAll(List.of(words));
+        return ToolRun.of(command);
+    }
+
+    /** Repeats a change while the cluster says that it is not yet sure of its members. */
+    private String change(int through, String... words) {
+        ToolRun[] last = new ToolRun[1];
+        Waiting.until("etcdctl " + String.join(" ", words), CHANGE_MAX, () -> {
+            last[0] = ctl(through, words);
+            String error = last[0].stderr();
+            boolean later = error.contains("unhealthy cluster") || error.contains("not enough started members")
+                    || error.contains("in sync with leader") || error.contains("too many learner members")
+                    || error.contains("leader changed") || error.contains("request timed out");
+            if (last[0].exit() != 0 && later) {
+                Waiting.pause(Duration.ofMillis(200));
+            }
+            return last[0].exit() == 0 || !later;
+        });
+        return last[0].output();
+    }
+
+    /** Adds a member; what it is to be told of the cluster. */
+    String add(int through, int member, boolean learner) {
+        List<String> words = new ArrayList<>(List.of("member", "add", "m" + member, "--peer-urls=" + cluster.peerUrl(member)));
+        if (learner) {
+            words.add("--learner");
+        }
+        String output = change(through, words.toArray(String[]::new));
+        Matcher found = INITIAL_CLUSTER.matcher(output);
+        if (!found.find()) {
+            throw new IllegalStateException("no ETCD_INITIAL_CLUSTER in: " + output);
+        }
+        return found.group(1);
+    }
+
+    void promote(int through, int member) {
+        change(through, "member", "promote", id(through, member));
+    }
+
+    void remove(int through, int member) {
+        change(through, "member", "remove", id(through, member));
+    }
+
+    void update(int through, int member, String peerUrl) {
+        change(through, "member", "update", id(through, member), "--peer-urls=" + peerUrl);
+    }
+
+    void moveLeader(int leader, int to) {
+        change(leader, "move-leader", id(leader, to));
+    }
+
+    /** The members as this one lists them. */
+    List<JsonNode> list(int through) {
+        String json = ctl(through, "member", "list", "-w", "json").output();
+        try {
+            List<JsonNode> members = new ArrayList<>();
+            JSON.readTree(json).path("members").forEach(members::add);
+            return members;
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("no JSON: " + json, e);
+        }
+    }
+
+    /** The id of a member in hexadecimal, by its name. */
+    String id(int through, int member) {
+        Optional<JsonNode> found = list(through).stream().filter(node -> node.path("name").asText().equals("m" + member)).findFirst();
+        JsonNode node = found.orElseThrow(() -> new IllegalStateException("no m" + member));
+        return Long.toHexString(node.path("ID").bigIntegerValue().longValue());
+    }
+}

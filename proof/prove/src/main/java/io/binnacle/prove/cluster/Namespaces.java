@@ -1,0 +1,156 @@
+package io.binnacle.prove.cluster;
+
+import io.binnacle.prove.process.ServerCommand;
+import io.binnacle.prove.process.ToolRun;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Network namespaces on one bridge, so that the way from one member to another can be cut, in either direction alone, while clients
+ * outside reach all of them. Needs root, {@code ip} and {@code tc}. One thread.
+ */
+public final class Namespaces implements AutoCloseable {
+    private static final Pattern DROPPED = Pattern.compile("dropped (\\d+)");
+
+    private final String prefix = "bn" + ProcessHandle.current().pid() % 100_000;
+    private final String subnet;
+    private final int size;
+
+    private Namespaces(int size) {
+        this.size = size;
+        this.subnet = "10.231." + ProcessHandle.current().pid() % 250 + ".";
+    }
+
+    /** Makes namespaces; empty where this machine does not allow it. */
+    public static Optional<Namespaces> create(int size) {
+        Namespaces made = new Namespaces(size);
+        try {
+            made.run("ip", "link", "add", made.bridge(), "type", "bridge");
+            made.run("ip", "addr", "add", made.subnet + "254/24", "dev", made.bridge());
+            made.run("ip", "link", "set", made.bridge(), "up");
+            for (int i = 0; i < size; i++) {
+                made.add(i);
+            }
+            return Optional.of(made);
+        } catch (IllegalStateException | java.io.UncheckedIOException notAllowed) {
+            made.close();
+            return Optional.empty();
+        }
+    }
+
+    private void add(int number) {
+        String outside = outside(number);
+        run("ip", "netns", "add", name(number));
+        run("ip", "link", "add", outside, "type", "veth", "peer", "name", "eth0", "netns", name(number));
+        run("ip", "link", "set", outside, "master", bridge());
+        run("ip", "link", "set", outside, "up");
+        inside(number, "ip", "addr", "add", host(number) + "/24", "dev", "eth0");
+        inside(number, "ip", "link", "set", "eth0", "up");
+        inside(number, "ip", "link", "set", "lo", "up");
+    }
+
+    private String bridge() {
+        return prefix + "br";
+    }
+
+    /** This side's end of the link into a namespace. */
+    private String outside(int number) {
+        return prefix + "v" + number;
+    }
+
+    private String name(int number) {
+        return prefix + "n" + number;
+    }
+
+    /** The address of a namespace. */
+    public String host(int number) {
+        return subnet + (number + 1);
+    }
+
+    /** The addresses of all. */
+    public List<String> hosts() {
+        List<String> hosts = new ArrayList<>();
+        for (int i = 0; i < size; i++) {
+            hosts.add(host(i));
+        }
+        return hosts;
+    }
+
+    /** The same server, started inside a namespace; its process is the server itself. */
+    public ServerCommand inside(int number, ServerCommand command) {
+        List<String> line = new ArrayList<>(List.of("ip", "netns", "exec", name(number)));
+        line.addAll(command.command());
+        return new ServerCommand(command.name(), command.version(), line);
+    }
+
+    /** Drops what one sends to another; the way back stays open, though TCP gets no answers on it. */
+    public void cut(int from, int to) {
+        inside(from, "ip", "route", "add", "blackhole", host(to) + "/32");
+    }
+
+    /** Cuts one off from all others, both ways. */
+    public void isolate(int number) {
+        for (int other = 0; other < size; other++) {
+            if (other != number) {
+                cut(number, other);
+                cut(other, number);
+            }
+        }
+    }
+
+    /**
+     * Makes the way into each so narrow that packets wait for others, and are lost where too many wait. On this side of the link: a sender
+     * whose own queue is full would wait instead.
+     */
+    public void narrow() {
+        for (int number = 0; number < size; number++) {
+            run("tc", "qdisc", "add", "dev", outside(number), "root", "tbf", "rate", "512kbit", "burst", "1600", "limit", "1600");
+        }
+    }
+
+    /** What was lost since the ways were made narrow, in packets. */
+    public long lost() {
+        long lost = 0;
+        for (int number = 0; number < size; number++) {
+            Matcher figure = DROPPED.matcher(ToolRun.of(List.of("tc", "-s", "qdisc", "show", "dev", outside(number))).output());
+            if (figure.find()) lost += Long.parseLong(figure.group(1));
+        }
+        return lost;
+    }
+
+    /** Makes every way wide again. */
+    public void widen() {
+        for (int number = 0; number < size; number++) run("tc", "qdisc", "del", "dev", outside(number), "root");
+    }
+
+    /** Opens every way again. */
+    public void heal() {
+        for (int from = 0; from < size; from++) {
+            for (String route : inside(from, "ip", "route", "show", "type", "blackhole").lines().toList()) {
+                inside(from, "ip", "route", "del", "blackhole", route.replace("blackhole", "").strip());
+            }
+        }
+    }
+
+    private String inside(int number, String... command) {
+        List<String> line = new ArrayList<>(List.of("ip", "netns", "exec", name(number)));
+        line.addAll(List.of(command));
+        return ToolRun.of(line).output();
+    }
+
+    private void run(String... command) {
+        ToolRun.of(List.of(command)).output();
+    }
+
+    /** Removes what there is of them; the servers inside must have ended. */
+    @Override
+    public void close() {
+        for (int i = 0; i < size; i++) {
+            ToolRun.of(List.of("ip", "netns", "del", name(i)));
+        }
+        ToolRun.of(List.of("ip", "link", "del", bridge()));
+    }
+}

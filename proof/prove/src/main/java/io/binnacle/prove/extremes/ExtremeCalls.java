@@ -1,0 +1,117 @@
+package io.binnacle.prove.extremes;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.Descriptors.MethodDescriptor;
+import com.google.protobuf.DynamicMessage;
+import io.binnacle.api.etcdserverpb.RpcProto;
+import io.binnacle.api.health.HealthProto;
+import io.binnacle.api.v3electionpb.V3electionpbProto;
+import io.binnacle.api.v3lockpb.V3lockpbProto;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Calls of every method. Their messages are tamed only as far as two members must be comparable and go on serving: no lease ends during
+ * the run, no id is left to chance, no lock is waited for, a new member has no vote.
+ */
+final class ExtremeCalls {
+    private static final List<FileDescriptor> FILES = List.of(
+            RpcProto.getDescriptor(), V3lockpbProto.getDescriptor(), V3electionpbProto.getDescriptor(), HealthProto.getDescriptor());
+    private static final long TTL_SECONDS_MIN = 100_000;
+    /** Messages that clients of a stream send before they listen. */
+    private static final int STREAMED_MAX = 4;
+    /** Each takes longer than a hundred others. */
+    private static final Set<String> SLOW = Set.of("Defragment", "Snapshot", "UserAdd", "UserChangePassword", "Authenticate", "Downgrade");
+    private static final List<String> FIELDS = List.of("token", "authorization", "hasleader", "client-api-version", "x-forwarded-for", "user-agent-x");
+
+    /** No byte of these may change: members dial URLs, which are to stay on this machine; without a lease one is made by chance; odd alarms end etcd. */
+    private static final Set<String> INTACT = Set.of("MemberAdd", "MemberUpdate", "LeaseGrant", "Lock", "Campaign", "Proclaim", "Resign", "Alarm");
+
+    private final ExtremeValues values;
+    private final List<MethodDescriptor> methods;
+    private int names;
+
+    /**
+     * One call.
+     *
+     * @param method what is called
+     * @param messages what is sent, in turn; one unless the client streams
+     * @param shown the first message, readable
+     * @param metadata header fields
+     */
+    record Request(MethodDescriptor method, List<byte[]> messages, String shown, Map<String, String> metadata) {
+        String path() {
+            return "/" + method.getService().getFullName() + "/" + method.getName();
+        }
+
+        boolean streams() {
+            return method.isServerStreaming() || method.isClientStreaming();
+        }
+    }
+
+    ExtremeCalls(ExtremeValues values) {
+        this.values = values;
+        this.methods = FILES.stream().flatMap(file -> file.getServices().stream()).flatMap(service -> service.getMethods().stream()).toList();
+    }
+
+    List<MethodDescriptor> methods() {
+        return methods;
+    }
+
+    Request next() {
+        MethodDescriptor method = values.any(methods);
+        while (SLOW.contains(method.getName()) && !values.seldom(10)) method = values.any(methods);
+        DynamicMessage first = message(method);
+        List<byte[]> messages = new ArrayList<>(List.of(isIntact(method) ? first.toByteArray() : values.encoded(first)));
+        while (method.isClientStreaming() && messages.size() < STREAMED_MAX && !values.seldom(2)) messages.add(values.encoded(message(method)));
+        Map<String, String> metadata = values.seldom(10) ? Map.of(values.any(FIELDS), printable(values.text())) : Map.of();
+        return new Request(method, messages, first.toString(), metadata);
+    }
+
+    /** What gRPC's own client can send; other bytes come over raw connections. */
+    private static String printable(String text) {
+        String plain = text.replaceAll("[^ -~]", "");
+        return plain.substring(0, Math.min(plain.length(), 4_000));
+    }
+
+    /** Whether its messages have to stay as they are. */
+    static boolean isIntact(MethodDescriptor method) {
+        return INTACT.contains(method.getName());
+    }
+
+    DynamicMessage message(MethodDescriptor method) {
+        return tamed(method.getName(), values.message(method.getInputType()));
+    }
+
+    private DynamicMessage tamed(String method, DynamicMessage message) {
+        Descriptor type = message.getDescriptorForType();
+        return switch (method) {
+            case "LeaseGrant" -> {
+                long ttl = (long) message.getField(type.findFieldByName("TTL"));
+                DynamicMessage lasting = ttl >= TTL_SECONDS_MIN ? message : with(message, "TTL", TTL_SECONDS_MIN);
+                yield notZero(lasting, "ID");
+            }
+            case "MemberAdd" -> with(message, "isLearner", true);
+            case "Lock", "Campaign" -> with(notZero(message, "lease"), "name", ByteString.copyFromUtf8("name" + names++));
+            case "Proclaim", "Resign" -> {
+                FieldDescriptor leader = type.findFieldByName("leader");
+                yield message.hasField(leader) ? with(message, "leader", notZero((DynamicMessage) message.getField(leader), "lease")) : message;
+            }
+            default -> message;
+        };
+    }
+
+    private static DynamicMessage notZero(DynamicMessage message, String field) {
+        return (long) message.getField(message.getDescriptorForType().findFieldByName(field)) == 0 ? with(message, field, 1L) : message;
+    }
+
+    private static DynamicMessage with(DynamicMessage message, String name, Object value) {
+        FieldDescriptor field = message.getDescriptorForType().findFieldByName(name);
+        return message.toBuilder().setField(field, value).build();
+    }
+}

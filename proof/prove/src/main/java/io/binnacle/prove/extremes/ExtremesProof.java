@@ -1,0 +1,122 @@
+package io.binnacle.prove.extremes;
+
+import io.binnacle.prove.client.Facts;
+import io.binnacle.prove.process.ServerCommand;
+import io.binnacle.prove.process.StartFailure;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends odd requests to a member, and the same ones to real etcd where it is given: each is answered in time and none is an internal error,
+ * the member goes on, both take the same ones and hold the same data, and the member starts again on what it has stored. One thread; used
+ * once.
+ */
+public final class ExtremesProof {
+    /** Both start afresh after this number, so that state does not grow without end. */
+    private static final int REQUESTS_PER_MEMBER = 2_000;
+
+    private final ServerCommand tested;
+    private final @Nullable ServerCommand reference;
+    private final Path directory;
+    private final long seed;
+
+    /** {@code directory} must be empty; without a reference nothing is compared. */
+    public ExtremesProof(ServerCommand tested, @Nullable ServerCommand reference, Path directory, long seed) {
+        this.tested = tested;
+        this.reference = reference;
+        this.directory = directory;
+        this.seed = seed;
+    }
+
+    /** Sends that many; the answer is empty, or the first thing that is wrong. */
+    public Optional<String> run(int requests) throws StartFailure {
+        for (int done = 0, round = 0; done < requests; done += REQUESTS_PER_MEMBER, round++) {
+            Optional<String> wrong = round(directory.resolve("round" + round), seed + round, Math.min(REQUESTS_PER_MEMBER, requests - done));
+            if (wrong.isPresent()) return Optional.of("seed " + seed + ", round " + round + ": " + wrong.get());
+        }
+        return Optional.empty();
+    }
+
+    private Optional<String> round(Path data, long roundSeed, int requests) throws StartFailure {
+        List<Target> targets = new ArrayList<>();
+        try {
+            targets.add(new Target(tested, data.resolve("tested")));
+            if (reference != null) targets.add(new Target(reference, data.resolve("reference")));
+            ExtremeValues values = new ExtremeValues(new Random(roundSeed), reference == null);
+            ExtremeCalls calls = new ExtremeCalls(values);
+            ExtremeHttp http = new ExtremeHttp(values, calls);
+            for (int number = 0; number < requests; number++) {
+                Optional<String> wrong = one(targets, values, calls, http);
+                if (wrong.isPresent()) return Optional.of("request " + number + ": " + wrong.get() + lastWords(targets));
+            }
+            return end(targets);
+        } catch (IllegalStateException broken) {
+            return Optional.of(broken.getMessage() + lastWords(targets));
+        } finally {
+            for (Target target : targets) target.close();
+        }
+    }
+
+    private static String lastWords(List<Target> targets) {
+        return targets.stream().map(Target::lastWords).collect(Collectors.joining());
+    }
+
+    /** One request, and what is wrong with the answers. */
+    static Optional<String> one(List<Target> targets, ExtremeValues values, ExtremeCalls calls, ExtremeHttp http) {
+        Target ours = targets.getFirst();
+        if (values.seldom(8)) {
+            byte[] request = http.toPeers();
+            return Optional.ofNullable(ours.peer(request).wrong()).map(why -> why + " to the peer port: " + shown(request));
+        }
+        if (values.seldom(8)) {
+            byte[] request = http.toClients();
+            return Optional.ofNullable(ours.http(request, false).wrong()).map(why -> why + " to " + shown(request));
+        }
+        if (values.seldom(4)) {
+            ExtremeHttp.Json request = http.json(targets.size() > 1);
+            return compared(targets.stream().map(target -> target.http(request.bytes(), !request.streams())).toList(), request.streams(), shown(request.bytes()));
+        }
+        ExtremeCalls.Request request = calls.next();
+        List<Target.Heard> heard = targets.stream().map(target -> target.call(request)).toList();
+        return compared(heard, request.streams(), request.path() + " " + brief(request.shown()) + " " + request.metadata());
+    }
+
+    /** Of a stream only its end is looked at: what comes within a moment is left to chance. */
+    private static Optional<String> compared(List<Target.Heard> heard, boolean stream, String request) {
+        Target.Heard ours = heard.getFirst();
+        if (ours.wrong() != null) return Optional.of(ours.wrong() + " to " + request);
+        if (heard.size() > 1 && !stream && heard.get(1).taken() != ours.taken()) {
+            return Optional.of("answered " + ours.text() + ", etcd " + heard.get(1).text() + ", to " + request);
+        }
+        return Optional.empty();
+    }
+
+    /** Holds the data of both against each other, and starts the tested one again. */
+    private static Optional<String> end(List<Target> targets) throws StartFailure {
+        Target ours = targets.getFirst();
+        targets.forEach(Target::write);
+        Facts before = ours.facts();
+        if (targets.size() > 1) {
+            List<String> differences = targets.get(1).facts().differences(before);
+            if (!differences.isEmpty()) return Optional.of("etcd's data became another here: " + brief(differences.toString()));
+        }
+        ours.restart();
+        List<String> lost = before.differences(ours.facts());
+        return lost.isEmpty() ? Optional.empty() : Optional.of("after a restart " + brief(lost.toString()));
+    }
+
+    static String brief(String text) {
+        String line = text.replaceAll("\\s+", " ");
+        return line.length() < 600 ? line : line.substring(0, 600) + "… (" + line.length() + ")";
+    }
+
+    private static String shown(byte[] request) {
+        return brief(new String(request, StandardCharsets.UTF_8).replace("\r\n", "⏎"));
+    }
+}

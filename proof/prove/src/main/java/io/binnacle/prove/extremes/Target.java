@@ -1,0 +1,208 @@
+package io.binnacle.prove.extremes;
+
+import com.google.protobuf.ByteString;
+import io.binnacle.api.etcdserverpb.AlarmRequest;
+import io.binnacle.api.etcdserverpb.AlarmResponse;
+import io.binnacle.api.etcdserverpb.DowngradeRequest;
+import io.binnacle.api.etcdserverpb.DowngradeResponse;
+import io.binnacle.api.etcdserverpb.MemberListRequest;
+import io.binnacle.api.etcdserverpb.MemberListResponse;
+import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
+import io.binnacle.api.etcdserverpb.MemberRemoveResponse;
+import io.binnacle.api.etcdserverpb.PutRequest;
+import io.binnacle.prove.client.Answer;
+import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.client.Facts;
+import io.binnacle.prove.process.ServerCommand;
+import io.binnacle.prove.process.ServerProcess;
+import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.StartFailure;
+import io.binnacle.prove.wire.OpenCall;
+import io.binnacle.prove.wire.Outcome;
+import io.binnacle.prove.wire.RawCalls;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A member under odd requests. One thread. */
+final class Target implements AutoCloseable {
+    private static final Duration ANSWER_MAX = Duration.ofSeconds(20);
+    /** Streams may have nothing to say. */
+    private static final Duration STREAM_MAX = Duration.ofMillis(50);
+    private static final int STREAMED_MAX = 20;
+    private static final int DEADLINE_EXCEEDED = 4;
+    private static final int INTERNAL = 13;
+    private static final int UNAVAILABLE = 14;
+    private static final int LAST_LINES = 40;
+    private static final Duration SILENCE = Duration.ofMillis(100);
+    private static final int ANSWER_BYTES_MAX = 1 << 20;
+    private static final List<String> FLAGS = List.of("--warning-apply-duration=1ns", "--warning-unary-request-duration=1ns");
+
+    private final ServerSetup setup;
+    private final ServerCommand command;
+    private ServerProcess process;
+    private EtcdClient client;
+    private RawCalls calls;
+
+    /**
+     * What came back.
+     *
+     * @param taken whether the request was carried out
+     * @param text the answer, readable
+     * @param wrong what no server may answer, or null
+     */
+    record Heard(boolean taken, String text, @Nullable String wrong) {}
+
+    Target(ServerCommand command, Path data) throws StartFailure {
+        this.command = command;
+        this.setup = ServerSetup.recorded(data, FLAGS);
+        this.process = ServerProcess.start(command, setup);
+        this.client = new EtcdClient(setup.clientAddress(), "");
+        this.calls = new RawCalls(setup.clientAddress());
+        client.awaitReads();
+    }
+
+    Heard call(ExtremeCalls.Request request) {
+        OpenCall call = calls.open(request.path(), request.metadata(), ANSWER_MAX);
+        request.messages().forEach(call::send);
+        if (!request.method().isClientStreaming()) call.halfClose();
+        Outcome outcome = request.streams() ? streamed(call) : RawCalls.answer(call, ANSWER_MAX);
+        Heard heard = switch (outcome) {
+            case Outcome.Message _ -> new Heard(true, "a message", null);
+            case Outcome.End(int code, String message) -> new Heard(code == 0, code + " " + message,
+                    isFault(code, message) ? "answered " + code + " " + message : null);
+            case Outcome.Silence _ -> new Heard(request.streams(), "nothing", request.streams() ? null : "answered nothing");
+        };
+        if (heard.taken()) undo(request.method().getName());
+        return heard;
+    }
+
+    /** Whether a member that is well does not say so. What cannot be read is an internal error to gRPC as well. */
+    private static boolean isFault(int code, String message) {
+        return code == UNAVAILABLE || code == DEADLINE_EXCEEDED || (code == INTERNAL && !message.contains("unmarshal"));
+    }
+
+    /** The first answer that is not a message, or the last of some. */
+    private static Outcome streamed(OpenCall call) {
+        Outcome outcome = call.receive(STREAM_MAX);
+        for (int more = 0; more < STREAMED_MAX && outcome instanceof Outcome.Message; more++) {
+            Outcome next = call.receive(STREAM_MAX);
+            if (next instanceof Outcome.Silence) break;
+            outcome = next;
+        }
+        call.cancel();
+        return outcome;
+    }
+
+    /** Takes back what would make the member refuse what comes next. */
+    private void undo(String method) {
+        switch (method) {
+            case "MemberAdd" -> {
+                MemberListResponse all = client.call("/etcdserverpb.Cluster/MemberList", MemberListRequest.getDefaultInstance(), MemberListResponse.parser()).orThrow();
+                all.getMembersList().stream().filter(member -> member.getID() != all.getHeader().getMemberId()).forEach(member ->
+                        client.call("/etcdserverpb.Cluster/MemberRemove", MemberRemoveRequest.newBuilder().setID(member.getID()).build(), MemberRemoveResponse.parser()).orThrow());
+            }
+            case "Alarm" -> {
+                AlarmResponse raised = client.call("/etcdserverpb.Maintenance/Alarm", AlarmRequest.getDefaultInstance(), AlarmResponse.parser()).orThrow();
+                raised.getAlarmsList().forEach(alarm -> client.call("/etcdserverpb.Maintenance/Alarm", AlarmRequest.newBuilder()
+                        .setAction(AlarmRequest.AlarmAction.DEACTIVATE).setAlarmValue(alarm.getAlarmValue()).setMemberID(alarm.getMemberID()).build(),
+                        AlarmResponse.parser()).orThrow());
+            }
+            case "Downgrade" -> {
+                Answer<DowngradeResponse> _ = client.call("/etcdserverpb.Maintenance/Downgrade",
+                        DowngradeRequest.newBuilder().setAction(DowngradeRequest.DowngradeAction.CANCEL).build(), DowngradeResponse.parser());
+            }
+            default -> {}
+        }
+    }
+
+    /** Over HTTP to the client port; with {@code patient} it waits for the answer of a method that has one. */
+    Heard http(byte[] request, boolean patient) {
+        Heard heard = raw(setup.clientPort(), request, patient ? ANSWER_MAX : SILENCE);
+        String text = new String(request, 0, Math.min(request.length, 100), StandardCharsets.ISO_8859_1);
+        if (text.contains("member/add")) undo("MemberAdd");
+        if (text.contains("alarm")) undo("Alarm");
+        if (text.contains("downgrade")) undo("Downgrade");
+        return heard;
+    }
+
+    Heard peer(byte[] request) {
+        return raw(setup.peerPort(), request, SILENCE);
+    }
+
+    /** Sends a request on a connection of its own, waits for an answer a moment, then says that no more will come; the server must close. */
+    private Heard raw(int port, byte[] request, Duration silence) {
+        ByteArrayOutputStream answer = new ByteArrayOutputStream();
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            socket.setSoTimeout((int) silence.toMillis());
+            try {
+                socket.getOutputStream().write(request);
+            } catch (IOException closedByServer) {
+                // it has seen enough; what it said is read below
+            }
+            if (!read(socket, answer)) {
+                socket.shutdownOutput();
+                socket.setSoTimeout((int) ANSWER_MAX.toMillis());
+                if (!read(socket, answer)) return new Heard(false, "nothing", "left the connection open after an answer of " + answer.size() + " bytes");
+            }
+        } catch (IOException reset) {
+            if (answer.size() == 0) return new Heard(false, "a closed connection", process.exit() == null ? null : "the process ended");
+        }
+        String text = answer.toString(StandardCharsets.UTF_8);
+        String status = text.length() > 12 ? text.substring(9, 12) : text;
+        return new Heard(status.startsWith("2"), ExtremesProof.brief(text), status.equals("500") && text.contains("internal") ? "answered " + ExtremesProof.brief(text) : null);
+    }
+
+    /** Whether the connection has ended. */
+    private static boolean read(Socket socket, ByteArrayOutputStream answer) throws IOException {
+        byte[] buffer = new byte[16_384];
+        InputStream in = socket.getInputStream();
+        try {
+            for (int got = in.read(buffer); got >= 0; got = in.read(buffer)) {
+                if (answer.size() < ANSWER_BYTES_MAX) answer.write(buffer, 0, got);
+            }
+            return true;
+        } catch (SocketTimeoutException silent) {
+            return false;
+        }
+    }
+
+    /** What it said last if it has ended; else empty. */
+    String lastWords() {
+        return process.exit() == null ? "" : " – the process has ended: " + process.log().tail(LAST_LINES);
+    }
+
+    /** Makes a revision that was never compacted: of another one it may remember the hash, as it does not after a restart. */
+    void write() {
+        client.put(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("last")).build()).orThrow();
+    }
+
+    Facts facts() {
+        return Facts.of(client);
+    }
+
+    void restart() throws StartFailure {
+        client.close();
+        calls.close();
+        process.stop();
+        process = ServerProcess.start(command, setup);
+        client = new EtcdClient(setup.clientAddress(), "");
+        calls = new RawCalls(setup.clientAddress());
+        client.awaitReads();
+    }
+
+    @Override
+    public void close() {
+        client.close();
+        calls.close();
+        process.close();
+    }
+}

@@ -1,0 +1,141 @@
+package io.binnacle.prove.frames;
+
+import io.binnacle.api.etcdserverpb.StatusResponse;
+import io.binnacle.prove.client.Answer;
+import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.process.ServerCommand;
+import io.binnacle.prove.process.ServerProcess;
+import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.StartFailure;
+import io.binnacle.prove.process.ToolRun;
+import io.binnacle.prove.process.Waiting;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+
+/**
+ * Connections full of damaged frames, one after the other, against one server. Each must be closed by the server once the client has
+ * said its last word; a healthy client must be served all along; no error may be logged; at the end the server must come to rest, and,
+ * where it is a JVM, have leaked no buffer (Netty's detector at PARANOID, after a garbage collection). One thread; used once.
+ */
+public final class FramesProof {
+    private static final int FRAMES_PER_CONNECTION = 200;
+    private static final int CONNECTIONS_BETWEEN_PROBES = 25;
+    private static final int PROBES_AFTER_COLLECTION = 300; // the detector speaks when it makes new buffers
+    private static final Duration CLOSE_MAX = Duration.ofSeconds(20);
+    private static final Duration REST_MAX = Duration.ofSeconds(60);
+    private static final Duration REST_WINDOW = Duration.ofMillis(500);
+    private static final Duration REST_CPU_MAX = Duration.ofMillis(100);
+
+    private final ServerCommand command;
+    private final ServerSetup setup;
+    private final long seed;
+    private final boolean jvm;
+
+    /** {@code directory} must be empty. */
+    public FramesProof(ServerCommand command, Path directory, long seed) {
+        this.jvm = !command.name().startsWith("etcd");
+        this.command = jvm ? watched(command) : command;
+        this.setup = ServerSetup.recorded(directory.resolve("data"), List.of());
+        this.seed = seed;
+    }
+
+    private static ServerCommand watched(ServerCommand command) {
+        List<String> line = new ArrayList<>(
+                List.of("env", "BINNACLE_AOT=off", "BINNACLE_JAVA_OPTS=-Dio.netty.leakDetection.level=paranoid"));
+        line.addAll(command.command());
+        return new ServerCommand(command.name(), command.version(), line);
+    }
+
+    /** Sends that many frames; the answer is empty, or what the server did wrong. */
+    public Optional<String> run(int frames) throws StartFailure {
+        Random random = new Random(seed);
+        try (ServerProcess server = ServerProcess.start(command, setup);
+                EtcdClient healthy = new EtcdClient(setup.clientAddress(), "")) {
+            healthy.awaitReads();
+            for (int done = 0, connections = 0; done < frames; done += FRAMES_PER_CONNECTION) {
+                connection(new FrameWriter(random).connection(FRAMES_PER_CONNECTION), done);
+                if (++connections % CONNECTIONS_BETWEEN_PROBES == 0) {
+                    probe(healthy);
+                }
+            }
+            atRest(server);
+            if (jvm) {
+                noLeak(server, healthy);
+            }
+            Optional<String> error = server.log().lines().stream()
+                    .filter(line -> jvm && (line.contains("LEAK") || line.contains("\"level\":\"error\"") || line.contains("xception")))
+                    .findFirst();
+            server.stop();
+            return error.map(line -> "it logged " + line);
+        } catch (IllegalStateException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void connection(byte[] bytes, int number) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), setup.clientPort())) {
+            socket.setSoTimeout((int) CLOSE_MAX.toMillis());
+            Thread reader = Thread.ofVirtual().start(() -> drain(socket));
+            try {
+                socket.getOutputStream().write(bytes);
+                socket.shutdownOutput();
+            } catch (IOException closedByServer) {
+                // what damage earns; the reader sees the end
+            }
+            if (!reader.join(CLOSE_MAX)) {
+                throw new IllegalStateException("the connection from frame " + number + " on is still open after " + CLOSE_MAX);
+            }
+        } catch (IOException e) {
+            throw new IllegalStateException("no connection at frame " + number, e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted", e);
+        }
+    }
+
+    private static void drain(Socket socket) {
+        byte[] buffer = new byte[65_536];
+        try {
+            int got = 0;
+            while (got >= 0) {
+                got = socket.getInputStream().read(buffer);
+            }
+        } catch (IOException closed) {
+            // a reset is an end too
+        }
+    }
+
+    private static void probe(EtcdClient healthy) {
+        Answer<StatusResponse> status = healthy.status();
+        status.orThrow();
+        healthy.everything();
+    }
+
+    /** A server that nobody asks anything uses next to no processor time; one in a dead loop never comes to that. */
+    private static void atRest(ServerProcess server) {
+        Waiting.until("rest after the last frame", REST_MAX, () -> {
+            Duration before = cpu(server);
+            Waiting.pause(REST_WINDOW);
+            return cpu(server).minus(before).compareTo(REST_CPU_MAX) < 0;
+        });
+    }
+
+    private static Duration cpu(ServerProcess server) {
+        return ProcessHandle.of(server.pid()).flatMap(handle -> handle.info().totalCpuDuration()).orElseThrow();
+    }
+
+    private static void noLeak(ServerProcess server, EtcdClient healthy) {
+        String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+        ToolRun.of(List.of(jcmd, Long.toString(server.pid()), "GC.run")).output();
+        for (int i = 0; i < PROBES_AFTER_COLLECTION; i++) {
+            probe(healthy);
+        }
+    }
+}

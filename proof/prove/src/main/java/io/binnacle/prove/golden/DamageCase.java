@@ -1,0 +1,195 @@
+package io.binnacle.prove.golden;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.binnacle.api.etcdserverpb.StatusResponse;
+import io.binnacle.prove.client.Answer;
+import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.process.ServerCommand;
+import io.binnacle.prove.process.ServerProcess;
+import io.binnacle.prove.process.ServerSetup;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A recorded directory, damaged, and what etcd 3.7 did with it. Immutable.
+ *
+ * @param name its name
+ * @param base the undamaged directory's name
+ * @param edits what is done to it
+ * @param expected the recorded outcome
+ */
+public record DamageCase(String name, String base, JsonNode edits, Outcome expected) {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int LINES_KEPT = 200;
+    private static final Duration STUCK = Duration.ofSeconds(12); // as recorded
+    private static final Duration READY_MAX = Duration.ofSeconds(60); // a busy machine is not a stuck server
+
+    /** What a server did. */
+    public sealed interface Outcome {}
+
+    /** It serves, at this revision. */
+    public record Healthy(long revision) implements Outcome {}
+
+    /** It serves, and holds other data than the undamaged directory at this revision. */
+    public record Altered(long revision, List<String> differences) implements Outcome {}
+
+    /** It ended, with these words: of its log, or of them what must be in it. */
+    public record Exited(int code, String words) implements Outcome {}
+
+    /** It neither serves nor ends. */
+    public record Stuck() implements Outcome {}
+
+    /** All cases of a file. */
+    public static List<DamageCase> readAll(Path file) throws IOException {
+        List<DamageCase> cases = new ArrayList<>();
+        for (JsonNode one : JSON.readTree(Files.readAllBytes(file))) {
+            JsonNode etcd = one.path("etcd 3.7.1");
+            Outcome expected = switch (etcd.path("result").asText()) {
+                case "healthy" -> new Healthy(etcd.path("revision").asLong());
+                case "exited" -> new Exited(etcd.path("exit").asInt(), words(etcd));
+                default -> new Stuck();
+            };
+            cases.add(new DamageCase(one.path("name").asText(), one.path("base").asText(), one.path("edits"), expected));
+        }
+        return cases;
+    }
+
+    /** The reason that etcd gave: the error of its last line, or its panic. */
+    private static String words(JsonNode etcd) {
+        String words = "";
+        for (JsonNode line : etcd.path("log")) {
+            words = line.path("error").asText(words);
+        }
+        String said = words.isEmpty() ? etcd.path("stderr").path(0).asText().replaceFirst("^panic: ", "") : words;
+        return plain(said.replaceFirst(" (0x\\.\\.|\\d{9,})$", "")); // addresses in its memory
+    }
+
+    /** Where etcd gives no reason of its own, or dies of the damage later: what this server must say. */
+    private static final Map<String, String> OUR_WORDS = Map.of(
+            "wal-behind-db", "a part of the log is missing",
+            "segments-last-missing", "a part of the log is missing",
+            "wal-removed", "but there is no log in",
+            "wal-garbage-small-frame-after-end", "no record: field longer than its message: in file",
+            "wal-unknown-record-type", "unexpected block type 9: in file",
+            "db-truncated-to-8192", "file ends at 8192, its meta counts 14 pages",
+            "db-key-root-page-zeroed", "page 9: self identifies as 0",
+            "db-root-page-wrong-flags", "page 10: has unexpected type/flags: 8");
+
+    /**
+     * Whether an outcome is right. Etcd's own exit codes count for etcd alone (a panic is 2, a fatal log line 1); another server may end
+     * with any code but 0, and must name etcd's reason or the one listed for it.
+     */
+    public boolean accepts(Outcome outcome, boolean etcd) {
+        return switch (outcome) {
+            case Healthy _ -> outcome.equals(expected);
+            case Altered _ -> false;
+            case Stuck _ -> expected instanceof Stuck;
+            case Exited(int code, String said) -> switch (expected) {
+                case Healthy _, Altered _ -> false;
+                case Stuck _ -> !etcd && code != 0 && named(said, "");
+                case Exited(int wanted, String words) ->
+                    etcd ? code == wanted && said.contains(words) : code != 0 && named(said, words);
+            };
+        };
+    }
+
+    private boolean named(String said, String etcds) {
+        String ours = OUR_WORDS.getOrDefault(name, etcds);
+        return !ours.isEmpty() && said.contains(ours);
+    }
+
+    /** Restores, damages, starts; {@code target} must not exist. */
+    public Outcome play(Path goldenData, ServerCommand command, Path target, Undamaged undamaged) throws IOException {
+        GoldenDirectory golden = GoldenDirectory.read(goldenData, base);
+        golden.restore(target);
+        for (JsonNode edit : edits) {
+            apply(edit, target);
+        }
+        ServerSetup setup = ServerSetup.continuing(target, golden.memberName(), golden.peerUrl(), List.of());
+        try (ServerProcess server = ServerProcess.launch(command, setup)) {
+            if (server.awaitReady(expected instanceof Stuck ? STUCK : READY_MAX)) {
+                return healthy(setup, server, undamaged);
+            }
+            Integer exit = server.awaitExit(Duration.ofMillis(200));
+            return exit == null ? new Stuck() : new Exited(exit, said(server));
+        }
+    }
+
+    /** The end of the log. */
+    private static String said(ServerProcess server) {
+        return plain(server.log().tail(LINES_KEPT));
+    }
+
+    /** Without the escapes of JSON, and without the hard space that Go's protobuf puts into its errors in some builds. */
+    private static String plain(String text) {
+        return text.replace("\\\"", "\"").replace('\u00a0', ' ');
+    }
+
+    private Outcome healthy(ServerSetup setup, ServerProcess server, Undamaged undamaged) throws IOException {
+        try (EtcdClient client = new EtcdClient(setup.clientAddress(), GoldenCheck.authenticate(setup).token())) {
+            Answer<StatusResponse> status = client.status();
+            Integer exit = server.exit();
+            if (exit != null) {
+                return new Exited(exit, said(server));
+            }
+            if (!(status instanceof Answer.Done<StatusResponse>(StatusResponse s))) {
+                return new Stuck();
+            }
+            Healthy healthy = new Healthy(s.getHeader().getRevision());
+            if (!healthy.equals(expected)) {
+                return healthy;
+            }
+            List<String> differences = undamaged.at(base, healthy.revision()).differences(Contents.at(healthy.revision(), client));
+            return differences.isEmpty() ? healthy : new Altered(healthy.revision(), differences);
+        }
+    }
+
+    private static void apply(JsonNode edit, Path root) throws IOException {
+        Path file = root.resolve(edit.path("file").asText());
+        switch (edit.path("op").asText()) {
+            case "delete" -> Files.deleteIfExists(file);
+            case "create" -> {
+                @Nullable String copied = edit.path("copyOf").textValue();
+                if (copied == null) {
+                    Files.write(file, HexFormat.of().parseHex(edit.path("bytes").asText()));
+                } else {
+                    Files.copy(root.resolve(copied), file);
+                }
+            }
+            default -> change(edit, file);
+        }
+    }
+
+    private static void change(JsonNode edit, Path file) throws IOException {
+        try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
+            switch (edit.path("op").asText()) {
+                case "truncate" -> open.setLength(edit.path("length").asLong());
+                case "zero" -> {
+                    open.seek(edit.path("offset").asLong());
+                    open.write(new byte[edit.path("length").asInt()]);
+                }
+                case "write" -> {
+                    open.seek(edit.path("offset").asLong());
+                    open.write(HexFormat.of().parseHex(edit.path("bytes").asText()));
+                }
+                case "xor" -> {
+                    long offset = edit.path("offset").asLong();
+                    open.seek(offset);
+                    int old = open.read();
+                    open.seek(offset);
+                    open.write(old ^ edit.path("mask").asInt());
+                }
+                default -> throw new IOException("unknown edit " + edit);
+            }
+        }
+    }
+}

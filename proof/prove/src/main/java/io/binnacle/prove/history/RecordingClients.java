@@ -1,0 +1,195 @@
+package io.binnacle.prove.history;
+
+import com.google.protobuf.ByteString;
+import io.binnacle.api.etcdserverpb.Compare;
+import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
+import io.binnacle.api.etcdserverpb.PutRequest;
+import io.binnacle.api.etcdserverpb.RangeRequest;
+import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.api.etcdserverpb.RequestOp;
+import io.binnacle.api.etcdserverpb.TxnRequest;
+import io.binnacle.api.mvccpb.KeyValue;
+import io.binnacle.prove.client.Answer;
+import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.history.Operation.Input;
+import io.binnacle.prove.history.Operation.Output;
+import io.binnacle.prove.process.Waiting;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Random;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/**
+ * Concurrent clients that write down all they do. Started and stopped by one thread; each client has a virtual thread of its own. Those of
+ * one server end by themselves when its calls begin to fail; those of a cluster go on, each with the member it began with.
+ */
+public final class RecordingClients {
+    private static final int KEYS = 8;
+    private static final int OPERATIONS_MAX = 200_000;
+    private static final int REFUSALS_MAX = 100;
+    private static final Pattern EVENT = Pattern.compile("k[0-9]( deleted|=.*)");
+
+    private final List<EtcdClient> members;
+    private final Duration pace;
+    private final boolean lasting;
+    private final Queue<String> refusals = new ConcurrentLinkedQueue<>();
+    private final List<Operation> history = Collections.synchronizedList(new ArrayList<>());
+    private final List<Thread> threads = new ArrayList<>();
+    private volatile boolean stopping;
+
+    /** All share one connection, and none pauses. */
+    public RecordingClients(EtcdClient client) {
+        this(List.of(client), Duration.ZERO, false);
+    }
+
+    /** Clients of a cluster, of each member as many as of the next; each pauses for {@code pace} between its requests. */
+    public static RecordingClients ofCluster(List<EtcdClient> members, Duration pace) {
+        return new RecordingClients(members, pace, true);
+    }
+
+    private RecordingClients(List<EtcdClient> members, Duration pace, boolean lasting) {
+        this.members = List.copyOf(members);
+        this.pace = pace;
+        this.lasting = lasting;
+    }
+
+    /** Starts clients; each draws its requests from a seed of its own. */
+    public void start(int clients, long seed) {
+        for (int i = 0; i < clients; i++) {
+            int number = i;
+            threads.add(Thread.ofVirtual().start(() -> work(number, members.get(number % members.size()), new Random(seed * 1000 + number))));
+        }
+    }
+
+    /** How many operations were recorded so far. */
+    public int recorded() {
+        return history.size();
+    }
+
+    /** What clients of a cluster were refused; nothing that they ask for may be. */
+    public List<String> refusals() {
+        return List.copyOf(refusals);
+    }
+
+    /** Whether an event, as {@link WatchFollower} tells it, is of a key that these clients use. */
+    static boolean isEvent(String event) {
+        return EVENT.matcher(event).matches();
+    }
+
+    /** Waits for the clients to end, within a second or so of the server's death or of this call, and gives what they wrote down. */
+    public List<Operation> stop() {
+        stopping = true;
+        for (Thread thread : threads) {
+            try {
+                thread.join();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new IllegalStateException("interrupted", e);
+            }
+        }
+        return List.copyOf(history);
+    }
+
+    /** What the store holds now, read at once and linearizably. */
+    public static Store store(EtcdClient client) {
+        RangeResponse all = client.everything();
+        Map<String, Store.Entry> entries = new HashMap<>();
+        all.getKvsList().forEach(kv ->
+                entries.put(kv.getKey().toStringUtf8(), new Store.Entry(kv.getValue().toStringUtf8(), kv.getModRevision())));
+        return new Store(all.getHeader().getRevision(), entries);
+    }
+
+    /** A store that was read after all else, as operations: a read of each key that anybody touched. */
+    public static List<Operation> asReads(Store store, long callNanos, long returnNanos) {
+        List<Operation> reads = new ArrayList<>();
+        for (int i = 0; i < KEYS; i++) {
+            Store.Entry entry = store.entries().get("k" + i);
+            Output output = entry == null
+                    ? new Output(store.revision(), null, 0, false)
+                    : new Output(store.revision(), entry.value(), entry.modRevision(), false);
+            reads.add(new Operation(-1 - i, new Operation.Get("k" + i), output, callNanos, returnNanos));
+        }
+        return reads;
+    }
+
+    private void work(int number, EtcdClient client, Random random) {
+        long lastModRevision = 0;
+        for (int made = 0; !stopping && history.size() < OPERATIONS_MAX; made++) {
+            String key = "k" + random.nextInt(KEYS);
+            String value = number + "-" + made + "-" + random.nextInt();
+            int dice = random.nextInt(10);
+            Input input = dice < 4 ? new Operation.Put(key, value)
+                    : dice < 7 ? new Operation.Get(key)
+                    : dice < 8 ? new Operation.Delete(key)
+                    : new Operation.Swap(key, lastModRevision, value);
+            long call = System.nanoTime();
+            Answer<Output> answer = make(client, input);
+            long end = System.nanoTime();
+            switch (answer) {
+                case Answer.Done<Output>(Output output) -> {
+                    lastModRevision = output.modRevision();
+                    history.add(new Operation(number, input, output, call, end));
+                }
+                case Answer.Failed<Output> failed -> {
+                    if (failed.unknownOutcome()) {
+                        history.add(new Operation(number, input, null, call, Long.MAX_VALUE));
+                    } else if (refusals.size() < REFUSALS_MAX) {
+                        refusals.add(input + ": " + failed.code() + " " + failed.message());
+                    }
+                    if (!lasting) {
+                        return; // the server is gone or refuses: either way this client is done
+                    }
+                }
+            }
+            Waiting.pause(pace);
+        }
+    }
+
+    private static Answer<Output> make(EtcdClient client, Input input) {
+        return switch (input) {
+            case Operation.Put(String key, String value) ->
+                map(client.put(put(key, value)), r -> new Output(r.getHeader().getRevision(), null, 0, true));
+            case Operation.Delete(String key) -> map(
+                    client.delete(DeleteRangeRequest.newBuilder().setKey(bytes(key)).build()),
+                    r -> new Output(r.getHeader().getRevision(), null, 0, r.getDeleted() > 0));
+            case Operation.Get(String key) -> map(client.range(RangeRequest.newBuilder().setKey(bytes(key)).build()), r -> {
+                if (r.getKvsCount() == 0) {
+                    return new Output(r.getHeader().getRevision(), null, 0, false);
+                }
+                KeyValue kv = r.getKvs(0);
+                return new Output(r.getHeader().getRevision(), kv.getValue().toStringUtf8(), kv.getModRevision(), false);
+            });
+            case Operation.Swap(String key, long expected, String value) ->
+                map(client.txn(swap(key, expected, value)), r -> new Output(r.getHeader().getRevision(), null, 0, r.getSucceeded()));
+        };
+    }
+
+    private static PutRequest put(String key, String value) {
+        return PutRequest.newBuilder().setKey(bytes(key)).setValue(ByteString.copyFromUtf8(value)).build();
+    }
+
+    private static TxnRequest swap(String key, long expected, String value) {
+        return TxnRequest.newBuilder()
+                .addCompare(Compare.newBuilder().setKey(bytes(key)).setTarget(Compare.CompareTarget.MOD).setModRevision(expected))
+                .addSuccess(RequestOp.newBuilder().setRequestPut(put(key, value)))
+                .build();
+    }
+
+    private static ByteString bytes(String key) {
+        return ByteString.copyFromUtf8(key);
+    }
+
+    private static <T> Answer<Output> map(Answer<T> answer, Function<T, Output> output) {
+        return switch (answer) {
+            case Answer.Done<T>(T response) -> new Answer.Done<>(output.apply(response));
+            case Answer.Failed<T>(int code, String message) -> new Answer.Failed<>(code, message);
+        };
+    }
+}

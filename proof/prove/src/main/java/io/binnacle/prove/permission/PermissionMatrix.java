@@ -1,0 +1,197 @@
+package io.binnacle.prove.permission;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import io.binnacle.api.authpb.Permission;
+import io.binnacle.api.etcdserverpb.AuthDisableRequest;
+import io.binnacle.api.etcdserverpb.AuthDisableResponse;
+import io.binnacle.api.etcdserverpb.AuthEnableRequest;
+import io.binnacle.api.etcdserverpb.AuthEnableResponse;
+import io.binnacle.api.etcdserverpb.AuthRoleAddRequest;
+import io.binnacle.api.etcdserverpb.AuthRoleAddResponse;
+import io.binnacle.api.etcdserverpb.AuthRoleGrantPermissionRequest;
+import io.binnacle.api.etcdserverpb.AuthRoleGrantPermissionResponse;
+import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
+import io.binnacle.api.etcdserverpb.AuthUserAddResponse;
+import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
+import io.binnacle.api.etcdserverpb.AuthUserGrantRoleResponse;
+import io.binnacle.api.etcdserverpb.AuthenticateRequest;
+import io.binnacle.api.etcdserverpb.AuthenticateResponse;
+import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
+import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
+import io.binnacle.api.etcdserverpb.PutRequest;
+import io.binnacle.api.etcdserverpb.WatchResponse;
+import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.process.ServerCommand;
+import io.binnacle.prove.process.ServerProcess;
+import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.StartFailure;
+import io.binnacle.prove.wire.OpenCall;
+import io.binnacle.prove.wire.Outcome;
+import io.binnacle.prove.wire.RawCalls;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Asks everything of a fresh member as everybody: nobody, with wrong tokens, users of several rights, an administrator;
+ * then with authentication switched off. What two servers answer can be compared line by line. One thread.
+ */
+public final class PermissionMatrix {
+    private static final Duration ANSWER_MAX = Duration.ofSeconds(15);
+    /** After which a stream without an answer counts as silent. */
+    private static final Duration SILENT_AFTER = Duration.ofMillis(400);
+
+    private final String address;
+    private final Map<String, String> answers = new LinkedHashMap<>();
+
+    private PermissionMatrix(String address) {
+        this.address = address;
+    }
+
+    /**
+     * The answers of a server by caller and request, in the order in which they were asked for.
+     *
+     * @param directory for its data; empty
+     * @param flags further ones, such as for tokens
+     */
+    public static Map<String, String> of(ServerCommand command, Path directory, List<String> flags) throws StartFailure {
+        ServerSetup setup = ServerSetup.recorded(directory.resolve("data"), flags);
+        try (ServerProcess server = ServerProcess.start(command, setup)) {
+            PermissionMatrix matrix = new PermissionMatrix(setup.clientAddress());
+            matrix.run();
+            server.stop();
+            return matrix.answers;
+        }
+    }
+
+    private void run() {
+        try (EtcdClient anybody = new EtcdClient(address, "")) {
+            anybody.awaitReads();
+            prepare(anybody);
+            String aged = login(anybody, "both");
+            change(anybody);
+            askAll("nobody", Map.of());
+            askAll("a wrong token", Map.of("token", "abc"));
+            askAll("a token of nobody's", Map.of("token", "abcdefghijklmnop.1"));
+            askAll("a user without roles", token(login(anybody, "none")));
+            askAll("who may read", Map.of("authorization", "Bearer " + login(anybody, "reader")));
+            askAll("who may write", token(login(anybody, "writer")));
+            askAll("who may both", token(login(anybody, "both")));
+            askAll("who logged in before a change", token(aged));
+            String root = login(anybody, "root");
+            askAll("root", token(root));
+            try (EtcdClient administrator = new EtcdClient(address, root)) {
+                administrator.call("/etcdserverpb.Auth/AuthDisable", AuthDisableRequest.getDefaultInstance(), AuthDisableResponse.parser())
+                        .orThrow();
+            }
+            anybody.call("/etcdserverpb.KV/Put", PutRequest.newBuilder().setKey(Requests.bytes("after")).build(), AuthDisableResponse.parser());
+            askAll("anybody, authentication being off", Map.of("token", "abc"));
+        }
+    }
+
+    private static Map<String, String> token(String token) {
+        return Map.of("token", token);
+    }
+
+    private static void prepare(EtcdClient client) {
+        for (long lease : new long[] {Requests.OWN_LEASE, Requests.FOREIGN_LEASE}) {
+            client.call("/etcdserverpb.Lease/LeaseGrant", LeaseGrantRequest.newBuilder().setID(lease).setTTL(100_000).build(),
+                    LeaseGrantResponse.parser()).orThrow();
+        }
+        client.put(put("a1", 0)).orThrow();
+        client.put(put("a2", Requests.OWN_LEASE)).orThrow();
+        client.put(put("z1", 0)).orThrow();
+        client.put(put("z2", Requests.FOREIGN_LEASE)).orThrow();
+        role(client, "r", Permission.Type.READ);
+        role(client, "w", Permission.Type.WRITE);
+        user(client, "root", "root");
+        user(client, "none");
+        user(client, "reader", "r");
+        user(client, "writer", "w");
+        user(client, "both", "r", "w");
+        client.call("/etcdserverpb.Auth/AuthEnable", AuthEnableRequest.getDefaultInstance(), AuthEnableResponse.parser()).orThrow();
+    }
+
+    private static PutRequest put(String key, long lease) {
+        return PutRequest.newBuilder().setKey(Requests.bytes(key)).setValue(Requests.bytes("v")).setLease(lease).build();
+    }
+
+    private static void role(EtcdClient client, String name, Permission.Type type) {
+        client.call("/etcdserverpb.Auth/RoleAdd", AuthRoleAddRequest.newBuilder().setName(name).build(), AuthRoleAddResponse.parser())
+                .orThrow();
+        ByteString from = Requests.bytes("a");
+        client.call("/etcdserverpb.Auth/RoleGrantPermission", AuthRoleGrantPermissionRequest.newBuilder().setName(name)
+                .setPerm(Permission.newBuilder().setPermType(type).setKey(from).setRangeEnd(Requests.bytes("b"))).build(),
+                AuthRoleGrantPermissionResponse.parser()).orThrow();
+    }
+
+    /** A user whose password is the name's first letter. */
+    private static void user(EtcdClient client, String name, String... roles) {
+        client.call("/etcdserverpb.Auth/UserAdd", AuthUserAddRequest.newBuilder().setName(name).setPassword(name.substring(0, 1)).build(),
+                AuthUserAddResponse.parser()).orThrow();
+        for (String role : roles) {
+            client.call("/etcdserverpb.Auth/UserGrantRole", AuthUserGrantRoleRequest.newBuilder().setUser(name).setRole(role).build(),
+                    AuthUserGrantRoleResponse.parser()).orThrow();
+        }
+    }
+
+    private void change(EtcdClient anybody) {
+        try (EtcdClient administrator = new EtcdClient(address, login(anybody, "root"))) {
+            user(administrator, "late");
+        }
+    }
+
+    private static String login(EtcdClient client, String name) {
+        return client.call("/etcdserverpb.Auth/Authenticate",
+                AuthenticateRequest.newBuilder().setName(name).setPassword(name.substring(0, 1)).build(),
+                AuthenticateResponse.parser()).orThrow().getToken();
+    }
+
+    private void askAll(String caller, Map<String, String> metadata) {
+        try (RawCalls calls = new RawCalls(address)) {
+            for (Request request : Requests.all()) {
+                answers.put(caller + " | " + request.name(), ask(calls, request, metadata));
+            }
+        }
+    }
+
+    private static String ask(RawCalls calls, Request request, Map<String, String> metadata) {
+        byte[] message = request.message().toByteArray();
+        if (!request.stays()) return shown(request, calls.unary(request.path(), message, metadata, ANSWER_MAX));
+        OpenCall call = calls.open(request.path(), metadata, ANSWER_MAX);
+        call.send(message);
+        boolean repeated = request.path().endsWith(".Watch/Watch") || request.path().endsWith("KeepAlive");
+        if (!repeated) call.halfClose(); // one message is all that these methods take
+        Outcome first = call.receive(request.path().endsWith("Observe") ? SILENT_AFTER : ANSWER_MAX);
+        call.cancel();
+        return shown(request, first);
+    }
+
+    private static String shown(Request request, Outcome outcome) {
+        return switch (outcome) {
+            case Outcome.End(int code, String message) -> code + " " + message;
+            case Outcome.Silence _ -> "silence";
+            case Outcome.Message(byte[] bytes) -> {
+                try {
+                    yield "ok" + detail(request.response().parseFrom(bytes));
+                } catch (InvalidProtocolBufferException e) {
+                    throw new IllegalStateException("a response that is no protobuf", e);
+                }
+            }
+        };
+    }
+
+    /** What must be equal of an answer on any server: the revision, and why a watch was refused. */
+    private static String detail(Message response) {
+        String refused = response instanceof WatchResponse watched && watched.getCanceled() ? " refused: " + watched.getCancelReason() : "";
+        FieldDescriptor header = response.getDescriptorForType().findFieldByName("header");
+        if (header == null || !response.hasField(header)) return refused;
+        Message fields = (Message) response.getField(header);
+        return refused + " at " + fields.getField(fields.getDescriptorForType().findFieldByName("revision"));
+    }
+}

@@ -1,0 +1,85 @@
+package io.binnacle.prove.process;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** A {@code grpc-proxy} in front of a member. One thread uses it. */
+public final class ProxyProcess implements AutoCloseable {
+    private static final long READY_SECONDS_MAX = 180; // a busy machine is not a stuck proxy
+    private static final long STOP_SECONDS_MAX = 30;
+
+    private final Process process;
+    private final String address;
+
+    private ProxyProcess(Process process, String address) {
+        this.process = process;
+        this.address = address;
+    }
+
+    /**
+     * Starts one and waits until it serves.
+     *
+     * @param member {@code host:port} of the member
+     * @throws StartFailure if it ends or is silent for too long instead
+     */
+    public static ProxyProcess start(ServerCommand command, String member, String... flags) throws StartFailure {
+        String address = ServerSetup.LOOPBACK + ":" + ServerSetup.freePort();
+        List<String> line = new ArrayList<>(command.command());
+        line.addAll(List.of("grpc-proxy", "start", "--endpoints=" + member, "--listen-addr=" + address, "--advertise-client-url=" + address));
+        line.addAll(List.of(flags));
+        ProcessBuilder builder = new ProcessBuilder(line).redirectErrorStream(true);
+        ToolRun.cleanEnvironment(builder);
+        try {
+            Process process = builder.start();
+            process.getOutputStream().close();
+            ServerLog log = ServerLog.follow(process.getInputStream());
+            ProxyProcess proxy = new ProxyProcess(process, address);
+            if (!ready(log)) {
+                proxy.close();
+                throw StartFailure.of("grpc-proxy of " + command.name(), log.tail(20));
+            }
+            return proxy;
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot start " + line, e);
+        }
+    }
+
+    private static boolean ready(ServerLog log) {
+        try {
+            return log.ready().thenApply(_ -> true).applyToEither(log.ended().thenApply(_ -> false), ready -> ready)
+                    .get(READY_SECONDS_MAX, TimeUnit.SECONDS);
+        } catch (TimeoutException silent) {
+            return false;
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("log of a proxy", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted", e);
+        }
+    }
+
+    /** Where it serves. */
+    public String address() {
+        return address;
+    }
+
+    /** Ends it (SIGTERM), and kills it if it does not end. */
+    @Override
+    public void close() {
+        process.toHandle().destroy();
+        try {
+            if (!process.waitFor(STOP_SECONDS_MAX, TimeUnit.SECONDS)) {
+                process.destroyForcibly();
+                throw new IllegalStateException("the proxy did not stop on SIGTERM");
+            }
+        } catch (InterruptedException e) {
+            process.destroyForcibly();
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package io.binnacle.prove.process;
+
+import io.binnacle.base.Release;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One version of real etcd as {@code proof/interop/build} makes it: a directory with {@code server}, {@code etcdctl} and {@code etcdutl}. Any thread.
+ *
+ * @param version three numbers with dots
+ * @param directory the binaries' directory
+ */
+public record RealEtcd(String version, Path directory) {
+    /** The version whose place this project takes. */
+    public static Optional<RealEtcd> v37() {
+        return locate(Release.ETCD, "BINNACLE_ETCD37", "etcd37");
+    }
+
+    /** The version one minor release older, for downgrades. */
+    public static Optional<RealEtcd> v36() {
+        return locate("3.6.17", "BINNACLE_ETCD36", "etcd36");
+    }
+
+    /** The oldest version that clusters move from. */
+    public static Optional<RealEtcd> v35() {
+        return locate("3.5.36", "BINNACLE_ETCD35", "etcd35");
+    }
+
+    private static Optional<RealEtcd> locate(String version, String variable, String folder) {
+        String named = System.getenv().getOrDefault(variable, "");
+        Path directory = named.isEmpty() ? Repository.root().resolve("proof/interop/target").resolve(folder) : Path.of(named);
+        boolean complete = Files.isExecutable(directory.resolve("server"))
+                && Files.isExecutable(directory.resolve("etcdctl"))
+                && Files.isExecutable(directory.resolve("etcdutl"));
+        return complete ? Optional.of(new RealEtcd(version, directory)) : Optional.empty();
+    }
+
+    /** The server of this version. */
+    public ServerCommand server() {
+        return new ServerCommand("etcd " + version, version, List.of(directory.resolve("server").toString()));
+    }
+
+    /** The path of {@code etcdctl}. */
+    public String ctl() {
+        return directory.resolve("etcdctl").toString();
+    }
+
+    /** The path of {@code etcdutl}. */
+    public String utl() {
+        return directory.resolve("etcdutl").toString();
+    }
+
+    /** The path of {@code bbolt}, which checks a database file; older builds of the tools lack it. */
+    public Optional<String> bbolt() {
+        Path tool = directory.resolve("bbolt");
+        return Files.isExecutable(tool) ? Optional.of(tool.toString()) : Optional.empty();
+    }
+}

@@ -1,0 +1,190 @@
+package io.binnacle.prove.rotation;
+
+import com.google.protobuf.ByteString;
+import io.binnacle.api.etcdserverpb.PutRequest;
+import io.binnacle.prove.process.ServerCommand;
+import io.binnacle.prove.process.ServerProcess;
+import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.StartFailure;
+import io.binnacle.prove.process.Waiting;
+import io.binnacle.rpc.CertificateMaker;
+import io.binnacle.rpc.CertificateMaker.Made;
+import io.binnacle.rpc.CertificateMaker.Subject;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replaces the certificate of a server under load, file by file as kubeadm does it. No put may fail, on connections that stay and on new
+ * ones, and the new certificate must be shown at once. One thread; used once.
+ */
+public final class RotationProof {
+    private static final int WRITERS = 4;
+    private static final int PUTS_A_CONNECTION = 20;
+    private static final Duration SOON = Duration.ofSeconds(20);
+
+    private final Queue<String> failures = new ConcurrentLinkedQueue<>();
+    private final AtomicLong puts = new AtomicLong();
+    private final AtomicLong connections = new AtomicLong();
+
+    private final ServerCommand command;
+    private final Path directory;
+    private final Map<String, Made> certificates = new HashMap<>();
+
+    /** {@code directory} must be empty. */
+    public RotationProof(ServerCommand command, Path directory) {
+        this.command = command;
+        this.directory = directory;
+    }
+
+    /** Replaces it that many times; the answer is empty, or what went wrong. */
+    public Optional<String> run(int rotations) throws IOException, StartFailure {
+        try {
+            make("ca", List.of(), null);
+            make("server", List.of(Subject.SERVER), "ca");
+            make("second", List.of(Subject.SERVER), "ca");
+            make("client", List.of(Subject.CLIENT), "ca");
+            return rotate(rotations, context());
+        } catch (GeneralSecurityException impossible) {
+            throw new IllegalStateException("certificates of our own", impossible);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted", interrupted);
+        }
+    }
+
+    private void make(String name, List<String> usages, @Nullable String issuer) throws GeneralSecurityException, IOException {
+        Instant now = Instant.now();
+        Made made = CertificateMaker.make(new Subject("", name, List.of("localhost", "127.0.0.1"), issuer == null, usages), "secp256r1",
+                now.minus(Duration.ofHours(1)), now.plus(Duration.ofDays(1)), issuer == null ? null : certificates.get(issuer), new SecureRandom());
+        certificates.put(name, made);
+        Files.writeString(directory.resolve(name + ".crt"), made.certificatePem());
+        Files.writeString(directory.resolve(name + ".key"), made.keyPem());
+    }
+
+    private Optional<String> rotate(int rotations, SSLContext context) throws IOException, StartFailure, InterruptedException {
+        replace("server");
+        int port = ServerSetup.freePort();
+        ServerSetup setup = new ServerSetup(directory.resolve("data"), ServerSetup.LOOPBACK, port, ServerSetup.freePort(), List.of("--name=default"),
+                List.of("--listen-client-urls=https://127.0.0.1:" + port, "--advertise-client-urls=https://127.0.0.1:" + port,
+                        "--initial-advertise-peer-urls=http://localhost:2380", "--initial-cluster=default=http://localhost:2380",
+                        "--cert-file=" + directory.resolve("current.crt"), "--key-file=" + directory.resolve("current.key"),
+                        "--trusted-ca-file=" + directory.resolve("ca.crt"), "--client-cert-auth"));
+        try (ServerProcess server = ServerProcess.start(command, setup)) {
+            Waiting.until("the port is served", SOON, () -> server.log().contains("serving client traffic"));
+            AtomicBoolean over = new AtomicBoolean();
+            List<Thread> writers = new ArrayList<>();
+            for (int i = 0; i < WRITERS; i++) {
+                boolean stays = i == 0;
+                writers.add(Thread.ofVirtual().start(() -> write(port, context, stays, over)));
+            }
+            for (int round = 0; round < rotations && failures.isEmpty(); round++) {
+                String next = round % 2 == 0 ? "second" : "server";
+                long before = connections.get();
+                replace(next);
+                Waiting.until("the new certificate is shown", SOON, () -> shown(port, context).equals(next));
+                Waiting.until("clients have come back", SOON, () -> connections.get() >= before + WRITERS || !failures.isEmpty());
+            }
+            over.set(true);
+            for (Thread writer : writers) writer.join();
+            server.log().lines().stream().filter(line -> line.contains("rejected connection")).forEach(failures::add);
+        }
+        System.out.println("rotations: " + rotations + ", puts: " + puts + ", connections: " + connections + ", failed: " + failures.size());
+        return failures.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", failures));
+    }
+
+    /** Key first, then certificate, so that for a moment they do not belong together. */
+    private void replace(String by) throws IOException {
+        for (String kind : List.of(".key", ".crt")) {
+            Path fresh = Files.copy(directory.resolve(by + kind), directory.resolve("fresh" + kind), StandardCopyOption.REPLACE_EXISTING);
+            Files.move(fresh, directory.resolve("current" + kind), StandardCopyOption.ATOMIC_MOVE);
+            Waiting.pause(Duration.ofMillis(20));
+        }
+    }
+
+    private void write(int port, SSLContext context, boolean stays, AtomicBoolean over) {
+        while (!over.get()) {
+            try (HttpClient client = HttpClient.newBuilder().sslContext(context).version(HttpClient.Version.HTTP_2).build()) {
+                connections.incrementAndGet();
+                for (int i = 0; (stays || i < PUTS_A_CONNECTION) && !over.get(); i++) put(client, port);
+            }
+        }
+    }
+
+    /** A gRPC call by hand: the answer's message is enough, a refusal has none. */
+    private void put(HttpClient client, int port) {
+        byte[] message = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).setValue(ByteString.copyFromUtf8("v")).build().toByteArray();
+        byte[] frame = ByteBuffer.allocate(5 + message.length).put((byte) 0).putInt(message.length).put(message).array();
+        HttpRequest request = HttpRequest.newBuilder(URI.create("https://localhost:" + port + "/etcdserverpb.KV/Put"))
+                .timeout(SOON).header("content-type", "application/grpc").header("te", "trailers")
+                .POST(HttpRequest.BodyPublishers.ofByteArray(frame)).build();
+        try {
+            HttpResponse<byte[]> response = client.send(request, HttpResponse.BodyHandlers.ofByteArray());
+            if (response.statusCode() != 200 || response.body().length <= 5) failures.add("status " + response.headers());
+            else puts.incrementAndGet();
+        } catch (IOException failed) {
+            failures.add(failed.toString());
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            failures.add("interrupted");
+        }
+    }
+
+    private static String shown(int port, SSLContext context) {
+        try (SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port)) {
+            socket.startHandshake();
+            X509Certificate own = (X509Certificate) socket.getSession().getPeerCertificates()[0];
+            return own.getSubjectX500Principal().getName().replace("CN=", "");
+        } catch (IOException failed) {
+            return failed.toString();
+        }
+    }
+
+    private SSLContext context() throws GeneralSecurityException, IOException {
+        Made client = made("client");
+        KeyStore own = KeyStore.getInstance("PKCS12");
+        own.load(null, null);
+        own.setKeyEntry("own", client.key(), new char[0], new X509Certificate[] {client.certificate()});
+        own.setCertificateEntry("authority", made("ca").certificate());
+        KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
+        keys.init(own, new char[0]);
+        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(own);
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+        return context;
+    }
+
+    private Made made(String name) {
+        Made made = certificates.get(name);
+        if (made == null) throw new IllegalStateException("no certificate " + name);
+        return made;
+    }
+}

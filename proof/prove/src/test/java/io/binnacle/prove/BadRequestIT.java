@@ -1,0 +1,165 @@
+package io.binnacle.prove;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageLite;
+import io.binnacle.api.etcdserverpb.AlarmRequest;
+import io.binnacle.api.etcdserverpb.AlarmType;
+import io.binnacle.api.etcdserverpb.CompactionRequest;
+import io.binnacle.api.etcdserverpb.Compare;
+import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
+import io.binnacle.api.etcdserverpb.DowngradeRequest;
+import io.binnacle.api.etcdserverpb.HashKVRequest;
+import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
+import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
+import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
+import io.binnacle.api.etcdserverpb.PutRequest;
+import io.binnacle.api.etcdserverpb.RangeRequest;
+import io.binnacle.api.etcdserverpb.RequestOp;
+import io.binnacle.api.etcdserverpb.TxnRequest;
+import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.client.Facts;
+import io.binnacle.prove.fuzz.FuzzProof;
+import io.binnacle.prove.process.ServerCommand;
+import io.binnacle.prove.process.ServerProcess;
+import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.StartFailure;
+import io.binnacle.prove.wire.RawCalls;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Requests that no server should get are answered as by real etcd, which is asked in the same run, and harm nothing. */
+final class BadRequestIT {
+    private static final Duration CALL_MAX = Duration.ofSeconds(30);
+    private static final int BRIEF = 200;
+    private static final String KV = "/etcdserverpb.KV/";
+    private static final String LEASE = "/etcdserverpb.Lease/";
+    private static final String MAINTENANCE = "/etcdserverpb.Maintenance/";
+
+    @Test
+    void oversizedMalformedAndOutOfRangeRequestsAreRefusedAsByEtcd(@TempDir Path temp) throws Exception {
+        Needs.longRun();
+
+        Map<String, String> expected = answers(Needs.etcd37().server(), temp.resolve("etcd"));
+        Map<String, String> actual = answers(Needs.ourServer(), temp.resolve("ours"));
+
+        System.out.println("bad requests: " + expected.size() + " compared");
+        assertThat(actual).isEqualTo(expected);
+    }
+
+    private static Map<String, String> answers(ServerCommand command, Path directory) throws StartFailure {
+        ServerSetup setup = ServerSetup.recorded(directory, List.of());
+        Map<String, String> answers = new LinkedHashMap<>();
+        try (ServerProcess _ = ServerProcess.start(command, setup);
+                EtcdClient client = new EtcdClient(setup.clientAddress(), "");
+                RawCalls calls = new RawCalls(setup.clientAddress())) {
+            client.awaitReads();
+            client.put(put("a", "1").build()).orThrow();
+            requests().forEach((name, request) -> {
+                String path = name.substring(0, name.indexOf(' '));
+                answers.put(name, brief(FuzzProof.shown(calls.unary(path, request, Map.of(), CALL_MAX))));
+            });
+            client.put(put("z", "last").build()).orThrow();
+            Facts facts = Facts.of(client); // users are not compared: the service for them may be absent
+            answers.put("state", facts.revision() + " " + facts.hashes() + " " + facts.live() + " " + facts.leases());
+        }
+        return answers;
+    }
+
+    private static String brief(String answer) {
+        return answer.length() < BRIEF ? answer : answer.substring(0, BRIEF) + "… " + answer.length() + " " + answer.hashCode();
+    }
+
+    private static PutRequest.Builder put(String key, String value) {
+        return PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).setValue(ByteString.copyFromUtf8(value));
+    }
+
+    private static RangeRequest.Builder range(String key) {
+        return RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key));
+    }
+
+    /** Path, a blank and what is wrong; and the bytes. */
+    private static Map<String, byte[]> requests() {
+        Map<String, byte[]> all = new LinkedHashMap<>();
+        keyRequests(all);
+        transactions(all);
+        others(all);
+        notMessages(all);
+        return all;
+    }
+
+    private static void add(Map<String, byte[]> all, String name, MessageLite.Builder request) {
+        all.put(name, request.build().toByteArray());
+    }
+
+    private static void keyRequests(Map<String, byte[]> all) {
+        add(all, KV + "Put without a key", put("", "v"));
+        add(all, KV + "Put over the request limit", put("a", "x".repeat(1_600_000)));
+        add(all, KV + "Put just under it", put("a", "x".repeat(1_500_000)));
+        add(all, KV + "Put over the message limit", put("a", "x".repeat(3_000_000)));
+        add(all, KV + "Put that ignores the value it has", put("a", "v").setIgnoreValue(true));
+        add(all, KV + "Put that ignores the lease it has", put("a", "v").setIgnoreLease(true).setLease(7));
+        add(all, KV + "Put that ignores the value of no key", put("none", "").setIgnoreValue(true));
+        add(all, KV + "Put with a lease that is not there", put("a", "v").setLease(4711));
+        add(all, KV + "Put with a negative lease", put("a", "v").setLease(-1));
+        add(all, KV + "Range without a key", range(""));
+        add(all, KV + "Range with an unknown sort order", range("a").setSortOrderValue(9));
+        add(all, KV + "Range with an unknown sort target", range("a").setSortTargetValue(9));
+        add(all, KV + "Range in the future", range("a").setRevision(1_000_000));
+        add(all, KV + "Range before the past", range("a").setRevision(-3));
+        add(all, KV + "Range with a negative limit", range("a").setLimit(-5));
+        add(all, KV + "Range with negative bounds", range("a").setMinModRevision(-1).setMaxCreateRevision(-9));
+        add(all, KV + "DeleteRange without a key", DeleteRangeRequest.newBuilder());
+        add(all, KV + "DeleteRange with the end first",
+                DeleteRangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("b")).setRangeEnd(ByteString.copyFromUtf8("a")));
+        add(all, KV + "Compact in the future", CompactionRequest.newBuilder().setRevision(1_000_000));
+        add(all, KV + "Compact below zero", CompactionRequest.newBuilder().setRevision(-1));
+    }
+
+    private static void transactions(Map<String, byte[]> all) {
+        TxnRequest.Builder many = TxnRequest.newBuilder();
+        for (int i = 0; i < 129; i++) {
+            many.addSuccess(RequestOp.newBuilder().setRequestPut(put("k" + i, "v")));
+        }
+        add(all, KV + "Txn with too many operations", many);
+        RequestOp twice = RequestOp.newBuilder().setRequestPut(put("k", "v")).build();
+        add(all, KV + "Txn that puts a key twice", TxnRequest.newBuilder().addSuccess(twice).addSuccess(twice));
+        add(all, KV + "Txn with an empty operation", TxnRequest.newBuilder().addSuccess(RequestOp.getDefaultInstance()));
+        add(all, KV + "Txn with a comparison without key", TxnRequest.newBuilder().addCompare(Compare.getDefaultInstance()));
+        add(all, KV + "Txn with a put without key",
+                TxnRequest.newBuilder().addFailure(RequestOp.newBuilder().setRequestPut(put("", "v"))));
+        add(all, KV + "Txn that reads the future",
+                TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestRange(range("a").setRevision(1_000_000))));
+    }
+
+    private static void others(Map<String, byte[]> all) {
+        add(all, LEASE + "LeaseGrant for too long", LeaseGrantRequest.newBuilder().setTTL(10_000_000_000L));
+        add(all, LEASE + "LeaseGrant for the given id", LeaseGrantRequest.newBuilder().setID(5).setTTL(1000));
+        add(all, LEASE + "LeaseGrant for an id that is there", LeaseGrantRequest.newBuilder().setID(5).setTTL(1000));
+        add(all, LEASE + "LeaseRevoke of none", LeaseRevokeRequest.newBuilder().setID(99));
+        add(all, LEASE + "LeaseTimeToLive of none", LeaseTimeToLiveRequest.newBuilder().setID(99));
+        add(all, MAINTENANCE + "HashKV in the future", HashKVRequest.newBuilder().setRevision(1_000_000));
+        add(all, MAINTENANCE + "HashKV below zero", HashKVRequest.newBuilder().setRevision(-1));
+        add(all, MAINTENANCE + "Downgrade to no version",
+                DowngradeRequest.newBuilder().setAction(DowngradeRequest.DowngradeAction.VALIDATE).setVersion("x"));
+        add(all, MAINTENANCE + "Alarm of an unknown kind",
+                AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.DEACTIVATE).setAlarm(AlarmType.NONE).setMemberID(1));
+    }
+
+    private static void notMessages(Map<String, byte[]> all) {
+        all.put(KV + "Nope that is no method", new byte[0]);
+        all.put("/etcdserverpb.Nope/Range that is no service", new byte[0]);
+        all.put(KV + "Put of an open length", new byte[] {0x0a, 0x7f, 'k'});
+        all.put(KV + "Put of an endless number", new byte[] {0x18, -1, -1, -1, -1, -1, -1, -1, -1, -1, -1, 1});
+        all.put(KV + "Range of a wrong wire type", new byte[] {0x0f, 1, 1});
+        all.put(KV + "Txn of an open group", new byte[] {0x0b});
+        all.put(KV + "DeleteRange of field zero", new byte[] {0, 1});
+        all.put(KV + "Range of unknown fields", new byte[] {0x0a, 1, 'a', -96, 6, 1});
+    }
+}

@@ -1,0 +1,108 @@
+package io.binnacle.prove;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
+import io.binnacle.api.etcdserverpb.PutRequest;
+import io.binnacle.api.etcdserverpb.RequestOp;
+import io.binnacle.api.etcdserverpb.TxnRequest;
+import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.cluster.Cluster;
+import io.binnacle.prove.cluster.MembershipProof;
+import io.binnacle.prove.cluster.RefusalProof;
+import io.binnacle.prove.process.ServerCommand;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Members of a cluster come and go by {@code etcdctl} while it is written to. */
+final class ClusterIT {
+    private static final int KEYS = 200_000;
+    private static final int TXN_KEYS = 1_000;
+    /** As key and as end of a range: all keys. */
+    private static final ByteString ANY = ByteString.copyFrom(new byte[1]);
+
+    @Test
+    void realEtcdPassesTheProofOfMembership(@TempDir Path temp) throws Exception {
+        Needs.proofOfTheProof();
+        prove(Needs.etcd37().server(), temp);
+    }
+
+    @Test
+    void nothingAcknowledgedIsLostWhileMembersComeAndGo(@TempDir Path temp) throws Exception {
+        prove(Needs.ourServer(), temp);
+    }
+
+    @Test
+    void whatAClusterRefusesItRefusesInEtcdsWords(@TempDir Path temp) throws Exception {
+        Needs.proofOfTheProof();
+        Map<String, String> theirs = refusals(Needs.etcd37().server(), temp.resolve("etcd"));
+        Map<String, String> ours = refusals(Needs.ourServer(), temp.resolve("ours"));
+
+        System.out.println("refusals: " + theirs.size() + " requests compared");
+        assertThat(ours).containsExactlyEntriesOf(theirs);
+    }
+
+    /** Each asks the others for their hash before it serves clients; so does every control plane that kubeadm has set up. */
+    @Test
+    void membersThatStartTogetherDoNotWaitForEachOthersHash(@TempDir Path temp) throws Exception {
+        ServerCommand ours = Needs.ourServer();
+        List<ServerCommand> all = List.of(ours, ours, ours);
+        try (Cluster cluster = Cluster.found(temp, all, List.of("--feature-gates=InitialCorruptCheck=true"))) {
+            cluster.awaitLeader();
+            for (int member = 0; member < cluster.size(); member++) cluster.kill(member);
+            cluster.startAll(all);
+
+            for (int member = 0; member < cluster.size(); member++) {
+                assertThat(cluster.process(member).log().lines()).as("m%d", member)
+                        .anyMatch(line -> line.contains("initial corruption checking passed"))
+                        .noneMatch(line -> line.contains("failed hash kv request") && line.contains("deadline exceeded"));
+            }
+        }
+    }
+
+    /** Etcd applies beside its raft loop; a member that did all on one thread without pause would lose its lead over this. */
+    @Test
+    void aDeletionOfManyKeysEndsNoLead(@TempDir Path temp) throws Exception {
+        Needs.longRun();
+        ServerCommand ours = Needs.ourServer();
+        try (Cluster cluster = Cluster.found(temp, List.of(ours, ours, ours), List.of("--max-txn-ops=1000"))) {
+            int leader = cluster.awaitLeader();
+            try (EtcdClient client = new EtcdClient(cluster.address(leader), "")) {
+                for (int from = 0; from < KEYS; from += TXN_KEYS) client.txn(puts(from)).orThrow();
+                long term = client.status().orThrow().getRaftTerm();
+
+                long begun = System.nanoTime();
+                long deleted = client.delete(DeleteRangeRequest.newBuilder().setKey(ANY).setRangeEnd(ANY).build()).orThrow().getDeleted();
+                System.out.printf("%d keys deleted in %d ms%n", deleted, (System.nanoTime() - begun) / 1_000_000);
+
+                assertThat(deleted).isEqualTo(KEYS);
+                assertThat(client.status().orThrow().getRaftTerm()).as("the term: an election would have begun another").isEqualTo(term);
+            }
+            cluster.awaitEqualHashes();
+        }
+    }
+
+    private static TxnRequest puts(int from) {
+        TxnRequest.Builder txn = TxnRequest.newBuilder();
+        for (int number = from; number < from + TXN_KEYS; number++) {
+            txn.addSuccess(RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k" + number))));
+        }
+        return txn.build();
+    }
+
+    private static Map<String, String> refusals(ServerCommand server, Path directory) throws Exception {
+        Files.createDirectory(directory);
+        return new RefusalProof(server, Needs.etcd37(), directory).run();
+    }
+
+    private static void prove(ServerCommand server, Path temp) throws Exception {
+        MembershipProof proof = new MembershipProof(server, Needs.etcd37(), temp);
+        assertThat(proof.run()).as("steps: %s", proof.steps()).isEmpty();
+        System.out.println(server.name() + ": " + proof.steps());
+    }
+}

@@ -1,0 +1,76 @@
+package io.binnacle.prove;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.prove.process.RealEtcd;
+import io.binnacle.prove.process.ServerCommand;
+import io.binnacle.prove.process.ServerProcess;
+import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.ToolRun;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Members that know nothing but a discovery service, which is real etcd, found a cluster: ours and real etcd's together. */
+final class DiscoveryIT {
+    private static final Duration READY_MAX = Duration.ofMinutes(3);
+    private static final Duration END_MAX = Duration.ofMinutes(1);
+    private static final String TOKEN = "token-1";
+
+    @Test
+    void oursAndRealEtcdFindEachOtherAndAThirdIsRefused(@TempDir Path temp) throws Exception {
+        Needs.longRun();
+        RealEtcd etcd = Needs.etcd37();
+        ServerCommand ours = Needs.ourServer();
+
+        try (ServerProcess service = ServerProcess.start(etcd.server(), ServerSetup.recorded(temp.resolve("service"), List.of()))) {
+            String endpoint = "http://" + service.setup().clientAddress();
+            ctl(etcd, endpoint, "put", "/_etcd/registry/" + TOKEN + "/_config/size", "2");
+            ServerSetup first = member(temp, "ours", endpoint);
+            ServerSetup second = member(temp, "real", endpoint);
+            try (ServerProcess one = ServerProcess.launch(ours, first); ServerProcess two = ServerProcess.launch(etcd.server(), second)) {
+                one.requireReady(READY_MAX);
+                two.requireReady(READY_MAX);
+                assertThat(ctl(etcd, "http://" + first.clientAddress(), "put", "k", "v")).isEqualTo("OK\n");
+                assertThat(ctl(etcd, "http://" + second.clientAddress(), "get", "k", "--print-value-only")).isEqualTo("v\n");
+                assertThat(ctl(etcd, "http://" + first.clientAddress(), "member", "list")).hasLineCount(2)
+                        .contains("started, ours,", "started, real,");
+
+                List<String> refused = refusal(ours, member(temp, "late", endpoint));
+                assertThat(refused).isEqualTo(refusal(etcd.server(), member(temp, "later", endpoint)));
+                assertThat(refused).anyMatch(line -> line.contains("discovery: cluster is full"));
+            }
+        }
+    }
+
+    private static ServerSetup member(Path temp, String name, String endpoint) {
+        int client = ServerSetup.freePort();
+        int peer = ServerSetup.freePort();
+        return new ServerSetup(temp.resolve(name), ServerSetup.LOOPBACK, client, peer, List.of("--name=" + name,
+                "--advertise-client-urls=http://127.0.0.1:" + client, "--initial-advertise-peer-urls=http://127.0.0.1:" + peer,
+                "--discovery-token=" + TOKEN, "--discovery-endpoints=" + endpoint), List.of());
+    }
+
+    /** The messages of warnings and errors of a start that ends. */
+    private static List<String> refusal(ServerCommand command, ServerSetup setup) {
+        try (ServerProcess process = ServerProcess.launch(command, setup)) {
+            assertThat(process.awaitExit(END_MAX)).isEqualTo(1);
+            List<String> messages = new ArrayList<>();
+            for (String line : process.log().lines()) {
+                if (!line.startsWith("{\"level\":\"warn\"") && !line.startsWith("{\"level\":\"error\"")) continue;
+                messages.add(line.replaceAll(".*\"msg\":\"([^\"]*)\".*?(\"error\":\"[^\"]*\")?.*", "$1")
+                        + (line.contains("discovery: cluster is full") ? " | discovery: cluster is full" : ""));
+            }
+            return messages;
+        }
+    }
+
+    private static String ctl(RealEtcd etcd, String endpoint, String... words) {
+        List<String> line = new ArrayList<>(List.of(etcd.ctl(), "--endpoints=" + endpoint));
+        line.addAll(List.of(words));
+        return ToolRun.of(line).output();
+    }
+}

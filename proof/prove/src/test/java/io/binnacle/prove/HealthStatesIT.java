@@ -1,0 +1,162 @@
+package io.binnacle.prove;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.binnacle.api.etcdserverpb.MemberAddRequest;
+import io.binnacle.api.etcdserverpb.MemberAddResponse;
+import io.binnacle.api.etcdserverpb.StatusResponse;
+import io.binnacle.base.Release;
+import io.binnacle.prove.client.Answer;
+import io.binnacle.prove.cluster.Cluster;
+import io.binnacle.prove.process.ServerCommand;
+import io.binnacle.prove.process.ServerProcess;
+import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.Waiting;
+import io.binnacle.prove.wire.Exchange;
+import io.binnacle.prove.wire.Http1;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What probes and the JSON gateway were told by real etcd without a quorum, by a learner and before a member is ready, asked of ours. */
+final class HealthStatesIT {
+    private static final Pattern REQUEST = Pattern.compile("(GET|POST) (\\S+)( \\{.*?\\})?( with (\\S+): (\\S+))?");
+    private static final Duration STATE_MAX = Duration.ofSeconds(30);
+    private static final int SILENCE_MILLIS = 1_000;
+    private static final double SLOW_SECONDS = 5;
+
+    /** May only shrink, and stands in docs/compat.md: a read whose leader steps down is told so at once, not after the request timeout. */
+    private static final String DIFFERENT = "RANGE ERROR:context deadline exceeded";
+
+    /** The recorded version is another one. */
+    private static final Map<String, String> VERSIONS = Map.of("\"etcdserver\":\"3.7.1\"", "\"etcdserver\":\"" + Release.ETCD + "\"");
+
+    @Test
+    void aMemberThatLostTheOthersSaysWhatItCannotDo(@TempDir Path temp) throws Exception {
+        Needs.longRun();
+        List<JsonNode> rows = rows();
+        try (Cluster cluster = Cluster.found(temp, Collections.nCopies(3, Needs.ourServer()), List.of())) {
+            int leader = cluster.awaitLeader();
+            for (int member = 0; member < cluster.size(); member++) {
+                if (member != leader) cluster.kill(member);
+            }
+            int port = cluster.process(leader).setup().clientPort();
+            ask(rows.subList(0, 5), port); // at once, while it still leads
+            Waiting.until("no leader", STATE_MAX,
+                    () -> cluster.client(leader).status() instanceof Answer.Done<StatusResponse>(StatusResponse now) && now.getLeader() == 0);
+            ask(rows.subList(5, 10), port);
+        }
+    }
+
+    @Test
+    void aLearnerSaysThatItIsOne(@TempDir Path temp) throws Exception {
+        Needs.longRun();
+        ServerCommand ours = Needs.ourServer();
+        try (Cluster cluster = Cluster.foundOne(temp, ours, 2, List.of())) {
+            MemberAddRequest learner = MemberAddRequest.newBuilder().addPeerURLs(cluster.peerUrl(1)).setIsLearner(true).build();
+            Waiting.until("a learner is taken", STATE_MAX, () -> cluster.client(0).call("/etcdserverpb.Cluster/MemberAdd", learner,
+                    MemberAddResponse.parser()) instanceof Answer.Done<MemberAddResponse>);
+            cluster.join(1, ours, "m0=" + cluster.peerUrl(0) + ",m1=" + cluster.peerUrl(1));
+            ask(rows().subList(10, 16), cluster.process(1).setup().clientPort());
+        }
+    }
+
+    @Test
+    void aMemberThatWaitsForTheOthersAnswersProbesAndPeersAlone(@TempDir Path temp) throws Exception {
+        Needs.longRun();
+        int client = ServerSetup.freePort();
+        int peer = ServerSetup.freePort();
+        int metrics = ServerSetup.freePort();
+        String members = "m0=http://127.0.0.1:" + peer + ",m1=http://127.0.0.1:" + ServerSetup.freePort() + ",m2=http://127.0.0.1:"
+                + ServerSetup.freePort();
+        ServerSetup setup = new ServerSetup(temp.resolve("data"), ServerSetup.LOOPBACK, client, peer,
+                List.of("--name=m0", "--initial-cluster=" + members, "--initial-advertise-peer-urls=http://127.0.0.1:" + peer,
+                        "--advertise-client-urls=http://127.0.0.1:" + client), List.of("--listen-metrics-urls=http://127.0.0.1:" + metrics));
+        List<JsonNode> rows = rows();
+        try (ServerProcess server = ServerProcess.launch(Needs.ourServer(), setup)) {
+            Waiting.until("the metrics port answers", STATE_MAX, () -> server.log().contains("serving metrics"));
+            ask(rows.subList(16, 19), metrics);
+            assertThat(isSilent(client)).as("%s", rows.get(19)).isTrue();
+            ask(rows.subList(20, 21), peer);
+        }
+    }
+
+    private static List<JsonNode> rows() throws IOException {
+        List<JsonNode> rows = new ArrayList<>();
+        for (String line : Files.readAllLines(Needs.shared().resolve("golden/server/health-states.jsonl"))) {
+            rows.add(JsonMapper.builder().build().readTree(line));
+        }
+        assertThat(rows).hasSize(21);
+        return rows;
+    }
+
+    /** Makes all requests at once, for some take as long as a request may. */
+    private static void ask(List<JsonNode> rows, int port) throws Exception {
+        List<Future<String>> answers = new ArrayList<>();
+        try (ExecutorService askers = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (JsonNode row : rows) answers.add(askers.submit(() -> difference(row, port)));
+        }
+        List<String> differing = new ArrayList<>();
+        for (Future<String> answer : answers) {
+            if (!answer.get().isEmpty()) differing.add(answer.get());
+        }
+        System.out.println("health states: " + (rows.size() - differing.size()) + " of " + rows.size() + " equal");
+        differing.removeIf(difference -> difference.contains(DIFFERENT));
+        assertThat(differing).isEmpty();
+    }
+
+    /** How the answer differs from the recorded one; empty if it does not. */
+    private static String difference(JsonNode row, int port) throws IOException {
+        Matcher request = REQUEST.matcher(row.get("request").asText());
+        if (!request.matches()) throw new IllegalStateException("not understood: " + row);
+        String json = request.group(3) == null ? "" : request.group(3).strip();
+        Map<String, String> headers = request.group(4) == null ? Map.of() : Map.of(request.group(5), request.group(6));
+        long began = System.nanoTime();
+        Exchange answer = Http1.exchange(port, request.group(1), request.group(2), headers, json.getBytes(StandardCharsets.UTF_8));
+        double seconds = (System.nanoTime() - began) / 1e9;
+        String body = new String(answer.body(), StandardCharsets.UTF_8);
+        boolean same = answer.status() == row.get("status").asInt()
+                && (!row.has("seconds") || seconds > SLOW_SECONDS == row.get("seconds").asDouble() > SLOW_SECONDS)
+                && (!row.has("body") || lines(body).equals(lines(row.get("body").asText())));
+        for (JsonNode part : row.path("body_has")) same &= body.contains(part.asText());
+        for (JsonNode part : row.path("body_lacks")) same &= !body.contains(part.asText());
+        return same ? "" : row + "\n    ours: " + answer.status() + " after " + seconds + " s: " + body;
+    }
+
+    /** The lines of checks come in any order. */
+    private static List<String> lines(String body) {
+        String ours = body;
+        for (Map.Entry<String, String> version : VERSIONS.entrySet()) ours = ours.replace(version.getKey(), version.getValue());
+        return ours.lines().sorted().toList();
+    }
+
+    private static boolean isSilent(int port) throws IOException {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            socket.setSoTimeout(SILENCE_MILLIS);
+            socket.getOutputStream().write("GET /version HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            int answered = socket.getInputStream().read();
+            System.out.println("not silent: " + answered);
+            return false;
+        } catch (SocketTimeoutException silent) {
+            return true;
+        }
+    }
+}

@@ -1,0 +1,32 @@
+package io.binnacle.prove;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.prove.process.ServerProcess;
+import io.binnacle.prove.process.ServerSetup;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Who may ask a member for its command line, or read its log, learns no password. */
+final class HiddenWordsIT {
+
+    @Test
+    void aPasswordOnTheCommandLineIsNotShown(@TempDir Path temp) throws Exception {
+        ServerSetup setup = ServerSetup.recorded(temp.resolve("data"), List.of("--enable-pprof", "--discovery-password=letmein"));
+        try (ServerProcess server = ServerProcess.start(Needs.ourServer(), setup); HttpClient client = HttpClient.newHttpClient()) {
+            for (String path : new String[] {"/debug/vars", "/debug/pprof/cmdline"}) {
+                HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + setup.clientAddress() + path)).build();
+                assertThat(client.send(request, HttpResponse.BodyHandlers.ofString()).body()).as(path)
+                        .contains("--enable-pprof", "--discovery-password=***").doesNotContain("letmein");
+            }
+            server.stop();
+            assertThat(server.log().tail(1_000)).contains("--discovery-password=***").doesNotContain("letmein");
+        }
+    }
+}

@@ -1,0 +1,207 @@
+package io.binnacle.prove;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.base.command.RawText;
+import io.binnacle.etcdctl.Etcdctl;
+import io.binnacle.prove.cases.InProcessTool;
+import io.binnacle.prove.cases.ProcessTool;
+import io.binnacle.prove.cases.RunningTool;
+import io.binnacle.prove.cases.Tool;
+import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.process.RealEtcd;
+import io.binnacle.prove.process.ServerProcess;
+import io.binnacle.prove.process.ServerSetup;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What nobody should type: both etcdctls say the same, each against a real server of its own that has seen the same. */
+final class HostileInputIT {
+    private static final Duration RUN_MAX = Duration.ofSeconds(60);
+    private static final int ROUNDS = Integer.getInteger("test.count", 60);
+    private static final List<String> FORMS = List.of("simple", "json", "fields", "protobuf", "table", "bogus");
+
+    private final long seed = Long.getLong("test.seed", System.nanoTime());
+    private final Random random = new Random(seed);
+
+    private record Said(int exit, String stdout, String stderr) {}
+
+    /** One of the two tools, and the server that it alone asks. */
+    private record Side(Tool tool, String endpoint, Path directory) {
+        Said run(List<String> arguments, byte[] input) {
+            Map<String, String> environment = new HashMap<>(Map.of("PATH", System.getenv("PATH")));
+            if (!arguments.contains("--endpoints")) { // both at once are refused
+                environment.put("ETCDCTL_ENDPOINTS", endpoint);
+            }
+            RunningTool run = tool.start(arguments, environment, directory, input, false);
+            Integer exit = run.await(RUN_MAX);
+            String stderr = new String(run.stderr(), StandardCharsets.UTF_8).lines()
+                    .filter(line -> !line.startsWith("{\"level\"")).map(line -> line.replace(endpoint, "ENDPOINT")).collect(Collectors.joining("\n"));
+            return new Said(exit == null ? -1 : exit, HexFormat.of().formatHex(run.stdout()), stderr);
+        }
+    }
+
+    /** Words are bytes, which the JVM cannot hand to a process; a shell can. */
+    private static Tool real(RealEtcd etcd) {
+        return (arguments, environment, directory, stdin, open) -> {
+            StringBuilder script = new StringBuilder("exec '").append(etcd.ctl()).append('\'');
+            for (String word : arguments) {
+                script.append(" $'");
+                for (byte b : RawText.bytes(word)) {
+                    boolean plain = b >= '0' && b <= 'z' && b != '\\'; // a word of the shell's own line has a bound
+                    script.append(plain ? String.valueOf((char) b) : String.format("\\x%02x", b & 0xff));
+                }
+                script.append('\'');
+            }
+            return new ProcessTool(List.of("bash", "-c", script.toString())).start(List.of(), environment, directory, stdin, open);
+        };
+    }
+
+    private interface Talk {
+        void run(Side ours, Side theirs);
+    }
+
+    private void beside(Path temp, Talk talk) throws Exception {
+        Needs.longRun();
+        System.out.println("reproduce: -Dtest.seed=" + seed);
+        RealEtcd etcd = Needs.etcd37();
+        ServerSetup first = ServerSetup.recorded(temp.resolve("a"), List.of());
+        ServerSetup second = ServerSetup.recorded(temp.resolve("b"), List.of());
+        try (ServerProcess _ = ServerProcess.start(etcd.server(), first);
+                ServerProcess _ = ServerProcess.start(etcd.server(), second);
+                EtcdClient one = new EtcdClient(first.clientAddress(), "");
+                EtcdClient two = new EtcdClient(second.clientAddress(), "")) {
+            one.awaitReads();
+            two.awaitReads();
+            talk.run(new Side(new InProcessTool(Etcdctl::run), first.clientAddress(), temp), new Side(real(etcd), second.clientAddress(), temp));
+        }
+    }
+
+    private void same(Side ours, Side theirs, byte[] input, List<String> arguments) {
+        Said expected = theirs.run(arguments, input);
+        String shown = arguments.toString();
+        assertThat(ours.run(arguments, input)).as("seed %d: %s", seed, shown.substring(0, Math.min(300, shown.length()))).isEqualTo(expected);
+    }
+
+    private void same(Side ours, Side theirs, String... arguments) {
+        same(ours, theirs, new byte[0], List.of(arguments));
+    }
+
+    /** Bytes that a command line can hold: any but zero. */
+    private String word(int lengthMax) {
+        byte[] bytes = new byte[1 + random.nextInt(lengthMax)];
+        random.nextBytes(bytes);
+        for (int i = 0; i < bytes.length; i++) {
+            bytes[i] = bytes[i] == 0 || random.nextInt(3) == 0 ? (byte) "\"\\<&>é\u2028 \n\t\u007f".charAt(random.nextInt(5)) : bytes[i];
+        }
+        bytes[0] = bytes[0] == '-' ? (byte) 'x' : bytes[0];
+        return RawText.of(bytes);
+    }
+
+    @Test
+    void binaryKeysAndValuesComeOutTheSameInEveryForm(@TempDir Path temp) throws Exception {
+        beside(temp, (ours, theirs) -> {
+            for (int round = 0; round < ROUNDS; round++) {
+                String key = word(20);
+                byte[] value = new byte[random.nextInt(60)];
+                random.nextBytes(value);
+                String form = FORMS.get(random.nextInt(FORMS.size() - 1));
+                switch (random.nextInt(6)) {
+                    case 0 -> same(ours, theirs, "put", key, word(30), "-w", form, "--prev-kv");
+                    case 1 -> same(ours, theirs, value, List.of("put", key, "-w", form));
+                    case 2 -> same(ours, theirs, "get", "", "--prefix", "-w", form, "--hex");
+                    case 3 -> same(ours, theirs, "get", key.substring(0, 1), "--prefix", "--keys-only", "-w", form);
+                    case 4 -> same(ours, theirs, "del", key.substring(0, 1), "--prefix", "--prev-kv", "-w", form);
+                    default -> same(ours, theirs, "get", "", "--from-key", "--sort-by=VALUE", "--order=DESCEND", "--limit=7", "-w", form);
+                }
+            }
+        });
+    }
+
+    @Test
+    void longKeysAndHugeScriptsAreAnsweredTheSame(@TempDir Path temp) throws Exception {
+        beside(temp, (ours, theirs) -> {
+            String mega = "k".repeat(1 << 20);
+            same(ours, theirs, script("put " + mega + " v"), List.of("txn", "-w", "json"));
+            same(ours, theirs, "get", "k", "--prefix", "--count-only", "-w", "fields");
+            same(ours, theirs, "get", "k", "--prefix", "-w", "simple");
+            same(ours, theirs, script("put " + mega + mega + " v"), List.of("txn"));
+            same(ours, theirs, script("put \"\\x00\\xff\\u00e9\" '\"'", "get \"\\x00\" \"\\xff\""), List.of("txn", "-w", "fields"));
+            StringBuilder many = new StringBuilder();
+            for (int i = 0; i < 20_000; i++) {
+                many.append("put key").append(i).append(" value\n");
+            }
+            same(ours, theirs, script(many.toString().strip()), List.of("txn"));
+            same(ours, theirs, new byte[3_000_000], List.of("put", "big"));
+            same(ours, theirs, new byte[1_000_000], List.of("put", "big"));
+            same(ours, theirs, "put", "long", "v".repeat(100_000));
+            for (String line : List.of("", "put", "put a", "bogus a b", "get a --bogus", "put a \"\\q\"", "mod(\"a\") > \"0\"", "\"", "'", "put 'a b' \"c", "get --limit x a")) {
+                same(ours, theirs, script(line), List.of("txn"));
+                same(ours, theirs, (line + "\n\n\n\n").getBytes(StandardCharsets.UTF_8), List.of("txn"));
+            }
+            byte[] noise = new byte[5_000];
+            random.nextBytes(noise);
+            Said theirNoise = theirs.run(List.of("txn"), noise);
+            assertThat(ours.run(List.of("txn"), noise).exit).as("seed %d", seed).isEqualTo(theirNoise.exit);
+        });
+    }
+
+    private static byte[] script(String... operations) {
+        return ("\n" + String.join("\n", operations) + "\n\n\n").getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void wrongTypesAndFlagsInAnyPlaceAreAnsweredTheSame(@TempDir Path temp) throws Exception {
+        Needs.fullRun();
+        List<String> flags = List.of("--limit", "--rev", "--prefix", "--hex", "-w", "--command-timeout", "--debug", "--order", "--consistency",
+                "--keys-only", "--max-mod-rev", "--endpoints", "--dial-timeout", "--max-recv-bytes", "-x", "--", "-", "--stream", "--help");
+        List<String> values = List.of("", "0", "-1", "1", "0x10", "1e3", "9223372036854775808", "true", "yes", "5s", "5", "1h1", "ASCEND", "l", "json",
+                "\"", "a,b", "key", "\u00e9", "=", " ");
+        beside(temp, (ours, theirs) -> {
+            same(ours, theirs, "put", "key", "value");
+            for (int round = 0; round < 2 * ROUNDS; round++) {
+                List<String> words = new ArrayList<>(List.of("get", "key"));
+                for (int i = random.nextInt(4); i >= 0; i--) {
+                    String flag = flags.get(random.nextInt(flags.size()));
+                    String value = values.get(random.nextInt(values.size()));
+                    switch (random.nextInt(3)) {
+                        case 0 -> words.add(flag);
+                        case 1 -> words.add(flag + "=" + value);
+                        default -> words.addAll(List.of(flag, value));
+                    }
+                }
+                if (random.nextInt(3) == 0) {
+                    Collections.rotate(words, random.nextInt(words.size()));
+                }
+                // Where nobody answers the answer is a deadline, which both tools reach at any place; it is only kept short.
+                if (words.stream().noneMatch(w -> w.startsWith("--endpoints") || w.startsWith("--debug"))) {
+                    same(ours, theirs, new byte[0], words);
+                }
+            }
+        });
+    }
+
+    @Test
+    void thousandsOfEndpointsDoNotHideTheOneThatAnswers(@TempDir Path temp) throws Exception {
+        beside(temp, (ours, theirs) -> {
+            for (Side side : List.of(ours, theirs)) {
+                List<String> endpoints = new ArrayList<>(Collections.nCopies(2_000, "127.0.0.1:1"));
+                endpoints.add(random.nextInt(endpoints.size()), side.endpoint);
+                assertThat(side.run(List.of("put", "key", "value", "--command-timeout=30s", "--endpoints", String.join(",", endpoints)), new byte[0]).exit)
+                        .isZero();
+            }
+            same(ours, theirs, "get", "key", "--endpoints", ",".repeat(3_000), "--command-timeout=300ms");
+        });
+    }
+}

@@ -1,0 +1,65 @@
+package io.binnacle.prove;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.prove.http.HttpCase;
+import io.binnacle.prove.http.HttpCases;
+import io.binnacle.prove.http.RawCases;
+import io.binnacle.prove.process.ServerCommand;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Every recorded HTTP request is answered as etcd answered it. */
+final class HttpCasesIT {
+    /** What docs/compat.md says of these. */
+    private static final Map<String, String> DIFFERENT = Map.of(
+            "peer leases internal empty", "etcd drops the connection");
+    private static final Map<String, String> DIFFERENT_RAW = Map.of(
+            "watch-chunked", "etcd waits for the end of the request's body before it answers",
+            "keepalive-stream", "the same",
+            "watch-half-close", "whether an answer has begun before the client closes its side is a matter of time");
+
+    @Test
+    void realEtcdAnswersThemEqually(@TempDir Path temp) throws Exception {
+        Needs.proofOfTheProof();
+        assertThat(run(temp, Needs.etcd37().server(), Map.of())).isEmpty();
+    }
+
+    @Test
+    void ourServerAnswersThemEqually(@TempDir Path temp) throws Exception {
+        assertThat(run(temp, Needs.ourServer(), DIFFERENT)).isEmpty();
+    }
+
+    @Test
+    void realEtcdAnswersRecordedBytesEqually(@TempDir Path temp) throws Exception {
+        Needs.proofOfTheProof();
+        assertThat(runRaw(temp, Needs.etcd37().server(), Map.of("watch-progress", "two answers in either order"))).isEmpty();
+    }
+
+    @Test
+    void ourServerAnswersRecordedBytesEqually(@TempDir Path temp) throws Exception {
+        assertThat(runRaw(temp, Needs.ourServer(), DIFFERENT_RAW)).isEmpty();
+    }
+
+    private static List<String> runRaw(Path temp, ServerCommand command, Map<String, String> different) throws Exception {
+        RawCases replay = new RawCases(command, temp, different.keySet());
+        List<String> differences = replay.run(Needs.shared().resolve("golden/server/http-raw.jsonl"));
+        System.out.println(command.name() + ": " + (replay.compared() - differences.size()) + " of " + replay.compared()
+                + " recorded exchanges of bytes equal; not compared: " + different);
+        differences.forEach(System.out::println);
+        return differences;
+    }
+
+    private static List<String> run(Path temp, ServerCommand command, Map<String, String> different) throws Exception {
+        List<HttpCase> cases = HttpCase.readAll(Needs.shared().resolve("golden/server/http.jsonl"));
+        HttpCases replay = new HttpCases(command, temp, different);
+        List<String> differences = replay.run(cases);
+        System.out.println(command.name() + ": " + (replay.compared() - differences.size()) + " of " + replay.compared()
+                + " recorded HTTP answers equal; not compared: " + different);
+        differences.forEach(System.out::println);
+        return differences;
+    }
+}

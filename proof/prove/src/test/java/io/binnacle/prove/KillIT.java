@@ -1,0 +1,39 @@
+package io.binnacle.prove;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.prove.kill.DefragKillProof;
+import io.binnacle.prove.kill.KillProof;
+import io.binnacle.prove.process.ServerCommand;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A few kills; {@code bin/prove kill} makes them in full. */
+final class KillIT {
+    @Test
+    void realEtcdLosesNothingAcknowledgedWhenKilled(@TempDir Path temp) throws Exception {
+        Needs.proofOfTheProof();
+        kills(Needs.etcd37().server(), temp, Integer.getInteger("test.count", 5));
+    }
+
+    @Test
+    void ourServerLosesNothingAcknowledgedWhenKilled(@TempDir Path temp) throws Exception {
+        kills(Needs.ourServer(), temp, Integer.getInteger("test.count", 3));
+    }
+
+    @Test
+    void ourServerLosesNothingWhenKilledInADefragmentation(@TempDir Path temp) throws Exception {
+        Needs.longRun();
+        long seed = Long.getLong("test.seed", System.nanoTime() >>> 20);
+        int count = Integer.getInteger("test.count", 3);
+        assertThat(new DefragKillProof(Needs.ourServer(), Needs.etcd37(), temp, seed).run(count)).as("-Dtest.seed=%d", seed).isEmpty();
+    }
+
+    private static void kills(ServerCommand server, Path temp, int count) throws Exception {
+        long seed = Long.getLong("test.seed", System.nanoTime() >>> 20);
+        KillProof proof = new KillProof(server, temp, seed);
+        assertThat(proof.run(count)).as("-Dtest.seed=%d", seed).isEmpty();
+        System.out.println(server.name() + ": " + count + " kills, " + proof.operations() + " operations");
+    }
+}

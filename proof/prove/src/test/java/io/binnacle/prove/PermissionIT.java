@@ -1,0 +1,54 @@
+package io.binnacle.prove;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.prove.permission.PermissionMatrix;
+import io.binnacle.prove.process.ServerCommand;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Every RPC is allowed to, and refused, the same callers by our server as by real etcd, with the same words. */
+final class PermissionIT {
+    /** Changes of members, which a server may not offer. */
+    private static final String NOT_SERVED = "12 unknown method Member";
+    private static final String SECRET = "0123456789abcdef0123456789abcdef";
+
+    @Test
+    void everyMethodAnswersEveryCallerAsRealEtcdDoes(@TempDir Path temp) throws Exception {
+        Needs.longRun();
+
+        compare(temp, "simple tokens", List.of());
+    }
+
+    @Test
+    void everyMethodAnswersEveryCallerWithASignedTokenAsRealEtcdDoes(@TempDir Path temp) throws Exception {
+        Needs.longRun();
+        Path key = Files.writeString(temp.resolve("secret"), SECRET);
+
+        compare(temp, "signed tokens", List.of("--auth-token=jwt,sign-method=HS256,priv-key=" + key));
+    }
+
+    private static void compare(Path temp, String tokens, List<String> flags) throws Exception {
+        ServerCommand etcd = Needs.etcd37().server();
+        ServerCommand ours = Needs.ourServer();
+
+        Map<String, String> expected = PermissionMatrix.of(etcd, Files.createDirectory(temp.resolve("etcd")), flags);
+        Map<String, String> actual = PermissionMatrix.of(ours, Files.createDirectory(temp.resolve("ours")), flags);
+
+        Map<String, String> differing = new TreeMap<>();
+        List<String> notServed = actual.entrySet().stream().filter(e -> e.getValue().startsWith(NOT_SERVED)).map(Map.Entry::getKey).toList();
+        expected.keySet().removeAll(notServed);
+        expected.forEach((question, answer) -> {
+            if (!answer.equals(actual.get(question))) differing.put(question, "etcd " + answer + ", ours " + actual.get(question));
+        });
+        System.out.println("permissions with " + tokens + ": " + (expected.size() - differing.size()) + " of "
+                + expected.size() + " answers equal, " + notServed.size() + " not served");
+        assertThat(notServed).allMatch(question -> question.contains("member"));
+        assertThat(differing).isEmpty();
+    }
+}

@@ -1,0 +1,34 @@
+package io.binnacle.prove;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.prove.process.Repository;
+import io.binnacle.prove.process.ToolRun;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The alert on lost members, computed for clusters of each size: where no further member may be lost, and never while none is. */
+final class QuorumAlertTest {
+    private static final int SIZE_MAX = 7;
+    private static final String LOST = "count by (job) (up{job=\"etcd\"} == 0)";
+    private static final String SIZE = "count by (job) (up{job=\"etcd\"})";
+
+    @Test
+    void itFiresWhereOneMoreMemberLostLeavesNoQuorum() throws Exception {
+        List<String> rules = Files.readAllLines(Repository.root().resolve("packages/prometheus/etcd.rules.yaml"));
+        String rule = rules.stream().filter(line -> line.contains("expr: " + LOST)).findFirst().orElseThrow();
+        // What is left is arithmetic, which awk knows but for the name of floor; a count of nothing is no series and fires nothing.
+        String arithmetic = rule.strip().substring("expr: ".length()).replace(LOST, "lost").replace(SIZE, "size").replace("floor", "int");
+        String program = "BEGIN { for (size = 1; size <= " + SIZE_MAX + "; size++) for (lost = 1; lost <= size; lost++) "
+                + "if (" + arithmetic + ") print size, lost }";
+
+        List<String> expected = new ArrayList<>();
+        for (int size = 1; size <= SIZE_MAX; size++) {
+            int quorum = size / 2 + 1;
+            for (int lost = 1; lost <= size; lost++) if (size - lost - 1 < quorum) expected.add(size + " " + lost);
+        }
+        assertThat(ToolRun.of(List.of("awk", program)).output().lines()).containsExactlyElementsOf(expected);
+    }
+}

@@ -1,0 +1,142 @@
+package io.binnacle.prove;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.prove.cases.ToolCases;
+import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.process.Repository;
+import io.binnacle.prove.process.ServerProcess;
+import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.ToolRun;
+import io.binnacle.prove.process.Waiting;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** With an etcdctl that stays, commands print the same and end the same. */
+final class ResidentIT {
+    private static final Map<String, String> WANTED = Map.of("BINNACLE_RESIDENT", "1");
+    private static final int CALLS = 40;
+    /** Of the recorded runs, so that the check of one commit has time for them. */
+    private static final int SHARE = 16;
+
+    /** Stands in for a resident, and pauses in the middle of a line for longer than its reader waits at a time. */
+    private static final String SLOW_RESIDENT = """
+            folder=$0/resident-$UID
+            mkdir "$folder"
+            mkfifo "$folder/ask"
+            exec 8<>"$folder/ask" 9>"$folder/lock"
+            flock 9
+            touch -d '1 minute ago' "$0/dist/complete"
+            echo $$ >"$folder/pid"
+            echo ready
+            read -r caller words answers <&8
+            exec 7>"/proc/$caller/fd/$answers"
+            printf 'taken\\nout one\\\\0040t' >&7
+            sleep 1.5
+            printf 'wo\\\\0012\\nexit 7\\n' >&7
+            """;
+
+    @Test
+    void recordedRunsAreAsWithoutIt() {
+        Needs.longRun();
+
+        Map<String, String> differences = ToolCases.resident(Needs.ourServer(), Needs.shared())
+                .run(it -> Math.floorMod(it.name().hashCode(), SHARE) == 0, System.out::println);
+
+        assertThat(differences).isEmpty();
+    }
+
+    @Test
+    void eachOfManyCallsGetsItsOwnAnswerAndOneThatIsKilledIsReplaced(@TempDir Path temp) throws Exception {
+        Needs.longRun();
+        try (ServerProcess server = ServerProcess.start(Needs.ourServer(), ServerSetup.recorded(temp.resolve("data"), List.of()))) {
+            String endpoint = server.setup().clientAddress();
+            try (var client = new EtcdClient(endpoint, "")) {
+                client.awaitReads();
+            }
+            long first = resident(endpoint, 0);
+            assertThat(modes()).as("nobody else sees what is asked").containsExactly("resident rwx------", "ask rw-------");
+
+            List<CompletableFuture<ToolRun>> calls = new ArrayList<>();
+            for (int i = 0; i < CALLS; i++) {
+                int number = i;
+                calls.add(CompletableFuture.supplyAsync(() -> call(endpoint, "value " + number + "\0\\n", "put", "key" + number)));
+            }
+            for (CompletableFuture<ToolRun> call : calls) assertThat(call.join().output()).isEqualTo("OK\n");
+            for (int i = 0; i < CALLS; i++) {
+                assertThat(call(endpoint, "", "get", "key" + i, "--print-value-only").output()).isEqualTo("value " + i + "\0\\n\n");
+            }
+            assertThat(call(endpoint, "", "get", "key", "--prefix").output().lines()).as("more than one answer holds").hasSize(2 * CALLS);
+            assertThat(call(endpoint, "", "get").exit()).isEqualTo(128);
+
+            ProcessHandle.of(first).orElseThrow().destroyForcibly();
+            assertThat(resident(endpoint, first)).isNotEqualTo(first);
+        }
+    }
+
+    @Test
+    void anAnswerIsReadWholeThoughItsPartsComeSlowly(@TempDir Path temp) throws Exception {
+        Path bin = Files.createDirectory(temp.resolve("bin"));
+        for (String each : List.of("etcdctl", ".resident")) Files.copy(Repository.root().resolve("bin").resolve(each), bin.resolve(each));
+        Files.createDirectories(temp.resolve("tools/etcdctl/target/dist"));
+        Process slow = new ProcessBuilder("bash", "-euc", SLOW_RESIDENT, temp.resolve("tools/etcdctl/target").toString()).start();
+        try {
+            assertThat(slow.inputReader().readLine()).isEqualTo("ready");
+
+            ToolRun run = ToolRun.of(List.of(bin.resolve("etcdctl").toString(), "get", "a"), "", WANTED);
+
+            assertThat(run.stdout()).isEqualTo("one two\n");
+            assertThat(run.stderr()).isEmpty();
+            assertThat(run.exit()).isEqualTo(7);
+        } finally {
+            slow.destroyForcibly();
+        }
+    }
+
+    private static ToolRun call(String endpoint, String input, String... words) {
+        List<String> command = new ArrayList<>(List.of(Repository.root().resolve("bin/etcdctl").toString(), "--endpoints=" + endpoint));
+        command.addAll(List.of(words));
+        return ToolRun.of(command, input, WANTED);
+    }
+
+    /** Calls until there is a resident that is not this one, and gives its process. */
+    private static long resident(String endpoint, long notThis) throws InterruptedException {
+        Waiting.until("a resident etcdctl", Duration.ofMinutes(2), () -> {
+            assertThat(call(endpoint, "", "get", "nothing").exit()).isZero();
+            long found = known();
+            return found != 0 && found != notThis && ProcessHandle.of(found).isPresent();
+        });
+        return known();
+    }
+
+    /** Of the folder of the resident, and of the pipe in it that requests go through. */
+    private static List<String> modes() throws IOException {
+        try (Stream<Path> folders = Files.list(Repository.root().resolve("tools/etcdctl/target"))) {
+            Path folder = folders.filter(it -> Files.exists(it.resolve("ask"))).findFirst().orElseThrow();
+            return List.of("resident " + PosixFilePermissions.toString(Files.getPosixFilePermissions(folder)),
+                    "ask " + PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve("ask"))));
+        }
+    }
+
+    private static long known() {
+        try (Stream<Path> folders = Files.list(Repository.root().resolve("tools/etcdctl/target"))) {
+            for (Path each : folders.filter(it -> it.getFileName().toString().startsWith("resident-")).toList()) {
+                String pid = Files.exists(each.resolve("pid")) ? Files.readString(each.resolve("pid")).strip() : "";
+                if (!pid.isEmpty()) return Long.parseLong(pid);
+            }
+            return 0;
+        } catch (IOException gone) {
+            return 0; // it has just ended
+        }
+    }
+}

@@ -1,0 +1,19 @@
+package io.binnacle.prove;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.prove.rotation.RotationProof;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Certificates are replaced under load without a failed put; {@code bin/prove rotation} does it 100 times. */
+final class RotationIT {
+    private static final int COUNT = Integer.getInteger("test.count", 8);
+
+    @Test
+    void certificatesAreReplacedUnderLoadWithoutAFailedPut(@TempDir Path temp) throws Exception {
+        Needs.longRun();
+        assertThat(new RotationProof(Needs.ourServer(), temp).run(COUNT)).isEmpty();
+    }
+}

@@ -1,0 +1,39 @@
+package io.binnacle.prove;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.prove.process.Directories;
+import io.binnacle.prove.process.ServerCommand;
+import io.binnacle.prove.swap.SwapProof;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** A few swap histories; {@code bin/prove swap} runs them in full. */
+@Execution(ExecutionMode.CONCURRENT) // it measures no time
+final class SwapIT {
+    @Test
+    void directoriesSurviveSwapsAmongRealVersions(@TempDir Path temp) throws Exception {
+        Needs.proofOfTheProof();
+        histories(Needs.etcd37().server(), temp, Integer.getInteger("test.count", 2));
+    }
+
+    @Test
+    void directoriesSurviveSwapsBetweenOurServerAndEtcd(@TempDir Path temp) throws Exception {
+        Needs.longRun();
+        histories(Needs.ourServer(), temp, Integer.getInteger("test.count", 4));
+    }
+
+    private static void histories(ServerCommand server, Path temp, int count) throws Exception {
+        long seed = Long.getLong("test.seed", System.nanoTime() >>> 20);
+        for (int i = 0; i < count; i++) {
+            Path directory = Files.createDirectory(temp.resolve("history" + i));
+            SwapProof proof = new SwapProof(server, Needs.etcd37(), Needs.etcd36(), directory, seed + i);
+            assertThat(proof.run((seed + i) % 2 == 0, (seed + i) % 4 < 2)).as("-Dtest.seed=%d", seed + i).isEmpty();
+            Directories.delete(directory);
+        }
+    }
+}

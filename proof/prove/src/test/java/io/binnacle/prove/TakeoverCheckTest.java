@@ -1,0 +1,66 @@
+package io.binnacle.prove;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.base.command.Console;
+import io.binnacle.base.command.Output;
+import io.binnacle.etcdutl.Etcdutl;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What {@code etcdutl check takeover} says of directories that real members have left. */
+final class TakeoverCheckTest {
+
+    private record Said(int exit, String text) {}
+
+    private static Said check(Path directory) {
+        ByteArrayOutputStream said = new ByteArrayOutputStream();
+        Output output = new Output(said);
+        int exit = Etcdutl.run(List.of("check", "takeover", "--data-dir", directory.toString()),
+                new Console(Map.of(), directory, InputStream.nullInputStream(), output, output, false));
+        return new Said(exit, said.toString(StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void directoriesOfEtcdCanBeTakenOverUnlessAnAlarmIsRaised() throws Exception {
+        int checked = 0;
+        try (Stream<Path> recorded = Files.list(Needs.shared().resolve("golden/etcd/data"))) {
+            for (Path each : recorded.filter(path -> Files.exists(path.resolve("files/member/snap/db"))).sorted().toList()) {
+                Said said = check(each.resolve("files"));
+                boolean alarmed = each.getFileName().toString().startsWith("alarm-");
+                assertThat(said.exit()).as("%s: %s", each.getFileName(), said.text()).isEqualTo(alarmed ? 1 : 0);
+                assertThat(said.text()).startsWith(alarmed ? "in the way: an alarm is raised" : "this directory can be taken over: storage version 3.");
+                checked++;
+            }
+        }
+        assertThat(checked).isGreaterThan(20);
+    }
+
+    @Test
+    void whatIsDamagedOrMissingIsNamed(@TempDir Path temp) throws Exception {
+        Path recorded = Needs.shared().resolve("golden/etcd/data/history-3.6.14-clean/files");
+        Path database = temp.resolve("member/snap/db");
+        Files.createDirectories(database.getParent());
+        Files.copy(recorded.resolve("member/snap/db"), database);
+        Files.createDirectories(temp.resolve("member/wal"));
+
+        assertThat(check(temp)).satisfies(said -> assertThat(said.exit()).isEqualTo(1),
+                said -> assertThat(said.text()).startsWith("in the way: the log "));
+
+        try (RandomAccessFile file = new RandomAccessFile(database.toFile(), "rw")) {
+            file.write(new byte[8192]);
+        }
+        assertThat(check(temp).exit()).isEqualTo(1);
+        assertThat(check(temp.resolve("nowhere"))).satisfies(said -> assertThat(said.exit()).isEqualTo(1),
+                said -> assertThat(said.text()).contains("no such file or directory"));
+    }
+}

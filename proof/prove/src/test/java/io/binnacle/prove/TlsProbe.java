@@ -1,0 +1,230 @@
+package io.binnacle.prove;
+
+import io.binnacle.rpc.CertificateMaker.Made;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.Principal;
+import java.security.PrivateKey;
+import java.security.SecureRandom;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509ExtendedKeyManager;
+import javax.net.ssl.X509ExtendedTrustManager;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client that shows what it is told to and says what came of it: the status of an answer, the name of an alert, or that the connection
+ * was closed. Immutable.
+ *
+ * @param certificate to show, whatever the server asks for; null for none
+ * @param versions to offer; empty for the usual ones
+ * @param suites to offer; empty for the usual ones
+ * @param protocols to offer by ALPN
+ * @param serverName to ask for; empty for none
+ * @param trusting whether any server is accepted; else none is
+ */
+record TlsProbe(@Nullable Made certificate, List<String> versions, List<String> suites, List<String> protocols, String serverName,
+        boolean trusting) {
+    private static final Pattern ALERT = Pattern.compile("fatal alert: (\\w+)");
+    private static final int ALERT_MILLIS_MAX = 400; // how long a refusal may be behind the client's last message
+    private static final int ANSWER_MILLIS_MAX = 10_000;
+
+    static TlsProbe with(@Nullable Made certificate) {
+        return new TlsProbe(certificate, List.of(), List.of(), List.of(), "", true);
+    }
+
+    TlsProbe versions(String... offered) {
+        return new TlsProbe(certificate, List.of(offered), suites, protocols, serverName, trusting);
+    }
+
+    TlsProbe suites(String... offered) {
+        return new TlsProbe(certificate, versions, List.of(offered), protocols, serverName, trusting);
+    }
+
+    TlsProbe protocols(String... offered) {
+        return new TlsProbe(certificate, versions, suites, List.of(offered), serverName, trusting);
+    }
+
+    TlsProbe asking(String name) {
+        return new TlsProbe(certificate, versions, suites, protocols, name, trusting);
+    }
+
+    TlsProbe distrustful() {
+        return new TlsProbe(certificate, versions, suites, protocols, serverName, false);
+    }
+
+    /** Asks for {@code /version}. */
+    String ask(InetAddress host, int port) {
+        try (Socket plain = new Socket()) {
+            plain.connect(new InetSocketAddress(host, port), ANSWER_MILLIS_MAX);
+            try (SSLSocket socket = (SSLSocket) context().getSocketFactory().createSocket(plain, host.getHostAddress(), port, true)) {
+                socket.setSoTimeout(ANSWER_MILLIS_MAX);
+                socket.setSSLParameters(parameters(socket));
+                socket.startHandshake();
+                String protocol = socket.getApplicationProtocol();
+                return (protocol.isEmpty() ? "" : protocol + " ") + answer(socket);
+            }
+        } catch (IOException failed) {
+            return worded(failed);
+        } catch (GeneralSecurityException broken) {
+            throw new IllegalStateException(broken);
+        }
+    }
+
+    private static String answer(SSLSocket socket) throws IOException {
+        socket.setSoTimeout(ALERT_MILLIS_MAX);
+        InputStream in = socket.getInputStream();
+        try {
+            return "read " + in.read();
+        } catch (SocketTimeoutException notRefused) {
+            socket.setSoTimeout(ANSWER_MILLIS_MAX);
+        }
+        if (socket.getApplicationProtocol().equals("h2")) return "agreed";
+        socket.getOutputStream().write("GET /version HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+        // The status line's begin and no more: etcd's peers now and then end such a connection five seconds late.
+        String text = new String(in.readNBytes(12), StandardCharsets.ISO_8859_1);
+        return text.startsWith("HTTP/1.1 ") ? text.substring(9) : "answer: " + text;
+    }
+
+    private static String worded(IOException failed) {
+        Matcher alert = ALERT.matcher(String.valueOf(failed.getMessage()));
+        return alert.find() ? "alert " + alert.group(1) : "closed";
+    }
+
+    private SSLParameters parameters(SSLSocket socket) {
+        SSLParameters parameters = socket.getSSLParameters();
+        if (!versions.isEmpty()) parameters.setProtocols(versions.toArray(String[]::new));
+        if (!suites.isEmpty()) parameters.setCipherSuites(suites.toArray(String[]::new));
+        if (!protocols.isEmpty()) parameters.setApplicationProtocols(protocols.toArray(String[]::new));
+        parameters.setServerNames(serverName.isEmpty() ? List.of() : List.of(new SNIHostName(serverName)));
+        return parameters;
+    }
+
+    private SSLContext context() throws GeneralSecurityException {
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(new KeyManager[] {new Shows(certificate)}, new TrustManager[] {new Trusts(trusting)}, new SecureRandom());
+        return context;
+    }
+
+    /** Sends bytes that are no TLS, or an old version of it, and says what comes back. */
+    static String raw(InetAddress host, int port, byte[] bytes) {
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(host, port), ANSWER_MILLIS_MAX);
+            socket.setSoTimeout(ANSWER_MILLIS_MAX);
+            socket.getOutputStream().write(bytes);
+            byte[] answer = socket.getInputStream().readAllBytes();
+            if (answer.length == 0) return "no answer";
+            return answer[0] == 21 && answer.length == 7 ? "alert " + answer[6] : "answer " + answer.length;
+        } catch (IOException failed) {
+            return "no answer";
+        }
+    }
+
+    /** Shows one certificate, or none. */
+    private static final class Shows extends X509ExtendedKeyManager {
+        private final @Nullable Made certificate;
+
+        Shows(@Nullable Made certificate) {
+            this.certificate = certificate;
+        }
+
+        @Override
+        public @Nullable String chooseClientAlias(String[] kinds, Principal[] issuers, Socket socket) {
+            return certificate == null ? null : "own";
+        }
+
+        @Override
+        public @Nullable String chooseEngineClientAlias(String[] kinds, Principal[] issuers, SSLEngine engine) {
+            return certificate == null ? null : "own";
+        }
+
+        @Override
+        public X509Certificate @Nullable [] getCertificateChain(String alias) {
+            return certificate == null ? null : new X509Certificate[] {certificate.certificate()};
+        }
+
+        @Override
+        public @Nullable PrivateKey getPrivateKey(String alias) {
+            return certificate == null ? null : certificate.key();
+        }
+
+        @Override
+        public String @Nullable [] getClientAliases(String kind, Principal[] issuers) {
+            return null;
+        }
+
+        @Override
+        public String @Nullable [] getServerAliases(String kind, Principal[] issuers) {
+            return null;
+        }
+
+        @Override
+        public @Nullable String chooseServerAlias(String kind, Principal[] issuers, Socket socket) {
+            return null;
+        }
+    }
+
+    /** Trusts all servers, or none. */
+    private static final class Trusts extends X509ExtendedTrustManager {
+        private final boolean all;
+
+        Trusts(boolean all) {
+            this.all = all;
+        }
+
+        private void check() throws CertificateException {
+            if (!all) throw new CertificateException("nobody is trusted");
+        }
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String kind, Socket socket) throws CertificateException {
+            check();
+        }
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String kind, SSLEngine engine) throws CertificateException {
+            check();
+        }
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String kind) throws CertificateException {
+            check();
+        }
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String kind, Socket socket) throws CertificateException {
+            check();
+        }
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String kind, SSLEngine engine) throws CertificateException {
+            check();
+        }
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String kind) throws CertificateException {
+            check();
+        }
+
+        @Override
+        public X509Certificate[] getAcceptedIssuers() {
+            return new X509Certificate[0];
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package io.binnacle.etcd;
+
+import io.binnacle.backend.Backend;
+import io.binnacle.base.command.HumanBytes;
+import io.binnacle.member.consensus.LocalMember;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * {@code --bootstrap-defrag-threshold-megabytes}: gives space of the database back at start, where that is enough to be worth it. It
+ * goes on while the member serves; etcd waits for it.
+ */
+final class BootDefragmentation {
+
+    private static final Logger LOG = LoggerFactory.getLogger(BootDefragmentation.class);
+    private static final int MEGABYTE_BITS = 20;
+
+    private BootDefragmentation() {}
+
+    /** Begins it, or says why not; 0 megabytes do nothing. The committer must run. */
+    static void begin(LocalMember member, long megabytes) {
+        if (megabytes == 0) return;
+        long threshold = megabytes > Long.MAX_VALUE >> MEGABYTE_BITS ? Long.MAX_VALUE : megabytes << MEGABYTE_BITS;
+        Backend backend = member.backend();
+        long size = backend.sizeBytes();
+        long used = backend.sizeInUseBytes();
+        if (size - used >= threshold) {
+            var _ = member.defragment(); // its end is nothing to wait for
+            return;
+        }
+        LOG.atInfo().addKeyValue("current-db-size-bytes", size).addKeyValue("current-db-size", HumanBytes.format(size))
+                .addKeyValue("current-db-size-in-use-bytes", used).addKeyValue("current-db-size-in-use", HumanBytes.format(used))
+                .addKeyValue("bootstrap-defrag-threshold-bytes", threshold)
+                .addKeyValue("bootstrap-defrag-threshold", HumanBytes.format(threshold)).log("Skipping defragmentation");
+    }
+}

@@ -1,0 +1,76 @@
+package io.binnacle.etcd;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.base.pem.PemFile;
+import io.binnacle.rpc.TlsDialSettings;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The files with which another etcd's client port is spoken to.
+ *
+ * @param certificate PEM file of what is shown; empty for nothing
+ * @param key its PEM file
+ * @param authorities PEM file of who may have signed the other's certificate; empty for those of the system
+ * @param unchecked whether any certificate will do
+ */
+record ClientFiles(String certificate, String key, String authorities, boolean unchecked) {
+
+    private static final char[] PASSWORD = {'-'}; // the store never leaves this process
+
+    /** Reads them. */
+    SSLContext context() throws IOException, GeneralSecurityException {
+        SSLContext context = SSLContext.getInstance("TLS");
+        TrustManager @Nullable [] trust = null; // the system's
+        if (unchecked) trust = InsecureTrustManagerFactory.INSTANCE.getTrustManagers();
+        else if (!authorities.isEmpty()) trust = trusted();
+        context.init(certificate.isEmpty() ? null : keys(), trust, null);
+        return context;
+    }
+
+    /** The same for HTTP. */
+    TlsDialSettings dialSettings() throws IOException, GeneralSecurityException {
+        return new TlsDialSettings(certificate.isEmpty() ? null : Path.of(certificate), certificate.isEmpty() ? null : Path.of(key),
+                authorities.isEmpty() ? List.of() : certificates(authorities), unchecked, "", List.of(), List.of(), List.of(),
+                List.of("TLSv1.2", "TLSv1.3"));
+    }
+
+    /** Those of a PEM file. */
+    static List<X509Certificate> certificates(String file) throws IOException, GeneralSecurityException {
+        return PemFile.certificates(Bytes.of(Files.readAllBytes(Path.of(file))));
+    }
+
+    private KeyManager[] keys() throws IOException, GeneralSecurityException {
+        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+        store.load(null, null);
+        List<X509Certificate> chain = certificates(certificate);
+        store.setKeyEntry("member", PemFile.privateKey(Bytes.of(Files.readAllBytes(Path.of(key)))), PASSWORD,
+                chain.toArray(new Certificate[0]));
+        KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        factory.init(store, PASSWORD);
+        return factory.getKeyManagers();
+    }
+
+    private TrustManager[] trusted() throws IOException, GeneralSecurityException {
+        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+        store.load(null, null);
+        List<X509Certificate> trusted = certificates(authorities);
+        for (int at = 0; at < trusted.size(); at++) store.setCertificateEntry("ca" + at, trusted.get(at));
+        TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        factory.init(store);
+        return factory.getTrustManagers();
+    }
+}

@@ -1,0 +1,134 @@
+package io.binnacle.etcd;
+
+import io.binnacle.base.Check;
+import io.binnacle.io.Offload;
+import io.binnacle.jsonapi.JsonApi;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.consensus.StartError;
+import io.binnacle.member.service.Services;
+import io.binnacle.rpc.RpcMethod;
+import io.binnacle.rpc.netty.RpcConfig;
+import io.binnacle.rpc.netty.RpcLoops;
+import io.binnacle.rpc.netty.RpcServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What a member offers to clients: gRPC and HTTP, on one port or apart, and the metrics ports. For the thread that starts the member.
+ */
+final class ClientSide {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ClientSide.class);
+    private static final String NO_CERTIFICATE =
+            "TLS key/cert (--cert-file, --key-file) must be provided for client url %s with HTTPS scheme";
+
+    private final ServerConfig config;
+    private final RpcLoops loops;
+    private final LocalMember member;
+    private final Metrics metrics;
+    private final TlsSide tls;
+    private @Nullable ClientListeners listeners;
+    private @Nullable ClientListeners apart; // for HTTP alone, often none
+
+    ClientSide(ServerConfig config, RpcLoops loops, LocalMember member, Metrics metrics, TlsSide tls) {
+        this.config = config;
+        this.loops = loops;
+        this.member = member;
+        this.metrics = metrics;
+        this.tls = tls;
+    }
+
+    /** Binds the client URLs; nobody is let in yet. */
+    void bind(List<RpcMethod> methods, List<String> commandLine, Offload offload, ClientListeners.Binding binding)
+            throws StartError, IOException {
+        ClientHttp http = http(methods, commandLine, offload);
+        List<String> webUrls = webUrls();
+        listeners = ClientListeners.bind(config.listenClientUrls(), () -> port(methods, webUrls.isEmpty() ? http : null), tls, binding,
+                NO_CERTIFICATE);
+        apart = ClientListeners.bind(webUrls, () -> port(List.of(), http), tls, binding, NO_CERTIFICATE);
+    }
+
+    private ClientHttp http(List<RpcMethod> methods, List<String> commandLine, Offload offload) {
+        boolean certificates = config.clientTls().clientCertAuth() && config.http().grpcGateway();
+        AccessControl access = new AccessControl(config.http(), () -> certificates && member.published().auth().enabled());
+        JsonApi gateway = config.http().grpcGateway()
+                ? new JsonApi(methods, metrics.rpc(), loops.loops().size(), receiveBytesMax(), config.maxConcurrentStreams())
+                : null;
+        if (config.http().pprof()) LOG.atInfo().addKeyValue("path", "/debug/pprof").log("pprof is enabled");
+        return ClientHttp.clientPort(member, metrics, offload, access, new DebugVars(member, commandLine), gateway,
+                config.http().pprof() ? new Profiles(commandLine, offload) : null);
+    }
+
+    private List<String> webUrls() throws StartError {
+        List<String> urls = config.http().listenUrls();
+        for (String url : urls) {
+            if (config.listenClientUrls().contains(url)) {
+                throw new StartError("cannot bind both --listen-client-urls and --listen-client-http-urls on the same url " + url);
+            }
+        }
+        return urls;
+    }
+
+    private int receiveBytesMax() {
+        return config.maxRequestBytes() + Services.GRPC_OVERHEAD_BYTES;
+    }
+
+    /** A client port without gRPC if there are no methods, without HTTP if there is no handler. */
+    private RpcServer.Builder port(List<RpcMethod> methods, @Nullable ClientHttp http) {
+        RpcServer.Builder builder = RpcServer.builder(loops);
+        if (http != null) builder = builder.http(http);
+        return builder
+                .methods(methods)
+                .observer(metrics.rpc())
+                .config(RpcConfig.defaults()
+                        .withReceiveBytesMax(receiveBytesMax())
+                        .withMaxConcurrentStreams(config.maxConcurrentStreams())
+                        .withKeepAlive(config.keepaliveMinTimeNanos(), config.keepaliveIntervalNanos(),
+                                config.keepaliveTimeoutNanos()));
+    }
+
+    /**
+     * Reads the files for TLS.
+     *
+     * @throws StartError if they cannot be used
+     */
+    void encrypt() throws StartError {
+        String stage = "registerGateway failed";
+        try {
+            Check.present(listeners).encrypt();
+            Check.present(apart).encrypt();
+            stage = "Configure https server failed";
+            Check.present(listeners).checkSuites();
+            Check.present(apart).checkSuites();
+        } catch (StartError unusable) {
+            LOG.atError().addKeyValue("error", unusable.getMessage()).log(stage);
+            throw unusable;
+        }
+    }
+
+    /** Lets clients in. */
+    void serve() {
+        Check.present(apart).serve("http");
+        Check.present(listeners).serve(config.http().listenUrls().isEmpty() ? "grpc+http" : "grpc");
+    }
+
+    /** Binds the metrics URLs and answers there at once. */
+    void serveMetrics(Offload offload, ClientListeners.Binding binding) throws StartError, IOException {
+        if (config.listenMetricsUrls().isEmpty()) return;
+        ClientListeners metricsOnly = ClientListeners.bind(config.listenMetricsUrls(),
+                () -> RpcServer.builder(loops).http(ClientHttp.metricsPort(member, metrics, offload)), tls, binding,
+                "client TLS key/cert (--cert-file, --key-file) must be provided for metrics secure url");
+        metricsOnly.encrypt();
+        metricsOnly.serveQuietly();
+        for (String url : config.listenMetricsUrls()) LOG.atInfo().addKeyValue("address", url).log("serving metrics");
+    }
+
+    /** Where the first client listener listens, with the port that the system chose for port 0. */
+    InetSocketAddress firstAddress() {
+        return Check.present(listeners).firstAddress();
+    }
+}

@@ -1,0 +1,67 @@
+package io.binnacle.etcd;
+
+import io.binnacle.base.FileFault;
+import io.binnacle.etcd.log.Logs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What a data directory holds before the start, judged by the names in it as etcd does. */
+final class DirectoryKind {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DirectoryKind.class);
+    private static final String MEMBER = "member";
+    private static final String PROXY = "proxy";
+
+    private DirectoryKind() {}
+
+    /**
+     * Says what is there, as etcd does.
+     *
+     * @return 0, or the exit code of a directory that no member can be started on
+     */
+    static int identify(Path directory) {
+        List<String> names;
+        try (Stream<Path> entries = Files.list(directory)) {
+            names = entries.map(entry -> entry.getFileName().toString()).sorted().toList();
+        } catch (NoSuchFileException _) {
+            names = List.of();
+        } catch (IOException failed) {
+            String operation = failed instanceof NotDirectoryException ? "readdirent " : "open ";
+            return failed(directory, operation + directory + ": " + FileFault.reason(failed));
+        }
+        for (String name : names) {
+            if (name.equals(MEMBER) || name.equals(PROXY)) continue;
+            LOG.atWarn().addKeyValue("filename", name).addKeyValue("data-dir", directory.toString())
+                    .log("found invalid file under data directory");
+        }
+        boolean member = names.contains(MEMBER);
+        boolean proxy = names.contains(PROXY);
+        if (member && proxy) {
+            LOG.atError().addMarker(Logs.FATAL).log("invalid datadir; both member and proxy directories exist");
+            return 1;
+        }
+        if (proxy || member) {
+            LOG.atInfo().addKeyValue("data-dir", directory.toString()).addKeyValue("dir-type", member ? MEMBER : PROXY)
+                    .log("server has already been initialized");
+        } else {
+            LOG.atInfo().addKeyValue("data-dir", directory.toString()).addKeyValue("dir-type", "empty")
+                    .log("Initialize and start etcd server");
+        }
+        if (!proxy) return 0;
+        LOG.atError().addMarker(Logs.PANIC).addKeyValue("dir-type", PROXY).log("v2 http proxy has already been deprecated in 3.6");
+        return 2;
+    }
+
+    private static int failed(Path directory, String why) {
+        LOG.atError().addMarker(Logs.FATAL).addKeyValue("dir", directory.toString()).addKeyValue("error", why)
+                .log("failed to list data directory");
+        return 1;
+    }
+}

@@ -1,0 +1,62 @@
+package io.binnacle.etcd;
+
+import io.binnacle.base.Release;
+import io.binnacle.client.ChannelSettings;
+import io.binnacle.client.Endpoint;
+import io.binnacle.etcd.discovery.EtcdRegistry;
+import io.binnacle.etcd.discovery.Registry.Unanswered;
+import io.binnacle.etcd.discovery.ServiceFounders;
+import io.binnacle.etcd.discovery.ServiceFounders.Refused;
+import io.binnacle.member.consensus.StartError;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/** Asks the discovery service that the flags name for the founders of the cluster. */
+final class DiscoveryService {
+
+    /** How the text begins where the service lets a member not in. */
+    static final String REFUSED = "failed to join discovery cluster ";
+
+    private final DiscoveryFlags flags;
+
+    DiscoveryService(DiscoveryFlags flags) {
+        this.flags = flags;
+    }
+
+    /**
+     * Registers a member and waits for the others.
+     *
+     * @param memberId in hexadecimal digits
+     * @param self {@code name=url,name=url}
+     * @return the founders, in the form of {@code --initial-cluster}
+     * @throws StartError in etcd's words if this member is not to be among them
+     */
+    String join(String memberId, String self) throws StartError, InterruptedException {
+        try (EtcdRegistry registry = EtcdRegistry.open(settings(), flags.requestNanos(), flags.user(), flags.password())) {
+            return new ServiceFounders(registry, flags.token(), flags.endpoints(), memberId, TimeUnit.SECONDS::sleep).join(self);
+        } catch (Refused | Unanswered | IOException | GeneralSecurityException refused) {
+            throw new StartError(REFUSED + "(" + refused.getMessage() + ")", refused);
+        }
+    }
+
+    private ChannelSettings settings() throws IOException, GeneralSecurityException {
+        return new ChannelSettings(flags.endpoints().stream().map(Endpoint::of).toList(), tls(), !flags.insecureSkipVerify(),
+                flags.serverName(), "binnacle/" + Release.running().version(), Integer.MAX_VALUE,
+                ChannelSettings.keepaliveMillis(flags.keepaliveNanos()), millis(flags.keepaliveTimeoutNanos()), false,
+                work -> Thread.ofPlatform().daemon().name("discovery").unstarted(work));
+    }
+
+    private static int millis(long nanos) {
+        return Math.clamp(TimeUnit.NANOSECONDS.toMillis(nanos), 1, Integer.MAX_VALUE);
+    }
+
+    /** Encrypted where anything is said about certificates, or plain text is not allowed. */
+    private @Nullable SSLContext tls() throws IOException, GeneralSecurityException {
+        boolean said = !(flags.certificate() + flags.key() + flags.authorities() + flags.serverName()).isEmpty();
+        if (!said && flags.insecureTransport()) return null;
+        return new ClientFiles(flags.certificate(), flags.key(), flags.authorities(), flags.insecureSkipVerify()).context();
+    }
+}

@@ -1,0 +1,291 @@
+package io.binnacle.etcd;
+
+import io.binnacle.base.Release;
+import io.binnacle.base.command.ShownLine;
+import io.binnacle.etcd.log.LogError;
+import io.binnacle.etcd.log.LogSettings;
+import io.binnacle.etcd.log.Logs;
+import io.binnacle.io.Signal;
+import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.consensus.StartError;
+import io.binnacle.proxy.tcp.GatewayCommand;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.security.Security;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The program {@code etcd}: reads flags and environment, runs one member, ends it on a signal. Exit codes are etcd's: 0
+ * for help and version, 1 for what configuration or directory do not allow, 2 for flag syntax. After a signal it ends by that signal.
+ */
+public final class Etcd {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Etcd.class);
+    private static final long RAFT_TIMEOUT_NANOS_MIN = TimeUnit.SECONDS.toNanos(5);
+
+    private Etcd() {}
+
+    /** A member that has moved is dialled where it is now: the JVM would keep what it knows of names, and that there are none. */
+    private static void lookUpNamesAnew() {
+        if (Security.getProperty("networkaddress.cache.ttl") == null) Security.setProperty("networkaddress.cache.ttl", "0");
+        Security.setProperty("networkaddress.cache.negative.ttl", "0");
+    }
+
+    /** Runs until a signal ends it. */
+    public static void main(String[] arguments) throws LogError {
+        Ending ending = Ending.prepared();
+        lookUpNamesAnew();
+        setUp(LogSettings.BUILT_IN);
+        int code = run(Arrays.asList(arguments), System.getenv(), ending);
+        if (code >= 0) System.exit(code);
+    }
+
+    /** Starts the member; an exit code, or -1 if it runs. */
+    private static int run(List<String> arguments, Map<String, String> environment, Ending ending) {
+        if (!arguments.isEmpty() && arguments.getFirst().equals("gateway")) {
+            Signal.ignoreStray();
+            return new GatewayCommand(System.out, System.err, () -> InitDaemon.ready(environment.get("NOTIFY_SOCKET"))).run(arguments);
+        }
+        if (!arguments.isEmpty() && arguments.getFirst().equals("grpc-proxy")) {
+            Signal.ignoreStray();
+            return new ProxyCommand(System.out, System.err, () -> InitDaemon.ready(environment.get("NOTIFY_SOCKET"))).run(arguments);
+        }
+        Flags flags;
+        try {
+            flags = Flags.parse(EtcdFlags.all(), arguments);
+        } catch (FlagError wrong) {
+            System.err.println(wrong.getMessage());
+            System.err.print(Usage.block());
+            return 2;
+        }
+        if (flags.helpAsked()) {
+            System.err.print(Usage.block());
+            System.out.print(Usage.flags());
+            return 0;
+        }
+        if (flags.strays().isEmpty() && flags.bool("version", false)) {
+            System.out.println("etcd Version: " + SemVer.SERVER);
+            System.out.println("Git SHA: Binnacle " + Release.running());
+            System.out.println("Go Version: Java " + System.getProperty("java.version"));
+            System.out.println("Go OS/Arch: " + StartLine.os() + "/" + System.getProperty("os.arch"));
+            return 0;
+        }
+        ServerConfig config;
+        try {
+            config = configure(flags, environment, Etcd::setUp);
+        } catch (ConfigError wrong) {
+            return refused(wrong, arguments);
+        }
+        logArguments(arguments);
+        config.defaultHost().log();
+        return serve(config, arguments, ending);
+    }
+
+    /** A way of setting the log up, as soon as it is known how. */
+    @FunctionalInterface
+    interface LogSetUp {
+        /** Sets it up. */
+        void accept(LogSettings settings) throws LogError;
+    }
+
+    private static void setUp(LogSettings settings) throws LogError {
+        Logs.setUp(settings, JournalSocket.SYSTEM);
+    }
+
+    /** Says what is wrong, as etcd says it. */
+    private static int refused(ConfigError wrong, List<String> arguments) {
+        switch (wrong.kind()) {
+            case PLAIN -> {
+                Logs.flush(); // what was logged before comes before
+                System.err.println(wrong.getMessage());
+            }
+            case PANIC -> LOG.atError().addMarker(Logs.PANIC).log(wrong.getMessage());
+            case SHADOWED -> LOG.atError().addMarker(Logs.FATAL).addKeyValue("environment-variable", wrong.variable())
+                    .log(wrong.getMessage());
+            case REFUSED, NO_CLIENT_URLS -> {
+                logArguments(arguments);
+                LOG.atWarn().addKeyValue("error", wrong.getMessage()).log("failed to verify flags");
+                if (wrong.kind() == ConfigError.Kind.NO_CLIENT_URLS) {
+                    LOG.atWarn().addKeyValue("error", wrong.getMessage()).log("advertise client URLs are not set");
+                }
+            }
+        }
+        return wrong.exitCode();
+    }
+
+    /**
+     * The configuration from the file, or from flags and environment; on the way the log is set up as they ask.
+     *
+     * @throws ConfigError for the first thing wrong, in etcd's order
+     */
+    static ServerConfig configure(Flags given, Map<String, String> environment, LogSetUp logs) throws ConfigError {
+        if (!given.strays().isEmpty()) throw ConfigError.stray(given.strays());
+        // A file makes all other flags and variables void, so nothing may be said of them first.
+        String named = given.text("config-file", "");
+        String file = named.isEmpty() ? environment.getOrDefault(Flags.variable("config-file"), "") : named;
+        Flags flags = file.isEmpty() ? given : ConfigFile.read(EtcdFlags.all(), file);
+        if (file.isEmpty()) takeEnvironment(flags, environment);
+        LogSettings log = LogFlags.settings(flags);
+        try {
+            logs.accept(log);
+        } catch (LogError impossible) {
+            String why = String.valueOf(impossible.getMessage());
+            throw impossible.isPanic() ? ConfigError.panic(why) : new ConfigError(why);
+        }
+        try {
+            flags.takeOldNames((old, now) -> LOG.atWarn().addKeyValue("flag", "--" + old).addKeyValue("instead", now)
+                    .log("the flag has another name since etcd 3.6"));
+            ServerConfig config = ServerConfig.of(flags);
+            if (flags.ofFile()) sayLoaded(file, flags);
+            warnOfDeprecated(flags);
+            for (String name : flags.harmless()) {
+                LOG.atWarn().addKeyValue("flag", name).log("the flag has no effect in this release");
+            }
+            for (String gate : config.gates().withoutEffect()) {
+                LOG.atWarn().addKeyValue("feature-gate", gate).log("the feature gate has no effect in this release");
+            }
+            return config;
+        } catch (ConfigError wrong) {
+            if (flags.ofFile()) backToBuiltIn(logs);
+            else warnOfDeprecated(flags);
+            throw wrong;
+        }
+    }
+
+    /** What is wrong with a file is told as if it had said nothing of the log, as by etcd. */
+    private static void backToBuiltIn(LogSetUp logs) {
+        try {
+            logs.accept(LogSettings.BUILT_IN);
+        } catch (LogError impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
+    private static void takeEnvironment(Flags flags, Map<String, String> environment) throws ConfigError {
+        Map<String, String> variables = new LinkedHashMap<>(environment);
+        String special = variables.remove("ETCD_VERSION");
+        if (special != null && !special.isEmpty()) {
+            LOG.atWarn().addKeyValue("key", "ETCD_VERSION").addKeyValue("value", special).log("cannot set special environment variable");
+        }
+        flags.takeEnvironment(variables,
+                (name, value) -> LOG.atInfo().addKeyValue("variable-name", name).addKeyValue("variable-value", ShownLine.value(name, value))
+                        .log("recognized and used environment variable"),
+                variable -> LOG.atWarn().addKeyValue("environment-variable", variable).log("unrecognized environment variable"));
+        for (String name : new String[] {"raft-read-timeout", "raft-write-timeout"}) {
+            if (flags.isSet(name) && flags.number(name, 0) < RAFT_TIMEOUT_NANOS_MIN) {
+                LOG.info("{} increased to minimum value: 5s", name);
+            }
+        }
+        if (flags.text("discovery-fallback", "exit").equals("proxy")) {
+            throw new ConfigError("v2 proxy is deprecated, and --discovery-fallback can't be configured as \"proxy\"");
+        }
+    }
+
+    private static void sayLoaded(String file, Flags flags) {
+        LOG.atInfo().addKeyValue("path", file).log("loaded server configuration, other configuration command line flags and "
+                + "environment variables will be ignored if provided");
+        for (String key : flags.unknownKeys()) {
+            LOG.atWarn().addKeyValue("key", key).addKeyValue("path", file).log("unknown key in the configuration file; ignored");
+        }
+    }
+
+    private static void warnOfDeprecated(Flags flags) {
+        if (flags.isSet("max-snapshots")) LOG.warn("--max-snapshots is deprecated in 3.6 and will be decommissioned in 3.8.");
+        if (flags.isSet("v2-deprecation")) {
+            LOG.warn("--v2-deprecation is deprecated and scheduled for removal in v3.8. The default value is enforced, ignoring user input.");
+        }
+    }
+
+    private static void logArguments(List<String> arguments) {
+        LOG.atInfo().addKeyValue("args", commandLine(arguments)).log("Running: ");
+    }
+
+    private static List<String> commandLine(List<String> arguments) {
+        List<String> all = ShownLine.of(arguments);
+        all.addFirst("etcd");
+        return all;
+    }
+
+    private static int serve(ServerConfig config, List<String> arguments, Ending ending) {
+        List<String> commandLine = commandLine(arguments);
+        if (config.dataDirDefaulted()) {
+            LOG.atWarn().addKeyValue("data-dir", config.dataDir().getFileName().toString())
+                    .log("'data-dir' was empty; using default");
+        }
+        int unusable = DirectoryKind.identify(config.dataDir());
+        if (unusable != 0) return unusable;
+        config.warnAgain();
+        DirectoryMode.warnOf(config.dataDir());
+        DirectoryMode.warnOf(config.dataDir().resolve("member"));
+        DirectoryMode.warnOf(config.dataDir().resolve("member/snap"));
+        try {
+            Signal.ignoreStray();
+            Signal.heedIgnored();
+            Server server = Server.start(config, commandLine, why -> Runtime.getRuntime().halt(1), () -> {
+                new Thread(() -> System.exit(0), "removed").start(); // an agent cannot wait for its own end
+            });
+            ending.closing(signal -> {
+                signal.ifPresent(which -> LOG.atInfo().addKeyValue("signal", which.name().toLowerCase(Locale.ROOT))
+                        .log("received signal; shutting down"));
+                server.close();
+            });
+            return serveWhenReady(server);
+        } catch (StartError refused) {
+            return refused(refused, config.discovery());
+        } catch (IOException | UncheckedIOException failed) {
+            LOG.atError().addKeyValue("error", failed.getMessage()).log("bootstrap failed");
+            return failed(failed.getMessage());
+        } catch (IllegalStateException damaged) {
+            LOG.atError().setCause(damaged).log("bootstrap failed");
+            return failed(damaged.getMessage());
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            return failed("interrupted");
+        }
+    }
+
+    /** The member runs already when what clients need of it is found wanting. */
+    private static int serveWhenReady(Server server) throws InterruptedException {
+        try {
+            server.serveWhenReady();
+            return -1;
+        } catch (StartError unusable) {
+            LOG.atError().addKeyValue("error", unusable.getMessage()).log("setting up serving from embedded etcd failed.");
+            LOG.atError().addMarker(Logs.FATAL).addKeyValue("error", unusable.getMessage()).log("listener failed");
+            return unusable.exitCode();
+        }
+    }
+
+    /** Says why the member cannot start; what its own data is to blame for has been said already. */
+    private static int refused(StartError refused, DiscoveryFlags discovery) {
+        if (String.valueOf(refused.getMessage()).startsWith(DiscoveryService.REFUSED)) {
+            LOG.atWarn().addKeyValue("discovery-token", discovery.token()).addKeyValue("discovery-endpoints", discovery.endpoints())
+                    .addKeyValue("error", refused.getMessage()).log("failed to bootstrap; discovery token was already used");
+            LOG.warn("do not reuse discovery token; generate a new one to bootstrap a cluster");
+            return refused.exitCode();
+        }
+        if (refused.file().isEmpty()) {
+            failed(refused.getMessage());
+        } else {
+            Throwable cause = refused.getCause();
+            LOG.atError().addMarker(Logs.PANIC).addKeyValue("path", refused.file())
+                    .addKeyValue("error", cause == null ? refused.getMessage() : cause.getMessage()).log("failed to open database");
+        }
+        return refused.exitCode();
+    }
+
+    private static int failed(@Nullable String why) {
+        boolean noValidity = String.valueOf(why).startsWith("selfSignedCertValidity");
+        LOG.atError().addMarker(Logs.FATAL).addKeyValue("error", why)
+                .log(noValidity ? "failed to get peer self-signed certs" : "discovery failed");
+        return 1;
+    }
+}

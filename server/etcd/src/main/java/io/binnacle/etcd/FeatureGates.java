@@ -1,0 +1,83 @@
+package io.binnacle.etcd;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * etcd's feature gates as set by {@code --feature-gates}. Immutable.
+ *
+ * @param set those that were set, the ones switched by AllAlpha or AllBeta included
+ */
+record FeatureGates(Map<String, Boolean> set) {
+
+    private static final List<String> ALPHA = List.of("CompactHashCheck", "InitialCorruptCheck", "LeaseCheckpoint",
+            "LeaseCheckpointPersist", "PriorityRequest", "SetMemberLocalAddr", "StopGRPCServiceOnDefrag");
+    private static final List<String> BETA = List.of("FastLeaseKeepAlive", "TxnModeWriteWithSharedBuffer");
+    /** Those that do something here. */
+    private static final List<String> OBEYED = List.of("AllAlpha", "AllBeta", "CompactHashCheck", "InitialCorruptCheck",
+            "PriorityRequest", "SetMemberLocalAddr", "StopGRPCServiceOnDefrag");
+
+    /** Reads the flag's words, which were checked when it was parsed; a later word wins. */
+    static FeatureGates of(String words) {
+        Map<String, Boolean> named = new TreeMap<>();
+        for (String item : words.split(",", -1)) {
+            int equals = item.indexOf('=');
+            if (equals < 0) continue;
+            String value = item.substring(equals + 1).strip();
+            boolean on = value.equals("1") || value.toLowerCase(Locale.ROOT).startsWith("t");
+            named.put(item.substring(0, equals).strip(), on);
+        }
+        Map<String, Boolean> set = new TreeMap<>();
+        if (named.containsKey("AllAlpha")) ALPHA.forEach(gate -> set.put(gate, named.get("AllAlpha")));
+        if (named.containsKey("AllBeta")) BETA.forEach(gate -> set.put(gate, named.get("AllBeta")));
+        set.putAll(named); // one named by itself is as it says
+        return new FeatureGates(Map.copyOf(set));
+    }
+
+    /** Whether the gate is on, as set or by default. */
+    boolean isOn(String gate) {
+        return set.getOrDefault(gate, BETA.contains(gate));
+    }
+
+    /** Whether the leader compares what compactions hash. */
+    boolean compactHashCheck() {
+        return isOn("CompactHashCheck");
+    }
+
+    /** Whether a member that starts again compares its keys with the others first. */
+    boolean initialCorruptCheck() {
+        return isOn("InitialCorruptCheck");
+    }
+
+    /** Those that were set, as etcd's log shows them. */
+    String text() {
+        List<String> words = new ArrayList<>();
+        new TreeMap<>(set).forEach((gate, on) -> words.add(gate + "=" + on));
+        return String.join(",", words);
+    }
+
+    /** How a gate stands. */
+    record State(String stage, boolean on) {}
+
+    /** All gates there are, by name. */
+    Map<String, State> all() {
+        Map<String, State> all = new TreeMap<>();
+        all.put("AllAlpha", new State("ALPHA", set.getOrDefault("AllAlpha", false)));
+        all.put("AllBeta", new State("BETA", set.getOrDefault("AllBeta", false)));
+        ALPHA.forEach(gate -> all.put(gate, new State("ALPHA", set.getOrDefault(gate, false))));
+        BETA.forEach(gate -> all.put(gate, new State("BETA", set.getOrDefault(gate, true))));
+        return all;
+    }
+
+    /** Gates that were named with another value than this release behaves by. */
+    List<String> withoutEffect() {
+        List<String> names = new ArrayList<>();
+        new TreeMap<>(set).forEach((gate, on) -> {
+            if (!OBEYED.contains(gate) && on != BETA.contains(gate)) names.add(gate);
+        });
+        return names;
+    }
+}

@@ -1,0 +1,216 @@
+package io.binnacle.etcd;
+
+import io.binnacle.base.command.ShownLine;
+import io.binnacle.etcd.FlagValue.Invalid;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the command line and the environment say, in the syntax of Go's {@code flag} package: one or two dashes, a value
+ * after {@code =} or as the next word, booleans never taking the next word, the last of repeated flags winning.
+ */
+final class Flags {
+
+    /** A flag that exists: its type and whether this release gives it an effect. */
+    record Definition(String name, FlagValue type, Support support) {}
+
+    /** What this release does with a flag. */
+    enum Support {
+        /** Obeyed. */
+        OBEYED,
+        /** Accepted, without effect here and by its nature harmless. */
+        HARMLESS,
+        /** Obeyed under another name: {@link OldFlags}. */
+        RENAMED
+    }
+
+    private final Map<String, Definition> definitions;
+    private final Map<String, Object> values = new LinkedHashMap<>();
+    private final List<String> strays = new ArrayList<>();
+    private final List<String> unknownKeys = new ArrayList<>();
+    private final boolean ofFile;
+    private boolean helpAsked;
+
+    private Flags(Map<String, Definition> definitions, boolean ofFile) {
+        this.definitions = definitions;
+        this.ofFile = ofFile;
+    }
+
+    /** What a configuration file says, in place of the command line and the environment. */
+    static Flags ofFile(Map<String, Definition> definitions, Map<String, Object> values, List<String> unknownKeys) {
+        Flags flags = new Flags(definitions, true);
+        flags.values.putAll(values);
+        flags.unknownKeys.addAll(unknownKeys);
+        return flags;
+    }
+
+    /**
+     * Reads the arguments.
+     *
+     * @throws FlagError for the first wrong one, with the text that etcd prints
+     */
+    static Flags parse(Map<String, Definition> definitions, List<String> arguments) throws FlagError {
+        Flags flags = new Flags(definitions, false);
+        int at = 0;
+        while (at < arguments.size() && !flags.helpAsked) {
+            String argument = arguments.get(at);
+            if (argument.length() < 2 || argument.charAt(0) != '-') break;
+            at++;
+            if (argument.equals("--")) break;
+            String body = argument.substring(argument.startsWith("--") ? 2 : 1);
+            if (body.isEmpty() || body.startsWith("-") || body.startsWith("=")) {
+                throw new FlagError("bad flag syntax: " + argument);
+            }
+            String next = at < arguments.size() ? arguments.get(at) : null;
+            if (flags.take(body, next)) at++;
+        }
+        if (!flags.helpAsked) flags.strays.addAll(arguments.subList(at, arguments.size()));
+        return flags;
+    }
+
+    /** Takes one flag; true if it used the next word. */
+    private boolean take(String body, @Nullable String next) throws FlagError {
+        int equals = body.indexOf('=');
+        String name = equals < 0 ? body : body.substring(0, equals);
+        String word = equals < 0 ? null : body.substring(equals + 1);
+        Definition definition = definitions.get(name);
+        if (definition == null) {
+            if (name.equals("h") || name.equals("help")) {
+                helpAsked = true;
+                return false;
+            }
+            throw new FlagError("flag provided but not defined: -" + name);
+        }
+        boolean usedNext = false;
+        if (word == null && definition.type().isBoolean()) word = "true";
+        if (word == null) {
+            if (next == null) throw new FlagError("flag needs an argument: -" + name);
+            word = next;
+            usedNext = true;
+        }
+        try {
+            set(definition, word);
+        } catch (Invalid invalid) {
+            throw new FlagError(definition.type() == FlagValue.BOOL
+                    ? "invalid boolean value \"" + word + "\" for -" + name + ": " + invalid.getMessage()
+                    : "invalid value \"" + word + "\" for flag -" + name + ": " + invalid.getMessage());
+        }
+        return usedNext;
+    }
+
+    private void set(Definition definition, String word) throws Invalid {
+        Object value = definition.type().read(word);
+        // Gates are the one kind whose values add up.
+        if (definition.type() == FlagValue.GATES && values.get(definition.name()) instanceof String before) value = before + "," + word;
+        boolean keepsDefault = definition.type() == FlagValue.URLS && word.isEmpty();
+        if (!keepsDefault) values.put(definition.name(), value);
+        else values.putIfAbsent(definition.name(), KEEP_DEFAULT);
+    }
+
+    private static final Object KEEP_DEFAULT = new Object();
+
+    /**
+     * Takes variables {@code ETCD_…} for flags that were not given. As in etcd the flags are gone through by name, a wrong value
+     * does not keep the others from being taken, and of several wrong ones the last is told.
+     *
+     * @param used takes what was used, by variable name
+     * @param unrecognized takes {@code NAME=value} of variables that stand for no flag, or have no value; without passwords
+     * @throws ConfigError for a variable beside its flag, or a wrong value
+     */
+    void takeEnvironment(Map<String, String> environment, BiConsumer<String, String> used, Consumer<String> unrecognized)
+            throws ConfigError {
+        Set<String> known = new HashSet<>();
+        ConfigError wrong = null;
+        for (Definition definition : new TreeMap<>(definitions).values()) {
+            String variable = variable(definition.name());
+            String word = environment.get(variable);
+            if (word == null) continue;
+            if (values.containsKey(definition.name())) throw ConfigError.shadowed(variable);
+            if (word.isEmpty()) continue;
+            known.add(variable);
+            try {
+                set(definition, word);
+                used.accept(variable, word);
+            } catch (Invalid invalid) {
+                wrong = new ConfigError("invalid value \"" + word + "\" for " + variable + ": " + invalid.getMessage());
+            }
+        }
+        environment.forEach((variable, word) -> {
+            if (variable.startsWith("ETCD_") && !known.contains(variable)) unrecognized.accept(variable + "=" + ShownLine.value(variable, word));
+        });
+        if (wrong != null) throw wrong;
+    }
+
+    /** The variable that stands for a flag. */
+    static String variable(String flag) {
+        return "ETCD_" + flag.toUpperCase(Locale.ROOT).replace('-', '_');
+    }
+
+    /** Lets flags of earlier releases count as those of today: {@link OldFlags#take}. */
+    void takeOldNames(BiConsumer<String, String> told) throws ConfigError {
+        OldFlags.take(values, told);
+    }
+
+    /** Whether these are the settings of a configuration file. */
+    boolean ofFile() {
+        return ofFile;
+    }
+
+    /** Keys of the file that mean nothing; inner ones with those around them, parted by dots. */
+    List<String> unknownKeys() {
+        return unknownKeys;
+    }
+
+    /** Whether the usage was asked for. */
+    boolean helpAsked() {
+        return helpAsked;
+    }
+
+    /** Words that are not flags. */
+    List<String> strays() {
+        return strays;
+    }
+
+    /** The flags that were given and that have no effect here; those of etcd before version 1 are not worth a word. */
+    List<String> harmless() {
+        List<String> names = new ArrayList<>();
+        for (String name : values.keySet()) {
+            Definition definition = definitions.get(name);
+            if (definition != null && definition.support() == Support.HARMLESS && !EtcdFlags.isAncient(definitions, name)) names.add(name);
+        }
+        return names;
+    }
+
+    /** Whether the flag was given, by whichever way. */
+    boolean isSet(String name) {
+        return values.containsKey(name);
+    }
+
+    String text(String name, String otherwise) {
+        return values.get(name) instanceof String text ? text : otherwise;
+    }
+
+    boolean bool(String name, boolean otherwise) {
+        return values.get(name) instanceof Boolean bool ? bool : otherwise;
+    }
+
+    long number(String name, long otherwise) {
+        return values.get(name) instanceof Long number ? number : otherwise;
+    }
+
+    List<String> list(String name, List<String> otherwise) {
+        if (!(values.get(name) instanceof List<?> list)) return otherwise;
+        List<String> texts = new ArrayList<>(list.size());
+        for (Object text : list) texts.add((String) text);
+        return texts;
+    }
+}

@@ -1,0 +1,108 @@
+package io.binnacle.etcd;
+
+import io.binnacle.base.Check;
+import io.binnacle.io.Clock;
+import io.binnacle.io.Disk;
+import io.binnacle.io.Offload;
+import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.cluster.HttpMembers;
+import io.binnacle.member.cluster.HttpRemoteCluster;
+import io.binnacle.member.cluster.OtherMembers;
+import io.binnacle.member.cluster.PeerHttp;
+import io.binnacle.member.cluster.Reconfiguration;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.consensus.RemoteCluster;
+import io.binnacle.member.consensus.StartError;
+import io.binnacle.member.consensus.Transport;
+import io.binnacle.member.peer.LocalPeer;
+import io.binnacle.member.peer.PeerLimits;
+import io.binnacle.member.peer.PeerRequests;
+import io.binnacle.member.peer.PeerRoutes;
+import io.binnacle.member.peer.RaftTransport;
+import io.binnacle.member.peer.SnapshotFolder;
+import io.binnacle.member.service.RefusalStatus;
+import io.binnacle.member.service.Services;
+import io.binnacle.rpc.HttpHandler;
+import io.binnacle.rpc.HttpRoutes;
+import io.binnacle.rpc.netty.NettyHttpClient;
+import io.binnacle.rpc.netty.RpcConfig;
+import io.binnacle.rpc.netty.RpcLoops;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** What ties a member to the others of its cluster: the way to their peer ports, and what its own peer port answers. */
+final class PeerSide {
+
+    private final ServerConfig config;
+    private final RpcLoops loops;
+    private final Clock clock;
+    private final Disk disk;
+    private final Offload offload;
+    private final NettyHttpClient http;
+    private final PeerRequests requests;
+    private final PeerSeries series = new PeerSeries();
+    private @Nullable RaftTransport transport;
+
+    /**
+     * The way to the others.
+     *
+     * @param from the address that connections come from; null for any
+     * @throws StartError if a file for TLS cannot be used
+     */
+    PeerSide(ServerConfig config, TlsSide tls, @Nullable InetAddress from, RpcLoops loops, Clock clock, Disk disk, Offload offload)
+            throws StartError {
+        this.config = config;
+        this.loops = loops;
+        this.clock = clock;
+        this.disk = disk;
+        this.offload = offload;
+        this.http = new NettyHttpClient(loops, offload::run, tls.dialling(), from);
+        this.requests = new PeerRequests(http, List.copyOf(loops.loops()));
+    }
+
+    /** Carries raft's messages; made once, when it is known who this member is. */
+    Transport open(long memberId, long clusterId) {
+        series.local(memberId);
+        RaftTransport made = new RaftTransport(
+                new LocalPeer(memberId, clusterId, config.advertisePeerUrls(), SemVer.SERVER), List.copyOf(loops.loops()), http, clock,
+                offload, series, PeerLimits.of(TimeUnit.MILLISECONDS.toNanos(config.electionMillis()),
+                        silenceNanos()));
+        transport = made;
+        return made;
+    }
+
+    /** What passes between the members, counted. */
+    PeerSeries series() {
+        return series;
+    }
+
+    /** A cluster that this member does not belong to yet. */
+    RemoteCluster remote() {
+        return new HttpRemoteCluster(requests::call);
+    }
+
+    /** The members of its own cluster. */
+    OtherMembers others(LocalMember member) {
+        return new HttpMembers(requests::call, member.clusterId());
+    }
+
+    /** How long another member may leave something unfinished. */
+    private long silenceNanos() {
+        return Math.max(config.raftReadNanos(), config.raftWriteNanos());
+    }
+
+    /** The limits of the peer port. */
+    RpcConfig limits() {
+        return RpcConfig.defaults().withBodySilence(silenceNanos());
+    }
+
+    /** What the peer port answers. */
+    HttpHandler routes(LocalMember member, Services services, Reconfiguration changes) {
+        HttpHandler duties = new PeerHttp(member, changes, why -> RefusalStatus.of(why).message(), services::mayAdminister, offload)
+                .routes(exchange -> PlainAnswers.notFound(exchange));
+        SnapshotFolder folder = new SnapshotFolder(disk, config.dataDir().resolve("member/snap"), offload);
+        return new PeerRoutes(Check.present(transport), folder).addTo(HttpRoutes.builder(duties)).build();
+    }
+}

@@ -1,0 +1,67 @@
+package io.binnacle.etcd;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.rpc.HttpExchange;
+import io.binnacle.rpc.HttpHandler;
+import io.binnacle.rpc.Metadata;
+import java.util.HexFormat;
+
+/** Answers in plain text, as Go's HTTP library gives them. */
+final class PlainAnswers {
+
+    private static final String TYPE = "text/plain; charset=utf-8";
+
+    private PlainAnswers() {}
+
+    /** A text that no browser may take for anything else. */
+    static void text(HttpExchange exchange, int status, String text) {
+        exchange.respond(status, Metadata.of("Content-Type", TYPE, "X-Content-Type-Options", "nosniff"), Bytes.utf8(text));
+    }
+
+    static void notFound(HttpExchange exchange) {
+        text(exchange, 404, "404 page not found\n");
+    }
+
+    /** A handler that is asked for {@code GET} requests alone. */
+    static HttpHandler getOnly(HttpHandler handler) {
+        return exchange -> {
+            if (exchange.method().equals("GET")) {
+                handler.handle(exchange);
+            } else {
+                exchange.addToAnswer(Metadata.of("Allow", "GET"));
+                text(exchange, 405, "Method Not Allowed\n");
+            }
+        };
+    }
+
+    /** A target that is not a path. */
+    static void badRequest(HttpExchange exchange) {
+        exchange.respond(400, Metadata.of("Content-Type", TYPE, "Connection", "close"), Bytes.utf8("400 Bad Request"));
+    }
+
+    /** The resource is at another path, where the request is to be made again. */
+    static void redirect(HttpExchange exchange, String path) {
+        String query = exchange.query();
+        String location = HttpPaths.encoded(path) + (query == null ? "" : "?" + visible(query));
+        boolean get = exchange.method().equals("GET");
+        Metadata fields = Metadata.of("Location", location);
+        if (get || exchange.method().equals("HEAD")) fields = fields.and(Metadata.of("Content-Type", "text/html; charset=utf-8"));
+        String text = "<a href=\"" + escaped(location) + "\">Temporary Redirect</a>.\n\n";
+        exchange.respond(307, fields, get ? Bytes.utf8(text) : Bytes.EMPTY);
+    }
+
+    /** A query goes back as it came, but for bytes that no field may hold. */
+    private static String visible(String query) {
+        StringBuilder text = new StringBuilder(query.length());
+        for (int at = 0; at < query.length(); at++) {
+            char c = query.charAt(at);
+            if (c > ' ' && c < 0x7f) text.append(c);
+            else text.append('%').append(HexFormat.of().toHexDigits((byte) c));
+        }
+        return text.toString();
+    }
+
+    private static String escaped(String text) {
+        return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace("\"", "&#34;").replace("'", "&#39;");
+    }
+}

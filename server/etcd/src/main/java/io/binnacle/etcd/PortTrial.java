@@ -1,0 +1,44 @@
+package io.binnacle.etcd;
+
+import io.binnacle.member.consensus.StartError;
+import io.binnacle.rpc.netty.RpcLoops;
+import io.binnacle.rpc.netty.RpcServer;
+import java.io.IOException;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Binds each address once and lets it go, before anything is read or written: a port that is taken is told at once, and a new directory
+ * does not keep the ids that come of a wrong URL.
+ */
+final class PortTrial {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PortTrial.class);
+
+    private PortTrial() {}
+
+    /**
+     * Tries all that a member listens on.
+     *
+     * @throws StartError if a port is taken
+     * @throws IOException if an address can't be bound for another reason
+     */
+    static void run(ServerConfig config, RpcLoops loops) throws StartError, IOException {
+        try {
+            each(config.listenPeerUrls(), config, loops);
+        } catch (StartError refused) {
+            LOG.atError().addKeyValue("error", refused.getMessage()).log("creating peer listener failed");
+            throw refused;
+        }
+        each(config.listenClientUrls(), config, loops);
+        each(config.http().listenUrls(), config, loops);
+        each(config.listenMetricsUrls(), config, loops);
+    }
+
+    private static void each(List<String> urls, ServerConfig config, RpcLoops loops) throws StartError, IOException {
+        for (String url : urls) {
+            ClientListeners.bound(RpcServer.builder(loops).reusePort(config.socketReusePort()), List.of(url)).close();
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package io.binnacle.etcd;
+
+import io.binnacle.base.Release;
+import io.binnacle.base.command.GoDuration;
+import io.binnacle.base.command.ShownLine;
+import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.cluster.CompactionPolicy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
+
+/** The one log line that says how a member was configured, with etcd's field names. */
+final class StartLine {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StartLine.class);
+
+    private StartLine() {}
+
+    /**
+     * Writes the line.
+     *
+     * @param initialized whether the member has a log already
+     * @param founders of a new cluster; not shown for a member that has a log
+     * @param localAddress from which other members are dialled; empty for any
+     * @param compaction what history is kept
+     */
+    static void log(ServerConfig config, boolean initialized, Founders founders, String localAddress, CompactionPolicy compaction) {
+        String retention = GoDuration.format(compaction.nanos());
+        LoggingEventBuilder line = LOG.atInfo()
+                .addKeyValue("etcd-version", SemVer.SERVER.toString())
+                .addKeyValue("git-sha", "Binnacle " + Release.running())
+                .addKeyValue("go-version", "Java " + System.getProperty("java.version"))
+                .addKeyValue("go-os", os())
+                .addKeyValue("go-arch", System.getProperty("os.arch"))
+                .addKeyValue("max-cpu-set", Runtime.getRuntime().availableProcessors())
+                .addKeyValue("max-cpu-available", Runtime.getRuntime().availableProcessors())
+                .addKeyValue("member-initialized", initialized)
+                .addKeyValue("name", config.name())
+                .addKeyValue("data-dir", config.dataDir().toString())
+                .addKeyValue("wal-dir", config.walDirText())
+                .addKeyValue("wal-dir-dedicated", config.walDirText())
+                .addKeyValue("member-dir", config.dataDir().resolve("member").toString())
+                .addKeyValue("force-new-cluster", config.forceNewCluster())
+                .addKeyValue("heartbeat-interval", GoDuration.format(config.heartbeatMillis() * 1_000_000))
+                .addKeyValue("election-timeout",
+                        GoDuration.format(config.electionTicks() * config.heartbeatMillis() * 1_000_000))
+                .addKeyValue("initial-election-tick-advance", config.initialElectionTickAdvance())
+                .addKeyValue("snapshot-count", config.snapshotCount())
+                .addKeyValue("max-wals", config.maxWals())
+                .addKeyValue("max-snapshots", config.maxSnapshots())
+                .addKeyValue("snapshot-catchup-entries", config.snapshotCatchupEntries())
+                .addKeyValue("initial-advertise-peer-urls", config.advertisePeerUrls())
+                .addKeyValue("listen-peer-urls", config.listenPeerUrls())
+                .addKeyValue("advertise-client-urls", config.advertiseClientUrls())
+                .addKeyValue("listen-client-urls", config.listenClientUrls())
+                .addKeyValue("listen-metrics-urls", config.listenMetricsUrls())
+                .addKeyValue("local-address", localAddress)
+                .addKeyValue("cors", config.http().cors())
+                .addKeyValue("host-whitelist", config.http().hostWhitelist())
+                .addKeyValue("initial-cluster", initialized ? "" : text(founders.peerUrls()))
+                .addKeyValue("initial-cluster-state", config.initialClusterState())
+                .addKeyValue("initial-cluster-token", initialized ? "" : founders.token())
+                .addKeyValue("quota-backend-bytes", config.quotaBytes())
+                .addKeyValue("max-request-bytes", config.maxRequestBytes())
+                .addKeyValue("max-concurrent-streams", config.maxConcurrentStreams())
+                .addKeyValue("pre-vote", config.preVote())
+                .addKeyValue("feature-gates", config.gates().text())
+                .addKeyValue("initial-corrupt-check", config.gates().initialCorruptCheck())
+                .addKeyValue("corrupt-check-time-interval", GoDuration.format(config.corruptCheckNanos()))
+                .addKeyValue("compact-check-time-interval", GoDuration.format(config.compactHashCheckNanos()))
+                .addKeyValue("auto-compaction-mode", config.ops().autoCompactionMode())
+                .addKeyValue("auto-compaction-retention", retention)
+                .addKeyValue("auto-compaction-interval", retention);
+        discovery(line, config.discovery())
+                .addKeyValue("downgrade-check-interval", GoDuration.format(config.downgradeCheckNanos()))
+                .addKeyValue("max-learners", config.learnersMax())
+                .addKeyValue("v2-deprecation", "write-only")
+                .log("starting an etcd server");
+    }
+
+    private static LoggingEventBuilder discovery(LoggingEventBuilder line, DiscoveryFlags discovery) {
+        return line.addKeyValue("discovery-token", discovery.token())
+                .addKeyValue("discovery-endpoints", ShownLine.value("discovery-endpoints", String.join(",", discovery.endpoints())))
+                .addKeyValue("discovery-dial-timeout", GoDuration.format(discovery.dialNanos()))
+                .addKeyValue("discovery-request-timeout", GoDuration.format(discovery.requestNanos()))
+                .addKeyValue("discovery-keepalive-time", GoDuration.format(discovery.keepaliveNanos()))
+                .addKeyValue("discovery-keepalive-timeout", GoDuration.format(discovery.keepaliveTimeoutNanos()))
+                .addKeyValue("discovery-insecure-transport", discovery.insecureTransport())
+                .addKeyValue("discovery-insecure-skip-tls-verify", discovery.insecureSkipVerify())
+                .addKeyValue("discovery-cert", discovery.certificate())
+                .addKeyValue("discovery-key", discovery.key())
+                .addKeyValue("discovery-cacert", discovery.authorities())
+                .addKeyValue("discovery-user", ShownLine.value("discovery-user", discovery.user()));
+    }
+
+    private static String text(Map<String, List<String>> founders) {
+        List<String> pairs = new ArrayList<>();
+        new TreeMap<>(founders).forEach((name, urls) -> urls.forEach(url -> pairs.add(name + "=" + url)));
+        return String.join(",", pairs);
+    }
+
+    /** The system's name, as Go calls it. */
+    static String os() {
+        return System.getProperty("os.name").toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,66 @@
+package io.binnacle.etcd;
+
+import io.binnacle.base.command.GoDuration;
+import io.binnacle.base.command.HumanBytes;
+import io.binnacle.member.service.TokenScheme;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What etcd says of settings when a member starts: defaults that take the place of zeros, limits that are exceeded. */
+final class StartNotes {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StartNotes.class);
+    private static final long REQUEST_BYTES_RECOMMENDED = 10L << 20;
+    private static final long QUOTA_BYTES_RECOMMENDED = 8L << 30;
+    private static final long PROGRESS_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final String QUOTA = "v3-applier";
+
+    private StartNotes() {}
+
+    /** Before the member's files are opened. */
+    static void early(ServerConfig config) {
+        if (config.maxRequestBytes() > REQUEST_BYTES_RECOMMENDED) {
+            LOG.atWarn().addKeyValue("max-request-bytes", config.maxRequestBytes())
+                    .addKeyValue("max-request-size", HumanBytes.format(config.maxRequestBytes()))
+                    .addKeyValue("recommended-request-bytes", REQUEST_BYTES_RECOMMENDED)
+                    .addKeyValue("recommended-request-size", HumanBytes.format(REQUEST_BYTES_RECOMMENDED))
+                    .log("exceeded recommended request limit");
+        }
+    }
+
+    /** After they were. */
+    static void late(ServerConfig config, TokenScheme tokens) {
+        if (tokens instanceof TokenScheme.Simple) LOG.warn("simple token is not cryptographically signed");
+        quota(config.quotaBackendBytes());
+        if (config.snapshotCount() == 0) {
+            LOG.atInfo().addKeyValue("given-snapshot-count", 0).addKeyValue("updated-snapshot-count", config.snapshotEntries())
+                    .log("updating snapshot-count to default");
+        }
+        if (config.snapshotCatchupEntries() == 0) {
+            LOG.atInfo().addKeyValue("given-snapshot-catchup-entries", 0)
+                    .addKeyValue("updated-snapshot-catchup-entries", config.catchupEntries())
+                    .log("updating snapshot catch-up entries to default");
+        }
+        if (config.watchProgressNanos() != 0 && config.watchProgressNanos() < PROGRESS_NANOS_MIN) {
+            LOG.atWarn().addKeyValue("min-watch-progress-notify-interval", GoDuration.format(PROGRESS_NANOS_MIN))
+                    .log("adjusting watch progress notify interval to minimum period");
+        }
+    }
+
+    private static void quota(long given) {
+        if (given < 0) {
+            LOG.atInfo().addKeyValue("quota-name", QUOTA).addKeyValue("quota-size-bytes", given).log("disabled backend quota");
+            return;
+        }
+        long bytes = given == 0 ? ServerConfig.QUOTA_DEFAULT_BYTES : given;
+        if (bytes > QUOTA_BYTES_RECOMMENDED) {
+            LOG.atWarn().addKeyValue("quota-name", QUOTA).addKeyValue("quota-size-bytes", bytes)
+                    .addKeyValue("quota-size", HumanBytes.format(bytes)).addKeyValue("quota-maximum-size-bytes", QUOTA_BYTES_RECOMMENDED)
+                    .addKeyValue("quota-maximum-size", HumanBytes.format(QUOTA_BYTES_RECOMMENDED)).log("quota exceeds the maximum value");
+        }
+        LOG.atInfo().addKeyValue("quota-name", QUOTA).addKeyValue("quota-size-bytes", bytes)
+                .addKeyValue("quota-size", HumanBytes.format(bytes))
+                .log(given == 0 ? "enabled backend quota with default value" : "enabled backend quota");
+    }
+}

@@ -1,0 +1,146 @@
+package io.binnacle.etcd.discovery;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.MessageLite;
+import io.binnacle.api.etcdserverpb.AuthenticateRequest;
+import io.binnacle.api.etcdserverpb.AuthenticateResponse;
+import io.binnacle.api.etcdserverpb.PutRequest;
+import io.binnacle.api.etcdserverpb.PutResponse;
+import io.binnacle.api.etcdserverpb.RangeRequest;
+import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.api.etcdserverpb.WatchCreateRequest;
+import io.binnacle.api.etcdserverpb.WatchRequest;
+import io.binnacle.api.etcdserverpb.WatchResponse;
+import io.binnacle.api.kv.Range;
+import io.binnacle.api.mvccpb.Event;
+import io.binnacle.api.mvccpb.KeyValue;
+import io.binnacle.base.Bytes;
+import io.binnacle.client.Call;
+import io.binnacle.client.Channel;
+import io.binnacle.client.ChannelSettings;
+import io.binnacle.client.Status;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** A registry that is an ordinary etcd. */
+public final class EtcdRegistry implements Registry {
+
+    private final Channel channel;
+    private final long requestNanos;
+    private final Map<String, String> metadata;
+
+    private EtcdRegistry(Channel channel, long requestNanos, Map<String, String> metadata) {
+        this.channel = channel;
+        this.requestNanos = requestNanos;
+        this.metadata = metadata;
+    }
+
+    /**
+     * Connects to it, and logs in where a user is named.
+     *
+     * @param requestNanos how long the answer to a request may take
+     * @param user empty for none
+     * @throws Unanswered if the login fails
+     */
+    public static EtcdRegistry open(ChannelSettings settings, long requestNanos, String user, String password)
+            throws Unanswered, InterruptedException {
+        EtcdRegistry nobody = new EtcdRegistry(new Channel(settings), requestNanos, Map.of());
+        if (user.isEmpty()) return nobody;
+        try {
+            AuthenticateRequest login = AuthenticateRequest.newBuilder().setName(user).setPassword(password).build();
+            String token = AuthenticateResponse.parseFrom(nobody.call("Auth/Authenticate", login)).getToken();
+            return new EtcdRegistry(nobody.channel, requestNanos, Map.of("token", token));
+        } catch (InvalidProtocolBufferException malformed) {
+            throw nobody.malformed(malformed);
+        } catch (Unanswered | InterruptedException failed) {
+            nobody.close();
+            throw failed;
+        }
+    }
+
+    @Override
+    public @Nullable String value(String key) throws Unanswered, InterruptedException {
+        RangeResponse response = range(RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build());
+        return response.getKvsCount() == 0 ? null : response.getKvs(0).getValue().toStringUtf8();
+    }
+
+    @Override
+    public Entries entries(String prefix) throws Unanswered, InterruptedException {
+        RangeResponse response = range(RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(prefix)).setRangeEnd(end(prefix)).build());
+        return new Entries(response.getKvsList().stream().map(EtcdRegistry::entry).toList(), response.getHeader().getRevision());
+    }
+
+    private RangeResponse range(RangeRequest request) throws Unanswered, InterruptedException {
+        try {
+            return RangeResponse.parseFrom(call("KV/Range", request));
+        } catch (InvalidProtocolBufferException malformed) {
+            throw malformed(malformed);
+        }
+    }
+
+    @Override
+    public void put(String key, String value) throws Unanswered, InterruptedException {
+        try {
+            var _ = PutResponse.parseFrom(call("KV/Put", PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key))
+                    .setValue(ByteString.copyFromUtf8(value)).build()));
+        } catch (InvalidProtocolBufferException malformed) {
+            throw malformed(malformed);
+        }
+    }
+
+    @Override
+    public void follow(String prefix, long from, Predicate<Entry> enough) throws Unanswered, InterruptedException {
+        Call call = channel.start("/etcdserverpb.Watch/Watch", metadata, Call.FOREVER);
+        try {
+            call.send(WatchRequest.newBuilder().setCreateRequest(WatchCreateRequest.newBuilder().setKey(ByteString.copyFromUtf8(prefix))
+                    .setRangeEnd(end(prefix)).setStartRevision(from)).build().toByteArray(), false);
+            for (byte[] message = call.take(); message != null; message = call.take()) {
+                WatchResponse response = WatchResponse.parseFrom(message);
+                if (response.getCanceled()) throw new Unanswered(response.getCancelReason());
+                for (Event event : response.getEventsList()) {
+                    if (enough.test(entry(event.getKv()))) return;
+                }
+            }
+            throw unanswered(call);
+        } catch (InvalidProtocolBufferException malformed) {
+            throw malformed(malformed);
+        } finally {
+            call.cancel();
+        }
+    }
+
+    private byte[] call(String method, MessageLite request) throws Unanswered, InterruptedException {
+        Call call = channel.start("/etcdserverpb." + method, metadata, System.nanoTime() + requestNanos);
+        call.send(request.toByteArray(), true);
+        byte[] reply = call.take();
+        // The status comes behind the reply.
+        if (reply == null || call.take() != null) throw unanswered(call);
+        Status status = call.status();
+        if (status == null || !status.ok()) throw unanswered(call);
+        return reply;
+    }
+
+    private static Unanswered unanswered(Call call) {
+        Status status = call.status();
+        return new Unanswered(status == null ? "more than one answer" : status.description());
+    }
+
+    private Unanswered malformed(InvalidProtocolBufferException why) {
+        return new Unanswered("the answer cannot be read: " + why.getMessage());
+    }
+
+    private static Entry entry(KeyValue pair) {
+        return new Entry(pair.getKey().toStringUtf8(), pair.getValue().toStringUtf8(), pair.getCreateRevision());
+    }
+
+    private static ByteString end(String prefix) {
+        return ByteString.copyFrom(Range.prefixEnd(Bytes.utf8(prefix)).toByteArray());
+    }
+
+    @Override
+    public void close() {
+        channel.close();
+    }
+}

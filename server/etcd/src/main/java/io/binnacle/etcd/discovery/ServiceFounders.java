@@ -1,0 +1,198 @@
+package io.binnacle.etcd.discovery;
+
+import io.binnacle.etcd.discovery.Registry.Entries;
+import io.binnacle.etcd.discovery.Registry.Entry;
+import io.binnacle.etcd.discovery.Registry.Unanswered;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
+
+/**
+ * Finds the founders of a cluster through another etcd: each member registers itself under the cluster's token and
+ * waits until there are as many as the operator wrote there. One thread, which waits as long as it takes.
+ */
+public final class ServiceFounders {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ServiceFounders.class);
+    private static final String REGISTRY = "/_etcd/registry/";
+    /** The pause before a repetition doubles with each, up to this power of two, in seconds. */
+    private static final int PAUSE_POWER_MAX = 8;
+
+    /** Waits between two attempts. */
+    @FunctionalInterface
+    public interface Pause {
+        /** Waits for that long. */
+        void seconds(long seconds) throws InterruptedException;
+    }
+
+    /** The cluster cannot be joined; the message is etcd's. */
+    public static final class Refused extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        Refused(String why) {
+            super(why);
+        }
+    }
+
+    private final Registry registry;
+    private final String token;
+    private final List<String> endpoints;
+    private final String ownKey;
+    private final Pause pause;
+    private final List<Entry> members = new ArrayList<>();
+    private int retries;
+    private long revision;
+
+    /**
+     * For one member.
+     *
+     * @param memberId in hexadecimal digits, as it would be were the member alone
+     * @param endpoints of the service, for the log
+     */
+    public ServiceFounders(Registry registry, String token, List<String> endpoints, String memberId, Pause pause) {
+        this.registry = registry;
+        this.token = token;
+        this.endpoints = List.copyOf(endpoints);
+        this.ownKey = membersKey() + "/" + memberId;
+        this.pause = pause;
+    }
+
+    private String membersKey() {
+        return REGISTRY + token + "/members";
+    }
+
+    /**
+     * Registers this member and waits for the others.
+     *
+     * @param self name and peer URLs of this member, {@code name=url,name=url}
+     * @return those of all founders
+     * @throws Refused if the cluster is full, or what the operator wrote is of no use
+     */
+    public String join(String self) throws Refused, InterruptedException {
+        try {
+            check();
+            register(self);
+            int size = check();
+            while (members.size() < size) await(size);
+            String all = String.join(",", members.subList(0, size).stream().map(Entry::value).toList());
+            line(LOG.atInfo()).addKeyValue("cluster", all).log("discovery joined cluster successfully");
+            return all;
+        } catch (Refused refused) {
+            line(LOG.atError()).addKeyValue("cluster", "").addKeyValue("error", refused.getMessage()).log("discovery failed to join cluster");
+            throw refused;
+        }
+    }
+
+    private LoggingEventBuilder line(LoggingEventBuilder event) {
+        return event.addKeyValue("discovery-token", token).addKeyValue("discovery-endpoints", String.join(",", endpoints));
+    }
+
+    /** How many founders there are to be; on the way those that are registered are read, and whether there is room for this one. */
+    private int check() throws Refused, InterruptedException {
+        while (true) {
+            try {
+                int size = size();
+                readMembers();
+                retries = 0;
+                for (int at = 0; at < members.size() && !members.get(at).key().equals(ownKey); at++) {
+                    if (at >= size - 1) throw new Refused("discovery: cluster is full");
+                }
+                return size;
+            } catch (Unanswered unanswered) {
+                backOff("cluster status check");
+            }
+        }
+    }
+
+    private int size() throws Refused, Unanswered, InterruptedException {
+        String key = REGISTRY + token + "/_config/size";
+        @Nullable String value;
+        try {
+            value = registry.value(key);
+        } catch (Unanswered unanswered) {
+            line(LOG.atWarn()).addKeyValue("clusterSizeKey", key).addKeyValue("error", unanswered.getMessage())
+                    .log("failed to get cluster size from discovery service");
+            throw unanswered;
+        }
+        if (value == null) throw new Refused("discovery: size key not found");
+        if (!value.matches("\\+?0*[1-9][0-9]{0,8}")) throw new Refused("discovery: size key is bad");
+        return Integer.parseInt(value);
+    }
+
+    private void readMembers() throws Unanswered, InterruptedException {
+        Entries entries;
+        try {
+            entries = registry.entries(membersKey());
+        } catch (Unanswered unanswered) {
+            line(LOG.atWarn()).addKeyValue("membersKeyPrefix", membersKey()).addKeyValue("error", unanswered.getMessage())
+                    .log("failed to get cluster members from discovery service");
+            throw unanswered;
+        }
+        members.clear();
+        entries.all().forEach(this::add);
+        revision = entries.revision();
+    }
+
+    private void add(Entry found) {
+        Entry entry = new Entry(found.key().strip(), found.value().strip(), found.created());
+        String why = "";
+        if (!entry.value().contains("=")) why = "invalid peer info returned from discovery service";
+        else if (members.stream().anyMatch(member -> member.key().equals(entry.key()))) why = "found duplicate peer from discovery service";
+        LoggingEventBuilder event = line(why.isEmpty() ? LOG.atInfo() : LOG.atWarn()).addKeyValue("memberKey", entry.key())
+                .addKeyValue("memberInfo", entry.value());
+        event.log(why.isEmpty() ? "found peer from discovery service" : why);
+        if (!why.isEmpty()) return;
+        members.add(entry);
+        members.sort(Comparator.comparingLong(Entry::created)); // if too many come at once, the first ones are the founders
+    }
+
+    private void register(String self) throws InterruptedException {
+        while (true) {
+            try {
+                registry.put(ownKey, self);
+                retries = 0;
+                line(LOG.atInfo()).addKeyValue("memberKey", ownKey).addKeyValue("memberInfo", self)
+                        .log("register member itself successfully");
+                return;
+            } catch (Unanswered unanswered) {
+                line(LOG.atWarn()).addKeyValue("memberKey", ownKey).addKeyValue("error", unanswered.getMessage())
+                        .log("failed to register members itself to the discovery service");
+                backOff("register member itself");
+            }
+        }
+    }
+
+    private void await(int size) throws InterruptedException {
+        line(LOG.atInfo()).addKeyValue("clusterSize", size).addKeyValue("found-peers", members.size())
+                .log("waiting for peers from discovery service");
+        try {
+            registry.follow(membersKey(), revision + 1, entry -> {
+                add(entry);
+                return members.size() >= size;
+            });
+        } catch (Unanswered _) {
+            pause.seconds(1); // the service went away: what is there already is found again, and passed over
+            return;
+        }
+        line(LOG.atInfo()).addKeyValue("clusterSize", size).addKeyValue("found-peers", members.size())
+                .log("found all needed peers from discovery service");
+    }
+
+    private void backOff(String step) throws InterruptedException {
+        retries++;
+        long seconds = 1L << Math.min(retries, PAUSE_POWER_MAX);
+        line(LOG.atWarn()).addKeyValue("reason", step).addKeyValue("backoff", duration(seconds))
+                .log("retry connecting to discovery service");
+        pause.seconds(seconds);
+    }
+
+    private static String duration(long seconds) {
+        long minutes = TimeUnit.SECONDS.toMinutes(seconds);
+        return (minutes > 0 ? minutes + "m" : "") + seconds % 60 + "s";
+    }
+}

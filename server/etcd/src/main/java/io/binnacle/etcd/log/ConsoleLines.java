@@ -1,0 +1,39 @@
+package io.binnacle.etcd.log;
+
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.encoder.EncoderBase;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Lines for readers: time, level, logger, caller, message and the fields as a JSON object, parted by tabs; what is
+ * empty is left out. A stack trace follows on lines of its own.
+ */
+final class ConsoleLines extends EncoderBase<ILoggingEvent> {
+
+    @Override
+    public byte[] headerBytes() {
+        return new byte[0];
+    }
+
+    @Override
+    public byte[] footerBytes() {
+        return new byte[0];
+    }
+
+    @Override
+    public byte[] encode(ILoggingEvent event) {
+        StringBuilder line = new StringBuilder(256);
+        LineFields.appendTime(line, event);
+        line.append('\t').append(LineFields.level(event));
+        String logger = LineFields.logger(event);
+        if (!logger.isEmpty()) line.append('\t').append(logger);
+        line.append('\t').append(LineFields.caller(event)).append('\t').append(event.getFormattedMessage());
+        if (event.getKeyValuePairs() != null && !event.getKeyValuePairs().isEmpty()) {
+            LineFields.appendFields(line.append("\t{"), event, true);
+            line.append('}');
+        }
+        String trace = LineFields.stackTrace(event);
+        if (!trace.isEmpty()) line.append('\n').append(trace);
+        return line.append('\n').toString().getBytes(StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,78 @@
+package io.binnacle.etcd.log;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Sends each line to systemd's journal as one datagram of its native protocol, with etcd's fields: the priority of the line's level,
+ * the package of its caller, the program. What the journal does not take goes to standard error.
+ */
+final class JournalStream implements LineOutput {
+
+    private static final String PROGRAM = "etcd";
+    /** Level and caller of a line in either shape. */
+    private static final Pattern PARTS = Pattern.compile(
+            "^(?:\\{\"level\":\"(?<level>\\w+)\".*?\"caller\":\"(?<caller>[^\"]*)\"|\\S+\t(?<word>\\w+)\t(?:\\w+\t)?(?<place>\\S+\\.java:\\d+)\t).*",
+            Pattern.DOTALL);
+
+    private final Logs.Journal journal;
+
+    JournalStream(Logs.Journal journal) {
+        this.journal = journal;
+    }
+
+    @Override
+    public void write(byte[] line) {
+        try {
+            journal.send(datagram(line));
+        } catch (IOException refused) {
+            System.err.write(line, 0, line.length);
+            System.err.flush();
+        }
+    }
+
+    static byte[] datagram(byte[] message) {
+        Matcher parts = PARTS.matcher(new String(message, StandardCharsets.UTF_8));
+        boolean known = parts.matches();
+        boolean json = known && parts.group("level") != null;
+        String level = !known ? "info" : json ? parts.group("level") : parts.group("word");
+        String caller = !known ? "" : json ? parts.group("caller") : parts.group("place");
+        ByteArrayOutputStream out = new ByteArrayOutputStream(message.length + 128);
+        field(out, "PRIORITY", priority(level).getBytes(StandardCharsets.UTF_8));
+        field(out, "MESSAGE", message);
+        field(out, "PACKAGE", (caller.contains("/") ? caller.substring(0, caller.lastIndexOf('/')) : ".").getBytes(StandardCharsets.UTF_8));
+        field(out, "SYSLOG_IDENTIFIER", PROGRAM.getBytes(StandardCharsets.UTF_8));
+        return out.toByteArray();
+    }
+
+    /** syslog's numbers. */
+    private static String priority(String level) {
+        return switch (level) {
+            case "debug" -> "7";
+            case "info" -> "6";
+            case "warn" -> "4";
+            case "error" -> "3";
+            default -> "2";
+        };
+    }
+
+    /** Values with line breaks are preceded by their length instead of an equals sign. */
+    private static void field(ByteArrayOutputStream out, String name, byte[] value) {
+        out.writeBytes(name.getBytes(StandardCharsets.UTF_8));
+        boolean lines = false;
+        for (byte each : value) lines |= each == '\n';
+        if (lines) {
+            out.write('\n');
+            out.writeBytes(ByteBuffer.allocate(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN).putLong(value.length).array());
+        } else {
+            out.write('=');
+        }
+        out.writeBytes(value);
+        out.write('\n');
+    }
+}

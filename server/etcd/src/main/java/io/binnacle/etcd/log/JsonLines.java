@@ -1,0 +1,40 @@
+package io.binnacle.etcd.log;
+
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.encoder.EncoderBase;
+import io.binnacle.base.GoJson;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * One JSON object a line, shaped like etcd's: {@code level}, {@code ts}, {@code logger} (of the few that have a name),
+ * {@code caller}, {@code msg}, then the event's fields in their order, at last a stack trace from level error up.
+ */
+public final class JsonLines extends EncoderBase<ILoggingEvent> {
+
+    @Override
+    public byte[] headerBytes() {
+        return new byte[0];
+    }
+
+    @Override
+    public byte[] footerBytes() {
+        return new byte[0];
+    }
+
+    @Override
+    public byte[] encode(ILoggingEvent event) {
+        StringBuilder line = new StringBuilder(256).append("{\"level\":\"").append(LineFields.level(event)).append("\",\"ts\":\"");
+        LineFields.appendTime(line, event);
+        line.append('"');
+        String logger = LineFields.logger(event);
+        if (!logger.isEmpty()) GoJson.quote(line.append(",\"logger\":"), logger);
+        line.append(",\"caller\":\"").append(LineFields.caller(event)).append('"');
+        GoJson.quote(line.append(",\"msg\":"), event.getFormattedMessage());
+        if (event.getKeyValuePairs() != null && !event.getKeyValuePairs().isEmpty()) {
+            LineFields.appendFields(line.append(','), event, false);
+        }
+        String trace = LineFields.stackTrace(event);
+        if (!trace.isEmpty()) GoJson.quote(line.append(",\"stacktrace\":"), trace);
+        return line.append("}\n").toString().getBytes(StandardCharsets.UTF_8);
+    }
+}

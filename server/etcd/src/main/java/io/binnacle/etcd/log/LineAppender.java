@@ -1,0 +1,51 @@
+package io.binnacle.etcd.log;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.LoggingEvent;
+import ch.qos.logback.core.UnsynchronizedAppenderBase;
+import ch.qos.logback.core.encoder.Encoder;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.event.KeyValuePair;
+
+/** Gives the log's lines, in one of the shapes, to one output. */
+final class LineAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
+
+    /** How long the end of the process, or of this output, waits for the last lines. */
+    private static final long LAST_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
+
+    private final Encoder<ILoggingEvent> shape;
+    private final Logger logger;
+    private final Outlet outlet;
+
+    LineAppender(Encoder<ILoggingEvent> shape, LineOutput output, Logger logger) {
+        this.shape = shape;
+        this.logger = logger;
+        this.outlet = Outlet.open(output, this::missing);
+    }
+
+    private byte[] missing(long lines) {
+        LoggingEvent event = new LoggingEvent(LineAppender.class.getName(), logger, Level.WARN, "lines of the log are missing here", null, null);
+        event.setKeyValuePairs(List.of(new KeyValuePair("lines", lines)));
+        return shape.encode(event);
+    }
+
+    /** The process may be gone right after a line that says so, hence that one is waited for. */
+    @Override
+    protected void append(ILoggingEvent event) {
+        outlet.put(shape.encode(event));
+        if (LineFields.isMarked(event, Logs.FATAL) || LineFields.isMarked(event, Logs.PANIC)) flush();
+    }
+
+    void flush() {
+        outlet.flush(LAST_NANOS_MAX);
+    }
+
+    @Override
+    public void stop() {
+        super.stop();
+        outlet.close(LAST_NANOS_MAX);
+    }
+}

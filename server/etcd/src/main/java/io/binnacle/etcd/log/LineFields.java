@@ -1,0 +1,101 @@
+package io.binnacle.etcd.log;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
+import io.binnacle.base.GoJson;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.Collection;
+import java.util.Locale;
+import org.slf4j.event.KeyValuePair;
+
+/** The parts of a line that both shapes have, as etcd writes them. No state. */
+final class LineFields {
+
+    /** Loggers of our own classes carry the class name; only short names are shown. */
+    private static final String OWN_PREFIX = "io.binnacle.";
+    private static final int FRAMES_MAX = 32;
+
+    private static final DateTimeFormatter TIMESTAMP =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSSXX").withZone(ZoneId.systemDefault());
+
+    private LineFields() {}
+
+    static void appendTime(StringBuilder line, ILoggingEvent event) {
+        TIMESTAMP.formatTo(event.getInstant(), line);
+    }
+
+    /** Markers carry etcd's levels {@code fatal} and {@code panic}, which SLF4J does not have. */
+    static String level(ILoggingEvent event) {
+        if (isMarked(event, Logs.FATAL)) return "fatal";
+        if (isMarked(event, Logs.PANIC)) return "panic";
+        return event.getLevel() == Level.TRACE ? "debug" : event.getLevel().toString().toLowerCase(Locale.ROOT);
+    }
+
+    static boolean isMarked(ILoggingEvent event, org.slf4j.Marker marker) {
+        return event.getMarkerList() != null && event.getMarkerList().contains(marker);
+    }
+
+    /** The logger's name; empty for one of our own classes. */
+    static String logger(ILoggingEvent event) {
+        String logger = event.getLoggerName();
+        return logger.startsWith(OWN_PREFIX) ? "" : logger;
+    }
+
+    /** Last part of the package, file and line. */
+    static String caller(ILoggingEvent event) {
+        StackTraceElement[] frames = event.getCallerData();
+        if (frames == null || frames.length == 0) return "unknown:0";
+        return place(frames[0]);
+    }
+
+    private static String place(StackTraceElement frame) {
+        String name = frame.getClassName();
+        int dot = name.lastIndexOf('.');
+        String packageName = dot < 0 ? "" : name.substring(name.lastIndexOf('.', dot - 1) + 1, dot);
+        return packageName + "/" + frame.getFileName() + ":" + frame.getLineNumber();
+    }
+
+    /** Where the event came from; empty below level error. An exception's own trace goes before the place of the line. */
+    static String stackTrace(ILoggingEvent event) {
+        if (event.getThrowableProxy() != null) return ThrowableProxyUtil.asString(event.getThrowableProxy());
+        if (!event.getLevel().isGreaterOrEqual(Level.ERROR) || event.getCallerData() == null) return "";
+        StringBuilder trace = new StringBuilder();
+        StackTraceElement[] frames = event.getCallerData();
+        for (int i = 0; i < Math.min(frames.length, FRAMES_MAX); i++) {
+            trace.append(i == 0 ? "" : "\n").append(frames[i].getClassName()).append('.').append(frames[i].getMethodName())
+                    .append("\n\t").append(place(frames[i]));
+        }
+        return trace.toString();
+    }
+
+    /** The event's fields in their order, without braces; {@code ": "} and {@code ", "} part them where they are spaced. */
+    static void appendFields(StringBuilder line, ILoggingEvent event, boolean spaced) {
+        if (event.getKeyValuePairs() == null) return;
+        String separator = "";
+        for (KeyValuePair pair : event.getKeyValuePairs()) {
+            GoJson.quote(line.append(separator), pair.key).append(spaced ? ": " : ":");
+            append(line, pair.value, spaced);
+            separator = spaced ? ", " : ",";
+        }
+    }
+
+    private static void append(StringBuilder line, Object value, boolean spaced) {
+        switch (value) {
+            case null -> line.append("null");
+            case Boolean bool -> line.append(bool);
+            case Number number -> line.append(number);
+            case Collection<?> many -> {
+                line.append('[');
+                String separator = "";
+                for (Object one : many) {
+                    append(line.append(separator), one, spaced);
+                    separator = spaced ? ", " : ",";
+                }
+                line.append(']');
+            }
+            default -> GoJson.quote(line, value.toString());
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package io.binnacle.etcd.log;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.base.json.BadJson;
+import io.binnacle.base.json.Json;
+import java.util.Map;
+
+/**
+ * When a log file is set aside, as {@code --log-rotation-config-json} says it.
+ *
+ * @param bytesMax of the file; it is set aside before a line that would go beyond
+ * @param daysMax how long one set aside is kept; 0 for ever
+ * @param backupsMax how many set aside are kept; 0 for all
+ * @param localTime whether the names of those set aside carry local time instead of UTC
+ * @param compress whether those set aside are compressed
+ */
+public record LogRotation(long bytesMax, int daysMax, int backupsMax, boolean localTime, boolean compress) {
+
+    /** What the flag says when it is not given. */
+    public static final String DEFAULT_JSON =
+            "{\"maxsize\": 100, \"maxage\": 0, \"maxbackups\": 0, \"localtime\": false, \"compress\": false}";
+
+    private static final int MEGABYTES_DEFAULT = 100;
+
+    /** The text cannot be read; the message is etcd's. */
+    public static final class Invalid extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        Invalid(String reason) {
+            super(reason);
+        }
+    }
+
+    /** Reads the flag's text. Unknown keys are passed over, as by etcd. */
+    public static LogRotation of(String json) throws Invalid {
+        Json object = read(json);
+        if (object.kind() != Json.Kind.OBJECT && object.kind() != Json.Kind.NULL) {
+            throw new Invalid("invalid log rotation config: json: cannot unmarshal " + kind(object)
+                    + " into Go value of type embed.logRotationConfig");
+        }
+        int megabytes = number(object, "maxsize");
+        return new LogRotation((megabytes == 0 ? MEGABYTES_DEFAULT : (long) megabytes) << 20, number(object, "maxage"),
+                number(object, "maxbackups"), bool(object, "localtime"), bool(object, "compress"));
+    }
+
+    private static Json read(String json) throws Invalid {
+        try {
+            return Json.parse(Bytes.utf8(json));
+        } catch (BadJson wrong) {
+            throw new Invalid("improperly formatted log rotation config: " + wrong.text());
+        }
+    }
+
+    private static int number(Json object, String key) throws Invalid {
+        Json value = find(object, key);
+        if (value.kind() == Json.Kind.ABSENT || value.kind() == Json.Kind.NULL) return 0;
+        Long whole = value.whole();
+        if (whole != null && whole == whole.intValue()) return whole.intValue();
+        throw wrongType(value, key, "int");
+    }
+
+    private static boolean bool(Json object, String key) throws Invalid {
+        Json value = find(object, key);
+        return switch (value.kind()) {
+            case ABSENT, NULL -> false;
+            case BOOLEAN -> value.isTrue();
+            default -> throw wrongType(value, key, "bool");
+        };
+    }
+
+    /** Keys match in any case of letters; the last one counts. */
+    private static Json find(Json object, String key) {
+        Json found = object.get(key);
+        for (Map.Entry<String, Json> each : object.fields().entrySet()) {
+            if (each.getKey().equalsIgnoreCase(key)) found = each.getValue();
+        }
+        return found;
+    }
+
+    private static Invalid wrongType(Json value, String key, String type) {
+        String shown = kind(value) + (value.kind() == Json.Kind.NUMBER && type.equals("int") ? " " + value.text() : "");
+        return new Invalid("invalid log rotation config: json: cannot unmarshal " + shown
+                + " into Go struct field logRotationConfig.Logger." + key + " of type " + type);
+    }
+
+    private static String kind(Json value) {
+        return switch (value.kind()) {
+            case ARRAY -> "array";
+            case BOOLEAN -> "bool";
+            case NUMBER -> "number";
+            case STRING -> "string";
+            default -> "object";
+        };
+    }
+}

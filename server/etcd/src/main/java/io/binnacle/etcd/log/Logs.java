@@ -1,0 +1,142 @@
+package io.binnacle.etcd.log;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.encoder.Encoder;
+import ch.qos.logback.core.filter.Filter;
+import ch.qos.logback.core.spi.FilterReply;
+import io.binnacle.base.FileFault;
+import java.io.FileDescriptor;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Marker;
+import org.slf4j.MarkerFactory;
+
+/** Sets up the process's log. */
+public final class Logs {
+
+    /** Marks an event as the last before the process ends. */
+    public static final Marker FATAL = MarkerFactory.getMarker("FATAL");
+
+    /** Marks an event as the last before the process ends with exit code 2, where etcd panics. */
+    public static final Marker PANIC = MarkerFactory.getMarker("PANIC");
+
+    private static final String NOWHERE = "/dev/null";
+
+    private Logs() {}
+
+    /**
+     * Replaces whatever was set up by these settings. The level is judged after everything else, as by etcd.
+     *
+     * @param journal takes lines for the journal of systemd; asked only where they are to go there
+     * @throws LogError if an output cannot be opened or the level does not exist; nothing was changed then
+     */
+    public static void setUp(LogSettings settings, Journal journal) throws LogError {
+        Least least = Least.of(settings.level());
+        List<LineOutput> outputs = new ArrayList<>();
+        if (settings.outputs().contains(LogSettings.JOURNAL)) {
+            if (!journal.absence().isEmpty()) throw new LogError("can't find journal (" + journal.absence() + ")", false);
+            outputs.add(new JournalStream(journal));
+        } else {
+            TreeSet<String> names = new TreeSet<>(settings.outputs());
+            if (!names.contains(NOWHERE)) {
+                for (String name : names) outputs.add(output(name, settings.rotation()));
+            }
+        }
+        LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+        context.reset();
+        ch.qos.logback.classic.Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
+        root.setLevel(least.level());
+        for (LineOutput output : outputs) {
+            Encoder<ILoggingEvent> shape = settings.console() ? new ConsoleLines() : new JsonLines();
+            LineAppender appender = new LineAppender(shape, output, context.getLogger(Logs.class.getName()));
+            appender.setContext(context);
+            for (Filter<ILoggingEvent> filter : List.of(least, new Sampling())) {
+                filter.start();
+                appender.addFilter(filter);
+            }
+            appender.start();
+            root.addAppender(appender);
+        }
+        // Netty's own chatter is none of an operator's business below a warning.
+        context.getLogger("io.netty").setLevel(least.level().isGreaterOrEqual(Level.WARN) ? least.level() : Level.WARN);
+    }
+
+    /** Waits until what was logged is written, as before the process ends; an output that takes nothing is not waited for. */
+    public static void flush() {
+        LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+        context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME).iteratorForAppenders().forEachRemaining(appender -> {
+            if (appender instanceof LineAppender lines) lines.flush();
+        });
+    }
+
+    /** The way to systemd's journal. Any thread. */
+    public interface Journal {
+        /** Why there is none, in Go's words; empty where there is one. */
+        String absence();
+
+        /** Sends a message of its native protocol. */
+        void send(byte[] datagram) throws IOException;
+    }
+
+    private static LineOutput output(String name, @Nullable LogRotation rotation) throws LogError {
+        if (name.equals("stderr") || name.equals(LogSettings.DEFAULT)) return new StandardStream(FileDescriptor.err, () -> System.err);
+        if (name.equals("stdout")) return new StandardStream(FileDescriptor.out, () -> System.out);
+        try {
+            if (name.isEmpty()) throw new NoSuchFileException(name);
+            Path file = Path.of(name);
+            return rotation == null
+                    ? LineFile.open(() -> FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.APPEND))
+                    : RotatingFile.open(file, rotation);
+        } catch (IOException refused) {
+            throw new LogError("open sink \"" + name + "\": open " + name + ": " + FileFault.reason(refused), false);
+        }
+    }
+
+    /** The least level that passes, with etcd's three above {@code error}. */
+    private static final class Least extends Filter<ILoggingEvent> {
+        private final String word;
+
+        private Least(String word) {
+            this.word = word;
+        }
+
+        static Least of(String word) throws LogError {
+            String lower = word.toLowerCase(Locale.ROOT);
+            if (lower.equals("warning")) return new Least("warn");
+            if (!List.of("", "debug", "info", "warn", "error", "dpanic", "panic", "fatal").contains(lower)) {
+                throw new LogError("unrecognized level: \"" + word + "\"", true);
+            }
+            return new Least(lower);
+        }
+
+        Level level() {
+            return switch (word) {
+                case "debug" -> Level.DEBUG;
+                case "warn" -> Level.WARN;
+                case "error", "dpanic", "panic", "fatal" -> Level.ERROR;
+                default -> Level.INFO;
+            };
+        }
+
+        @Override
+        public FilterReply decide(ILoggingEvent event) {
+            boolean passes = switch (word) {
+                case "dpanic", "panic" -> LineFields.isMarked(event, PANIC) || LineFields.isMarked(event, FATAL);
+                case "fatal" -> LineFields.isMarked(event, FATAL);
+                default -> true;
+            };
+            return passes ? FilterReply.NEUTRAL : FilterReply.DENY;
+        }
+    }
+}

@@ -1,0 +1,159 @@
+package io.binnacle.etcd.log;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A log file that is set aside under the time's name, {@code base-2006-01-02T15-04-05.000.ext}, before it grows beyond
+ * its limit, with etcd's names, modes and rules for how many are kept. Old files are compressed and removed on a thread
+ * of their own, never more than one.
+ */
+final class RotatingFile implements LineOutput {
+
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH-mm-ss.SSS");
+    private static final FileAttribute<Set<PosixFilePermission>> OWN =
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+    private static final String PACKED = ".gz";
+
+    private final Path file;
+    private final Path folder;
+    private final String prefix;
+    private final String extension;
+    private final LogRotation rotation;
+    private final LineFile lines;
+    private @Nullable Thread tidier;
+
+    private RotatingFile(Path file, Path folder, LogRotation rotation, LineFile lines) {
+        this.file = file;
+        this.folder = folder;
+        String name = file.getFileName().toString();
+        int dot = name.lastIndexOf('.');
+        this.extension = dot < 0 ? "" : name.substring(dot);
+        this.prefix = name.substring(0, name.length() - extension.length()) + "-";
+        this.rotation = rotation;
+        this.lines = lines;
+    }
+
+    /** Opens the file to append to it, and its folder where there is none. */
+    static RotatingFile open(Path file, LogRotation rotation) throws IOException {
+        Path absolute = file.toAbsolutePath();
+        Path folder = absolute.getParent();
+        if (folder == null) throw new FileSystemException(file.toString(), null, "is a directory");
+        Files.createDirectories(folder);
+        return new RotatingFile(absolute, folder, rotation, LineFile.open(() -> openNewOrOld(absolute)));
+    }
+
+    private static FileChannel openNewOrOld(Path file) throws IOException {
+        return FileChannel.open(file, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.APPEND), OWN);
+    }
+
+    @Override
+    public void write(byte[] line) throws IOException {
+        long bytes = lines.bytes();
+        if (bytes > 0 && bytes + line.length > rotation.bytesMax()) setAside();
+        lines.write(line);
+    }
+
+    @Override
+    public void close() throws IOException {
+        lines.close();
+    }
+
+    private void setAside() {
+        LocalDateTime now = LocalDateTime.now(rotation.localTime() ? ZoneId.systemDefault() : ZoneOffset.UTC);
+        try {
+            if (Files.exists(file)) Files.move(file, folder.resolve(prefix + TIME.format(now) + extension));
+            lines.reopen();
+        } catch (IOException _) {
+            return; // rather a file beyond its limit than no lines; the next line tries again
+        }
+        boolean nothingToDo = rotation.backupsMax() == 0 && rotation.daysMax() == 0 && !rotation.compress();
+        if (nothingToDo || (tidier != null && tidier.isAlive())) return;
+        tidier = Thread.ofPlatform().name("log-rotation").daemon().start(this::tidyQuietly);
+    }
+
+    /** Waits until what the last rotation left behind is removed or compressed. */
+    void awaitTidied() throws InterruptedException {
+        Thread running = tidier;
+        if (running != null) running.join();
+    }
+
+    /** A failure leaves old files where they are; the next rotation tries again. There is no log to tell it to. */
+    private void tidyQuietly() {
+        try {
+            tidy();
+        } catch (IOException _) {
+            return;
+        }
+    }
+
+    private void tidy() throws IOException {
+        List<Backup> backups = backups();
+        LocalDateTime oldest = LocalDateTime.now(rotation.localTime() ? ZoneId.systemDefault() : ZoneOffset.UTC)
+                .minus(Duration.ofDays(rotation.daysMax()));
+        for (int i = 0; i < backups.size(); i++) {
+            Backup backup = backups.get(i);
+            boolean tooMany = rotation.backupsMax() > 0 && i >= rotation.backupsMax();
+            boolean tooOld = rotation.daysMax() > 0 && backup.time().isBefore(oldest);
+            if (tooMany || tooOld) Files.deleteIfExists(backup.path());
+            else if (rotation.compress() && !backup.path().toString().endsWith(PACKED)) compress(backup.path());
+        }
+    }
+
+    private record Backup(Path path, LocalDateTime time) {}
+
+    /** Files set aside, the newest first; what has another name is none of ours. */
+    private List<Backup> backups() throws IOException {
+        List<Backup> backups = new ArrayList<>();
+        try (DirectoryStream<Path> all = Files.newDirectoryStream(folder)) {
+            for (Path path : all) {
+                String name = path.getFileName().toString();
+                String ending = name.endsWith(extension + PACKED) ? extension + PACKED : extension;
+                if (!name.startsWith(prefix) || !name.endsWith(ending) || name.length() < prefix.length() + ending.length()) continue;
+                LocalDateTime time = time(name.substring(prefix.length(), name.length() - ending.length()));
+                if (time != null) backups.add(new Backup(path, time));
+            }
+        }
+        backups.sort(Comparator.comparing(Backup::time).reversed());
+        return backups;
+    }
+
+    private static @Nullable LocalDateTime time(String text) {
+        try {
+            return LocalDateTime.parse(text, TIME);
+        } catch (DateTimeException _) {
+            return null;
+        }
+    }
+
+    private static void compress(Path plain) throws IOException {
+        Path packed = plain.resolveSibling(plain.getFileName() + PACKED);
+        try (InputStream in = Files.newInputStream(plain);
+                OutputStream out = new GZIPOutputStream(Files.newOutputStream(packed))) {
+            in.transferTo(out);
+        }
+        Files.delete(plain);
+    }
+}

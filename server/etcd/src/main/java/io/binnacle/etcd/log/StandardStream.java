@@ -1,0 +1,33 @@
+package io.binnacle.etcd.log;
+
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Standard output or error, whatever the program around has put there. Such a stream remembers for ever that something failed, so after a
+ * failure a new one writes to where the process's own lead.
+ */
+final class StandardStream implements LineOutput {
+
+    private final FileDescriptor descriptor;
+    private final Supplier<PrintStream> shared;
+    private @Nullable PrintStream own;
+
+    StandardStream(FileDescriptor descriptor, Supplier<PrintStream> shared) {
+        this.descriptor = descriptor;
+        this.shared = shared;
+    }
+
+    @Override
+    public void write(byte[] line) throws IOException {
+        PrintStream to = own == null ? shared.get() : own;
+        to.write(line, 0, line.length);
+        if (!to.checkError()) return;
+        own = new PrintStream(new FileOutputStream(descriptor));
+        throw new IOException("a line that was not taken");
+    }
+}

@@ -1,0 +1,143 @@
+package io.binnacle.etcd.tracing;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.rpc.Call;
+import io.binnacle.rpc.CallReceiver;
+import io.binnacle.rpc.CallTrace;
+import io.binnacle.rpc.Code;
+import io.binnacle.rpc.ForwardingCall;
+import io.binnacle.rpc.Metadata;
+import io.binnacle.rpc.RpcMethod;
+import io.binnacle.rpc.Status;
+import io.opentelemetry.api.trace.Span;
+import io.opentelemetry.api.trace.SpanBuilder;
+import io.opentelemetry.api.trace.SpanKind;
+import io.opentelemetry.api.trace.StatusCode;
+import io.opentelemetry.api.trace.Tracer;
+import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
+import io.opentelemetry.context.Context;
+import io.opentelemetry.context.propagation.TextMapGetter;
+import java.util.ArrayDeque;
+
+/** A call that is followed, and stands for the transport's call meanwhile: its span, and those of the work within. On the call's loop. */
+final class TracedCall implements ForwardingCall, CallTrace {
+
+    /** Pieces of work open at once in one call, such as a stream's watchers; further ones are not recorded. */
+    private static final int OPEN_MAX = 100;
+
+    private static final TextMapGetter<Metadata> FIELDS = (metadata, name) -> metadata == null ? null : metadata.get(name);
+
+    private final Call call;
+    private final Tracer tracer;
+    private final Span span;
+    private final Context context;
+    private final ArrayDeque<Span> open = new ArrayDeque<>();
+    private int unrecorded;
+
+    private TracedCall(Call call, Tracer tracer, Span span, Context parent) {
+        this.call = call;
+        this.tracer = tracer;
+        this.span = span;
+        this.context = parent.with(span);
+    }
+
+    /** Begins a call that is followed where its client or chance wants it. */
+    static CallReceiver start(RpcMethod method, Call call, Tracer calls, Tracer work) {
+        Context parent = W3CTraceContextPropagator.getInstance().extract(Context.root(), call.headers(), FIELDS);
+        String name = method.service() + "/" + method.method();
+        SpanBuilder builder = calls.spanBuilder(name).setParent(parent).setSpanKind(SpanKind.SERVER)
+                .setAttribute("rpc.method", name).setAttribute("rpc.system.name", "grpc");
+        Span span = builder.startSpan();
+        if (!span.isRecording()) return method.handler().start(call);
+        String local = call.localAddress();
+        int colon = local.lastIndexOf(':');
+        if (colon > 0) {
+            span.setAttribute("server.address", local.substring(0, colon).replace("[", "").replace("]", ""));
+            span.setAttribute("server.port", Long.parseLong(local.substring(colon + 1)));
+        }
+        TracedCall traced = new TracedCall(call, work, span, parent);
+        return new Receiver(traced, method.handler().start(traced));
+    }
+
+    /** Hears of an end that the service did not make. */
+    private record Receiver(TracedCall call, CallReceiver told) implements CallReceiver {
+
+        @Override
+        public void message(Bytes message) {
+            told.message(message);
+        }
+
+        @Override
+        public void halfClose() {
+            told.halfClose();
+        }
+
+        @Override
+        public void cancelled(Status why) {
+            call.over(why);
+            told.cancelled(why);
+        }
+
+        @Override
+        public void writable() {
+            told.writable();
+        }
+    }
+
+    @Override
+    public Call delegate() {
+        return call;
+    }
+
+    @Override
+    public void begins(String work, Bytes request) {
+        WorkFacts facts = span.isRecording() ? WorkFacts.of(work, request) : null;
+        if (facts == null) return;
+        if (open.size() == OPEN_MAX) {
+            unrecorded++;
+            return;
+        }
+        open.push(tracer.spanBuilder(facts.name()).setParent(context).setAllAttributes(facts.attributes()).startSpan());
+    }
+
+    @Override
+    public void reaches(String step) {
+        Span inner = open.peek();
+        (inner == null ? span : inner).addEvent(step);
+    }
+
+    @Override
+    public void ends() {
+        if (unrecorded > 0) unrecorded--;
+        else if (!open.isEmpty()) open.pop().end();
+    }
+
+    private void over(Status status) {
+        if (!span.isRecording()) return; // it has ended before
+        open.forEach(Span::end);
+        open.clear();
+        span.setAttribute("rpc.response.status_code", status.code().name());
+        if (isFault(status.code())) span.setStatus(StatusCode.ERROR, status.message());
+        span.end();
+    }
+
+    /** What OpenTelemetry's conventions take for an error of the server; the others are the client's. */
+    private static boolean isFault(Code code) {
+        return switch (code) {
+            case UNKNOWN, DEADLINE_EXCEEDED, UNIMPLEMENTED, INTERNAL, UNAVAILABLE, DATA_LOSS -> true;
+            case OK, CANCELLED, INVALID_ARGUMENT, NOT_FOUND, ALREADY_EXISTS, PERMISSION_DENIED, RESOURCE_EXHAUSTED, FAILED_PRECONDITION,
+                    ABORTED, OUT_OF_RANGE, UNAUTHENTICATED -> false;
+        };
+    }
+
+    @Override
+    public void finish(Status status, Metadata trailers) {
+        call.finish(status, trailers);
+        over(status);
+    }
+
+    @Override
+    public CallTrace trace() {
+        return this;
+    }
+}

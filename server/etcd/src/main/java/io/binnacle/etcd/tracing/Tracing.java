@@ -1,0 +1,72 @@
+package io.binnacle.etcd.tracing;
+
+import io.binnacle.rpc.RpcMethod;
+import io.opentelemetry.api.common.Attributes;
+import io.opentelemetry.api.common.AttributesBuilder;
+import io.opentelemetry.api.trace.Tracer;
+import io.opentelemetry.sdk.resources.Resource;
+import io.opentelemetry.sdk.trace.SdkTracerProvider;
+import io.opentelemetry.sdk.trace.SpanLimits;
+import io.opentelemetry.sdk.trace.export.BatchSpanProcessor;
+import io.opentelemetry.sdk.trace.samplers.Sampler;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Follows the calls of a member's clients, and sends what it has seen to a collector. Safe for all threads. */
+public final class Tracing implements AutoCloseable {
+
+    private static final double MILLION = 1e6;
+    private static final long FLUSH_SECONDS = 3;
+    /** Keys may be as long as a request, and thousands of spans wait to be sent. */
+    private static final int ATTRIBUTE_CHARS_MAX = 8192;
+
+    private final Collector collector;
+    private final SdkTracerProvider provider;
+    private final Tracer calls;
+    private final Tracer work;
+
+    private Tracing(Collector collector, SdkTracerProvider provider) {
+        this.collector = collector;
+        this.provider = provider;
+        this.calls = provider.get("io.binnacle.rpc");
+        this.work = provider.get("go.etcd.io/etcd"); // searches for a member's own spans use this name
+    }
+
+    /**
+     * Begins; nothing is sent yet, and nobody needs to listen.
+     *
+     * @param address of the collector, {@code host:port}
+     * @param instanceId empty for none
+     * @param samplingPerMillion of a million calls whose client has not decided, how many are followed
+     * @param facts what the environment adds
+     */
+    public static Tracing start(String address, String serviceName, String instanceId, int samplingPerMillion,
+            SenderFacts facts) {
+        AttributesBuilder who = Attributes.builder();
+        facts.attributes().forEach(who::put);
+        who.put("service.name", serviceName);
+        if (!instanceId.isEmpty()) who.put("service.instance.id", instanceId);
+        Collector collector = new Collector(address, facts.headers());
+        Sampler undecided = samplingPerMillion == 0 ? Sampler.alwaysOff() : Sampler.traceIdRatioBased(samplingPerMillion / MILLION);
+        return new Tracing(collector, SdkTracerProvider.builder()
+                .setResource(Resource.create(who.build()))
+                .setSpanLimits(SpanLimits.builder().setMaxAttributeValueLength(ATTRIBUTE_CHARS_MAX).build())
+                .setSampler(Sampler.parentBased(undecided))
+                .addSpanProcessor(BatchSpanProcessor.builder(collector).build())
+                .build());
+    }
+
+    /** The same methods, whose calls are followed. */
+    public List<RpcMethod> follow(List<RpcMethod> methods) {
+        return methods.stream().map(method -> new RpcMethod(method.service(), method.method(), method.kind(),
+                call -> TracedCall.start(method, call, calls, work))).toList();
+    }
+
+    /** Sends what is left, if the collector was there the last time. */
+    @Override
+    public void close() {
+        if (collector.isMissing()) collector.close();
+        provider.shutdown().join(FLUSH_SECONDS, TimeUnit.SECONDS);
+        collector.close();
+    }
+}

@@ -1,9 +1,0 @@
-package io.binnacle.server.peer;
-
-import io.binnacle.io.Clock;
-import io.binnacle.io.Offload;
-import io.binnacle.rpc.HttpClient;
-
-/** What every part of the transport works with. */
-record Surroundings(LocalPeer self, HttpClient http, Clock clock, Offload offload, PeerEvents events, PeerLimits limits,
-        Incoming incoming) {}

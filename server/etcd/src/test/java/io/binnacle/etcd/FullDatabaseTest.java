@@ -1,0 +1,46 @@
+package io.binnacle.etcd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.binnacle.server.boot.EmbeddedMember;
+import java.nio.file.Path;
+import java.util.Base64;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A database that has reached its quota takes writes again once old revisions are compacted, without a defragmentation. */
+@Timeout(120)
+class FullDatabaseTest {
+
+    private static final long QUOTA = 4_000_000;
+    private static final String VALUE = Base64.getEncoder().encodeToString(new byte[30_000]);
+
+    /** Puts until there is no more room; how often. */
+    private static int fill(int port) throws Exception {
+        int puts = 0;
+        JsonNode answer = MemberUnderTest.ask(port, "kv/put", "{\"key\":\"YQ==\",\"value\":\"" + VALUE + "\"}");
+        while (answer.has("header")) {
+            puts++;
+            answer = MemberUnderTest.ask(port, "kv/put", "{\"key\":\"YQ==\",\"value\":\"" + VALUE + "\"}");
+        }
+        assertThat(answer.path("message").asText()).isEqualTo("etcdserver: mvcc: database space exceeded");
+        return puts;
+    }
+
+    @Test
+    void aCompactionMakesRoom(@TempDir Path directory) throws Exception {
+        int port = MemberUnderTest.freePort();
+        try (EmbeddedMember _ = MemberUnderTest.start(directory, 0, port, "--quota-backend-bytes=" + QUOTA)) {
+            for (int round = 0; round < 5; round++) {
+                assertThat(fill(port)).as("puts in round %d", round).isGreaterThan(90);
+                String revision = MemberUnderTest.ask(port, "kv/range", "{\"key\":\"YQ==\",\"keys_only\":true}").at("/header/revision").asText();
+                MemberUnderTest.ask(port, "kv/compaction", "{\"revision\":\"" + revision + "\",\"physical\":true}");
+                String id = MemberUnderTest.ask(port, "maintenance/alarm", "{}").at("/alarms/0/memberID").asText();
+                MemberUnderTest.ask(port, "maintenance/alarm", "{\"action\":\"DEACTIVATE\",\"memberID\":\"" + id + "\",\"alarm\":\"NOSPACE\"}");
+            }
+            assertThat(MemberUnderTest.ask(port, "maintenance/status", "{}").get("dbSize").asLong()).isLessThan(QUOTA * 5 / 4);
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package io.binnacle.etcd;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.binnacle.server.boot.EmbeddedMember;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** How tests start a whole member on loopback, and ask it in JSON. */
+public final class MemberUnderTest {
+
+    private static final HttpClient HTTP = HttpClient.newHttpClient();
+
+    private MemberUnderTest() {}
+
+    /** A port that nobody listens on. */
+    public static int freePort() throws IOException {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        }
+    }
+
+    /** Begins to start one alone in its cluster; port 0 is any. */
+    static EmbeddedMember begin(Path directory, int peerPort, int clientPort, String... more) throws IOException, InterruptedException {
+        String peer = "http://127.0.0.1:" + peerPort;
+        String client = "http://127.0.0.1:" + clientPort;
+        List<String> flags = new ArrayList<>(List.of("--data-dir=" + directory, "--listen-peer-urls=" + peer,
+                "--initial-advertise-peer-urls=" + peer, "--initial-cluster=default=" + peer, "--listen-client-urls=" + client,
+                "--advertise-client-urls=" + client));
+        flags.addAll(List.of(more));
+        return EmbeddedMember.start(flags);
+    }
+
+    /** Starts one that serves clients. */
+    public static EmbeddedMember start(Path directory, int peerPort, int clientPort, String... more) throws Exception {
+        EmbeddedMember member = begin(directory, peerPort, clientPort, more);
+        member.ready().get(60, TimeUnit.SECONDS);
+        return member;
+    }
+
+    static JsonNode ask(int clientPort, String path, String body) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + clientPort + "/v3/" + path))
+                .POST(HttpRequest.BodyPublishers.ofString(body)).build();
+        return JsonMapper.builder().build().readTree(HTTP.send(request, HttpResponse.BodyHandlers.ofString()).body());
+    }
+}

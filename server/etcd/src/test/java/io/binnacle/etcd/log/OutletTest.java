@@ -1,0 +1,123 @@
+package io.binnacle.etcd.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/** Lines reach their output, and an output that is stuck or refuses them holds nobody up. */
+class OutletTest {
+
+    private static final long LONG_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    /** Keeps what it takes: nothing before it is let go, and not those of the writes, counted from 0, that it refuses. */
+    private static final class Output implements LineOutput {
+        private final CountDownLatch letGo = new CountDownLatch(1);
+        private final List<String> lines = new ArrayList<>(); // read after a flush
+        private Set<Integer> refused = Set.of();
+        private Set<Integer> broken = Set.of();
+        private int writes;
+
+        @Override
+        public void write(byte[] line) throws IOException {
+            try {
+                letGo.await();
+            } catch (InterruptedException interrupted) {
+                throw new IllegalStateException(interrupted);
+            }
+            String text = new String(line, StandardCharsets.UTF_8);
+            int write = writes++;
+            if (refused.contains(write)) throw new IOException("no space left");
+            if (broken.contains(write)) throw new OutOfMemoryError("for this one alone");
+            lines.add(text.length() > 20 ? text.substring(0, 20) : text);
+        }
+    }
+
+    private final Output output = new Output();
+    private final Outlet outlet = Outlet.open(output, missing -> bytes("missing " + missing));
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void allLinesOfAnOutputThatKeepsUpArriveInTheirOrder() {
+        output.letGo.countDown();
+        List<String> given = new ArrayList<>();
+        for (int i = 0; i < 100_000; i++) given.add("line " + i);
+
+        for (String line : given) outlet.put(bytes(line));
+        outlet.flush(LONG_NANOS);
+
+        assertThat(output.lines).isEqualTo(given);
+    }
+
+    @Test
+    void aStuckOutputHoldsNobodyUpAndLaterSaysHowManyLinesAreMissing() {
+        long start = System.nanoTime();
+        for (int i = 0; i < 1_000; i++) outlet.put(bytes("%05d".formatted(i) + "x".repeat(100_000)));
+        outlet.flush(TimeUnit.MILLISECONDS.toNanos(10));
+        assertThat(System.nanoTime() - start).as("time for 100 MB of lines").isLessThan(TimeUnit.SECONDS.toNanos(10));
+
+        output.letGo.countDown();
+        outlet.flush(LONG_NANOS);
+        outlet.put(bytes("after"));
+        outlet.flush(LONG_NANOS);
+
+        int kept = output.lines.size() - 2;
+        assertThat(kept).as("4 MB wait").isBetween(40, 43);
+        assertThat(output.lines.subList(kept, kept + 2)).containsExactly("missing " + (1_000 - kept), "after");
+    }
+
+    @Test
+    void linesThatAreRefusedAreCountedBeforeTheNextOneThatIsTaken() {
+        output.refused = Set.of(1, 2); // a line, then the one that would say so
+        output.letGo.countDown();
+
+        for (String line : new String[] {"a", "lost", "lost", "b", "c"}) outlet.put(bytes(line));
+        outlet.flush(LONG_NANOS);
+
+        assertThat(output.lines).containsExactly("a", "missing 2", "b", "c");
+    }
+
+    @Test
+    void nothingThatOneLineDoesEndsTheLog() {
+        output.broken = Set.of(1);
+        output.letGo.countDown();
+
+        for (String line : new String[] {"a", "lost", "b"}) outlet.put(bytes(line));
+        outlet.flush(LONG_NANOS);
+
+        assertThat(output.lines).containsExactly("a", "missing 1", "b");
+    }
+
+    @Test
+    void whatIsMissingInTheEndIsSaidInTheEnd() throws Exception {
+        output.refused = Set.of(0);
+        output.letGo.countDown();
+        CountDownLatch closed = new CountDownLatch(1);
+        Outlet ended = Outlet.open(new LineOutput() {
+            @Override
+            public void write(byte[] line) throws IOException {
+                output.write(line);
+            }
+
+            @Override
+            public void close() {
+                closed.countDown();
+            }
+        }, missing -> bytes("missing " + missing));
+
+        ended.put(bytes("lost"));
+        ended.close(LONG_NANOS);
+
+        assertThat(closed.await(30, TimeUnit.SECONDS)).isTrue();
+        assertThat(output.lines).containsExactly("missing 1");
+    }
+}

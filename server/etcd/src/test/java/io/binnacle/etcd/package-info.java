@@ -1,0 +1,5 @@
+/** Tests of this package. */
+@NullMarked
+package io.binnacle.etcd;
+
+import org.jspecify.annotations.NullMarked;

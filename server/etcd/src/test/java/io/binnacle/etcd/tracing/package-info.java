@@ -1,0 +1,5 @@
+/** Tests of this package. */
+@NullMarked
+package io.binnacle.etcd.tracing;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.server.gateway;
-
-import org.jspecify.annotations.NullMarked;

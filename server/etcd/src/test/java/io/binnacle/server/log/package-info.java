@@ -1,5 +1,0 @@
-/** Tests of this package. */
-@NullMarked
-package io.binnacle.server.log;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tests of the gateway. */
-@NullMarked
-package io.binnacle.server.proxy;
-
-import org.jspecify.annotations.NullMarked;

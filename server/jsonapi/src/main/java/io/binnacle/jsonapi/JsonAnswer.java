@@ -1,0 +1,199 @@
+package io.binnacle.jsonapi;
+
+import io.binnacle.api.wire.Wire;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
+import io.binnacle.jsonapi.AnswerShape.Field;
+import java.util.Arrays;
+import java.util.Base64;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns an answer of our own services, as it comes piece by piece, into JSON as etcd's gateway writes it: names as
+ * declared, numbers of 64 bits in quotes, bytes in base64, enumerations by name, zeros left out, no blanks. Holds no
+ * more than what the pieces given since the last {@link JsonOutput#take} amount to. Owned by one loop.
+ */
+final class JsonAnswer {
+
+    /** What the next byte belongs to. */
+    private enum Part {
+        TAG, NUMBER, LENGTH, CONTENT, SKIPPED
+    }
+
+    private final JsonOutput out;
+    private AnswerShape[] shapes = new AnswerShape[8];
+    private long[] ends = new long[8]; // where in the answer each open message ends
+    private int[] lists = new int[8]; // the repeated field whose array is open, 0 for none
+    private boolean[] filled = new boolean[8]; // whether a field has been written
+    private int depth;
+    private long position;
+    private Part part = Part.TAG;
+    private long varint;
+    private int shift;
+    private int number;
+    private int wireType;
+    private @Nullable Field field;
+    private long contentLeft;
+    private final byte[] carried = new byte[3]; // of base64, what does not fill a group
+    private int carriedBytes;
+
+    /** For an answer of this type. */
+    JsonAnswer(AnswerShape type, JsonOutput out) {
+        this.out = out;
+        open(type, Long.MAX_VALUE);
+    }
+
+    /** The next bytes of the answer. */
+    void add(Bytes piece) {
+        byte[] array = piece.array();
+        int at = piece.offset();
+        int end = at + piece.length();
+        while (at < end) {
+            if (part == Part.CONTENT || part == Part.SKIPPED) {
+                int length = (int) Math.min(contentLeft, end - at);
+                content(array, at, length);
+                at += length;
+            } else {
+                position++;
+                varintByte(array[at++]);
+            }
+            while (part == Part.TAG && shift == 0 && position == ends[depth - 1]) close();
+        }
+    }
+
+    /** The answer is complete. */
+    void end() {
+        Check.that(depth == 1 && part == Part.TAG && shift == 0, "an answer ends early");
+        close();
+    }
+
+    private void open(AnswerShape type, long end) {
+        if (depth == shapes.length) {
+            shapes = Arrays.copyOf(shapes, 2 * depth);
+            ends = Arrays.copyOf(ends, 2 * depth);
+            lists = Arrays.copyOf(lists, 2 * depth);
+            filled = Arrays.copyOf(filled, 2 * depth);
+        }
+        shapes[depth] = type;
+        ends[depth] = end;
+        lists[depth] = 0;
+        filled[depth] = false;
+        depth++;
+        out.raw('{');
+    }
+
+    private void close() {
+        if (lists[--depth] != 0) out.raw(']');
+        out.raw('}');
+    }
+
+    private void varintByte(byte next) {
+        Check.that(shift < 64, "a number of more than 64 bits in an answer");
+        varint |= (long) (next & 0x7f) << shift;
+        shift += 7;
+        if (next < 0) return;
+        long value = varint;
+        varint = 0;
+        shift = 0;
+        switch (part) {
+            case TAG -> tag(value);
+            case NUMBER -> {
+                if (field != null) number(field, value);
+                part = Part.TAG;
+            }
+            case LENGTH -> length(value);
+            case CONTENT, SKIPPED -> throw new Check.BrokenInvariant("a number within " + part);
+        }
+    }
+
+    private void tag(long tag) {
+        number = (int) (tag >>> 3);
+        wireType = (int) (tag & 7);
+        field = shapes[depth - 1].field(number);
+        Check.that(wireType == Wire.VARINT || wireType == Wire.BYTES, "an answer with a field of wire type %s", wireType);
+        part = wireType == Wire.VARINT ? Part.NUMBER : Part.LENGTH;
+    }
+
+    private void length(long length) {
+        Field present = field;
+        contentLeft = length;
+        part = Part.TAG;
+        if (present == null) {
+            if (length > 0) part = Part.SKIPPED;
+        } else if (present.message() != null) {
+            label(present);
+            open(present.message(), position + length);
+        } else if (length > 0 || present.showsZero()) {
+            label(present);
+            out.raw('"');
+            if (length > 0) part = Part.CONTENT;
+            else out.raw('"');
+        }
+    }
+
+    /** What stands before a value. */
+    private void label(Field present) {
+        int inner = depth - 1;
+        if (lists[inner] != 0 && lists[inner] != number) {
+            out.raw(']');
+            lists[inner] = 0;
+        }
+        if (filled[inner]) out.raw(',');
+        filled[inner] = true;
+        if (lists[inner] != 0) return;
+        out.raw(present.label());
+        if (!present.repeated()) return;
+        out.raw('[');
+        lists[inner] = number;
+    }
+
+    private void number(Field present, long value) {
+        if (value == 0 && !present.showsZero()) return;
+        label(present);
+        switch (present.kind()) {
+            case BOOL -> out.raw(value != 0 ? "true" : "false");
+            case SIGNED_64 -> out.raw("\"" + value + "\"");
+            case UNSIGNED_64 -> out.raw("\"" + Long.toUnsignedString(value) + "\"");
+            case SIGNED_32 -> out.raw(Integer.toString((int) value));
+            case UNSIGNED_32 -> out.raw(Integer.toUnsignedString((int) value));
+            case ENUM -> {
+                String name = present.names().get((int) value);
+                out.raw(name == null ? Integer.toString((int) value) : "\"" + name + "\"");
+            }
+            case MESSAGE, BASE64, TEXT -> throw new Check.BrokenInvariant("a number for " + present.label());
+        }
+    }
+
+    private void content(byte[] array, int from, int length) {
+        position += length;
+        contentLeft -= length;
+        Field present = field;
+        if (part == Part.CONTENT && present != null) {
+            if (present.kind() == AnswerShape.Kind.TEXT) out.text(array, from, length);
+            else base64(array, from, length);
+        }
+        if (contentLeft > 0) return;
+        if (part == Part.CONTENT) {
+            flushBase64();
+            out.raw('"');
+        }
+        part = Part.TAG;
+    }
+
+    private void base64(byte[] array, int from, int length) {
+        int at = from;
+        int end = from + length;
+        while (at < end && carriedBytes > 0) {
+            carried[carriedBytes++] = array[at++];
+            if (carriedBytes == carried.length) flushBase64();
+        }
+        int whole = (end - at) / 3 * 3;
+        if (whole > 0) out.raw(Base64.getEncoder().encode(Arrays.copyOfRange(array, at, at + whole)));
+        for (at += whole; at < end; at++) carried[carriedBytes++] = array[at];
+    }
+
+    private void flushBase64() {
+        if (carriedBytes > 0) out.raw(Base64.getEncoder().encode(Arrays.copyOf(carried, carriedBytes)));
+        carriedBytes = 0;
+    }
+}

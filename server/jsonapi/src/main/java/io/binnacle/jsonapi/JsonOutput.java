@@ -1,0 +1,70 @@
+package io.binnacle.jsonapi;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.rpc.Status;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+
+/** JSON under way to a client. Owned by one loop. */
+final class JsonOutput {
+
+    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
+    private final boolean forHtml;
+
+    /** {@code forHtml}: what could be read as HTML is escaped in texts, as Go does in the lines of streams. */
+    JsonOutput(boolean forHtml) {
+        this.forHtml = forHtml;
+    }
+
+    /** What has gathered since the last time. */
+    Bytes take() {
+        Bytes taken = Bytes.of(bytes.toByteArray());
+        bytes.reset();
+        return taken;
+    }
+
+    void raw(char ascii) {
+        bytes.write(ascii);
+    }
+
+    void raw(String ascii) {
+        raw(ascii.getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    void raw(byte[] json) {
+        bytes.write(json, 0, json.length);
+    }
+
+    /** A part of a text: UTF-8, without the quotes around it. */
+    void text(byte[] array, int from, int length) {
+        for (int at = from; at < from + length; at++) {
+            byte next = array[at];
+            switch (next) {
+                case '"' -> raw("\\\"");
+                case '\\' -> raw("\\\\");
+                case '\b' -> raw("\\b");
+                case '\f' -> raw("\\f");
+                case '\n' -> raw("\\n");
+                case '\r' -> raw("\\r");
+                case '\t' -> raw("\\t");
+                default -> {
+                    boolean markup = forHtml && (next == '<' || next == '>' || next == '&');
+                    if ((next >= 0 && next < 0x20) || markup) raw(String.format("\\u%04x", next));
+                    else bytes.write(next);
+                }
+            }
+        }
+    }
+
+    /** A status, as clients see it. */
+    void status(Status status) {
+        byte[] message = status.message().getBytes(StandardCharsets.UTF_8);
+        raw("{\"code\":" + status.code().number());
+        if (message.length > 0) {
+            raw(",\"message\":\"");
+            text(message, 0, message.length);
+            raw('"');
+        }
+        raw('}');
+    }
+}

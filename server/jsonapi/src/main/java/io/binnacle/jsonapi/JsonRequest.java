@@ -1,0 +1,216 @@
+package io.binnacle.jsonapi;
+
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.OneofDescriptor;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
+import io.binnacle.base.json.BadJson;
+import io.binnacle.base.json.JsonText;
+import io.binnacle.base.json.JsonValues;
+import io.binnacle.jsonapi.RequestShape.Field;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns one JSON value into a protobuf message, as Go's protojson does for etcd, in what it takes and in what it says
+ * of what it does not take. The value has been found by {@link JsonValues}, so its grammar is right: blanks, commas and
+ * colons stand only where they may. Needs no call stack for nested messages. Owned by one thread, used once.
+ */
+final class JsonRequest {
+
+    private final JsonText text;
+    private final NestedWriter out = new NestedWriter();
+    private Frame[] frames = new Frame[8];
+    private int depth;
+
+    /** A message that is open. */
+    private static final class Frame {
+        final RequestShape shape;
+        long seen; // fields, as bits
+        @Nullable OneofDescriptor chosen; // no message here has two oneofs
+        @Nullable Field list; // whose elements are being read
+
+        Frame(RequestShape shape) {
+            this.shape = shape;
+        }
+    }
+
+    private JsonRequest(Bytes json) {
+        this.text = new JsonText(json);
+    }
+
+    /**
+     * The message.
+     *
+     * @throws BadJson if the value is none of that type, with what the client is told
+     */
+    static Bytes parse(RequestShape type, Bytes json) throws BadJson {
+        JsonRequest request = new JsonRequest(json);
+        request.message(type);
+        return request.out.take();
+    }
+
+    private void message(RequestShape type) throws BadJson {
+        open(type);
+        while (depth > 0) {
+            Frame frame = frames[depth - 1];
+            int next = text.peek();
+            if (frame.list != null) {
+                element(frame, frame.list, next);
+            } else if (next == '}') {
+                text.take();
+                if (--depth > 0) out.close();
+            } else {
+                field(frame);
+            }
+        }
+    }
+
+    private void open(RequestShape type) throws BadJson {
+        if (text.peek() != '{') throw unexpected();
+        text.take();
+        if (depth == frames.length) frames = Arrays.copyOf(frames, 2 * depth);
+        frames[depth++] = new Frame(type);
+    }
+
+    private BadJson unexpected() throws BadJson {
+        int at = text.position();
+        return text.syntax(at, "unexpected token " + text.token());
+    }
+
+    private void element(Frame frame, Field list, int next) throws BadJson {
+        if (next == ']') {
+            text.take();
+            frame.list = null;
+        } else {
+            value(list);
+        }
+    }
+
+    private void field(Frame frame) throws BadJson {
+        int at = text.position();
+        String name = text.string();
+        Field field = frame.shape.field(name);
+        if (field == null) {
+            text.skipValue();
+            return;
+        }
+        String raw = text.since(at);
+        if ((frame.seen & field.bit()) != 0) throw text.error(at, "duplicate field " + raw);
+        frame.seen |= field.bit();
+        int next = text.peek();
+        if (next == 'n') {
+            text.token(); // null: as if it were not there
+            return;
+        }
+        if (field.repeated()) {
+            if (next != '[') throw unexpected();
+            text.take();
+            frame.list = field;
+            return;
+        }
+        OneofDescriptor oneof = field.oneof();
+        if (oneof != null) {
+            if (frame.chosen != null) {
+                throw text.error(at, "error parsing " + raw + ", oneof " + oneof.getFullName() + " is already set");
+            }
+            frame.chosen = oneof;
+        }
+        value(field);
+    }
+
+    private void value(Field field) throws BadJson {
+        RequestShape message = field.message();
+        if (message == null) {
+            scalar(field);
+            return;
+        }
+        if (text.peek() != '{') throw unexpected();
+        out.open(field.number());
+        open(message);
+    }
+
+    private void scalar(Field field) throws BadJson {
+        int next = text.peek();
+        int at = text.position();
+        boolean read = switch (field.descriptor().getType()) {
+            case BOOL -> bool(field, next);
+            case INT32, INT64, UINT32, UINT64 -> number(field, next);
+            case ENUM -> enumeration(field, next);
+            case STRING -> next == '"' && bytes(field, Bytes.utf8(text.string()));
+            case BYTES -> next == '"' && base64(field);
+            case DOUBLE, FLOAT, FIXED32, FIXED64, SFIXED32, SFIXED64, SINT32, SINT64, GROUP, MESSAGE ->
+                    throw new Check.BrokenInvariant("no request has a field of type " + field.descriptor().getType());
+        };
+        if (read) return;
+        text.seek(at);
+        String kind = field.descriptor().getType().name().toLowerCase(Locale.ROOT);
+        String raw = text.token();
+        throw text.error(at, "invalid value for " + kind + " field " + field.descriptor().getJsonName() + ": " + raw);
+    }
+
+    private boolean bool(Field field, int next) throws BadJson {
+        if (next != 't' && next != 'f') return false;
+        text.token();
+        varint(field, next == 't' ? 1 : 0);
+        return true;
+    }
+
+    private boolean number(Field field, int next) throws BadJson {
+        if (next != '"' && next != '-' && (next < '0' || next > '9')) return false;
+        String digits = next == '"' ? JsonNumber.within(text.string()) : text.token();
+        String whole = digits == null ? null : JsonNumber.whole(digits);
+        Long value = whole == null ? null : JsonNumber.read(whole, field.descriptor().getType());
+        if (value == null) return false;
+        varint(field, value);
+        return true;
+    }
+
+    private boolean enumeration(Field field, int next) throws BadJson {
+        if (next == '"') {
+            EnumValueDescriptor value = field.values().findValueByName(text.string());
+            if (value != null) varint(field, value.getNumber()); // a name that is not known counts as not given
+            return true;
+        }
+        if (next != '-' && (next < '0' || next > '9')) return false;
+        String whole = JsonNumber.whole(text.token());
+        Long value = whole == null ? null : JsonNumber.read(whole, FieldDescriptor.Type.INT32);
+        if (value == null) return false;
+        varint(field, value);
+        return true;
+    }
+
+    private void varint(Field field, long value) {
+        if (value != 0 || field.keepsZero()) out.fields().varintField(field.number(), value);
+    }
+
+    private boolean bytes(Field field, Bytes value) {
+        if (!value.isEmpty() || field.keepsZero()) out.fields().bytesField(field.number(), value);
+        return true;
+    }
+
+    /**
+     * Base64 as Go's decoder takes it: of either alphabet but not of both, padded if and only if the length is a multiple of
+     * four, line ends within it passed over.
+     */
+    private boolean base64(Field field) throws BadJson {
+        String given = text.string();
+        boolean padded = given.length() % 4 == 0;
+        boolean forUrls = given.indexOf('-') >= 0 || given.indexOf('_') >= 0;
+        String digits = given.indexOf('\n') >= 0 || given.indexOf('\r') >= 0 ? given.replaceAll("[\r\n]", "") : given;
+        if (padded ? digits.length() % 4 != 0 : digits.indexOf('=') >= 0) return false;
+        for (int at = 0; at < digits.length(); at++) {
+            if (digits.charAt(at) >= 0x80) return false;
+        }
+        try {
+            Base64.Decoder decoder = forUrls ? Base64.getUrlDecoder() : Base64.getDecoder();
+            return bytes(field, Bytes.of(decoder.decode(digits.getBytes(StandardCharsets.ISO_8859_1))));
+        } catch (IllegalArgumentException noBase64) {
+            return false; // and the client hears of it
+        }
+    }
+}

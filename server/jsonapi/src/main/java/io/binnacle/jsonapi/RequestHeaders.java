@@ -1,0 +1,93 @@
+package io.binnacle.jsonapi;
+
+import io.binnacle.rpc.Base64Check;
+import io.binnacle.rpc.Code;
+import io.binnacle.rpc.Metadata;
+import io.binnacle.rpc.Status;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a call is told of the header fields of its HTTP request.
+ *
+ * @param metadata the call's: {@code Grpc-Metadata-X} as {@code x}, {@code Authorization} as it is
+ * @param timeoutNanos how long the client waits; {@link Long#MAX_VALUE} without a word about it
+ * @param refusal why the fields are refused; null if they are not
+ */
+record RequestHeaders(Metadata metadata, long timeoutNanos, @Nullable Status refusal) {
+
+    private static final String PREFIX = "grpc-metadata-";
+    private static final String BINARY = "-bin";
+
+    static RequestHeaders of(Metadata fields) {
+        long timeoutNanos = Long.MAX_VALUE;
+        String timeout = fields.get("grpc-timeout");
+        if (timeout != null && !timeout.isEmpty()) {
+            Long read = timeoutNanos(timeout);
+            if (read == null) return refused("invalid grpc-timeout: " + timeout);
+            if (read != 0) timeoutNanos = read;
+        }
+        Metadata.Builder metadata = Metadata.builder();
+        for (int at = 0; at < fields.size(); at++) {
+            String name = fields.name(at).toLowerCase(Locale.ROOT);
+            String value = fields.value(at);
+            if (name.equals("authorization")) metadata.add(name, value);
+            if (!name.startsWith(PREFIX)) continue;
+            String key = name.substring(PREFIX.length());
+            if (!isKey(key)) continue;
+            if (name.endsWith(BINARY)) {
+                int wrong = Base64Check.firstWrong(value);
+                if (wrong >= 0) {
+                    return refused("invalid binary header " + canonical(name) + ": illegal base64 data at input byte " + wrong);
+                }
+            } else if (!isPrintable(value)) {
+                continue; // as etcd's gateway: passed over in silence
+            }
+            metadata.add(key, value);
+        }
+        return new RequestHeaders(metadata.build(), timeoutNanos, null);
+    }
+
+    private static RequestHeaders refused(String why) {
+        return new RequestHeaders(Metadata.EMPTY, Long.MAX_VALUE, new Status(Code.INVALID_ARGUMENT, why));
+    }
+
+    /** Digits and a unit; unlike in gRPC itself any number of digits, and a sign. Null if it is not one. */
+    private static @Nullable Long timeoutNanos(String text) {
+        if (text.length() < 2) return null;
+        TimeUnit unit = switch (text.charAt(text.length() - 1)) {
+            case 'H' -> TimeUnit.HOURS;
+            case 'M' -> TimeUnit.MINUTES;
+            case 'S' -> TimeUnit.SECONDS;
+            case 'm' -> TimeUnit.MILLISECONDS;
+            case 'u' -> TimeUnit.MICROSECONDS;
+            case 'n' -> TimeUnit.NANOSECONDS;
+            default -> null;
+        };
+        if (unit == null) return null;
+        try {
+            return unit.toNanos(Long.parseLong(text.substring(0, text.length() - 1))); // saturates
+        } catch (NumberFormatException noNumber) {
+            return null; // as documented
+        }
+    }
+
+    private static boolean isKey(String key) {
+        return !key.isEmpty() && key.chars().allMatch(c ->
+                (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-' || c == '_' || c == '.');
+    }
+
+    private static boolean isPrintable(String value) {
+        return value.chars().allMatch(c -> c >= 0x20 && c < 0x7f);
+    }
+
+    /** A field's name as Go writes it: each word with a capital. */
+    private static String canonical(String lower) {
+        StringBuilder name = new StringBuilder(lower);
+        for (int at = 0; at < name.length(); at++) {
+            if (at == 0 || name.charAt(at - 1) == '-') name.setCharAt(at, Character.toUpperCase(name.charAt(at)));
+        }
+        return name.toString();
+    }
+}

@@ -1,0 +1,268 @@
+package io.binnacle.jsonapi;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.rpc.HttpBody;
+import io.binnacle.rpc.HttpExchange;
+import io.binnacle.rpc.HttpHandler;
+import io.binnacle.rpc.Loop;
+import io.binnacle.rpc.Metadata;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.cert.X509Certificate;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A WebSocket (RFC 6455) as an exchange: what the client's messages hold is the body of a POST, a line each, and each
+ * line of the answer is a message. Such a body ends only with the connection. Owned by the outer exchange's loop.
+ */
+final class WebSocketExchange implements HttpExchange {
+
+    private static final String ACCEPT_KEY = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11"; // RFC 6455 §1.3
+    private static final Bytes LINE_END = Bytes.utf8("\n");
+
+    private final HttpExchange outer;
+    private final Metadata headers;
+    private final WebSocketFrames frames;
+    private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+    private @Nullable HttpBody body;
+    private @Nullable Runnable gone;
+    private boolean over;
+
+    private WebSocketExchange(HttpExchange outer, int messageBytesMax) {
+        this.outer = outer;
+        this.headers = forwarded(outer.headers());
+        this.frames = new WebSocketFrames(messageBytesMax, this::received, this::control);
+    }
+
+    /** Whether the request asks to become a WebSocket. */
+    static boolean asks(HttpExchange exchange) {
+        return hasToken(exchange.headers(), "connection", "upgrade") && hasToken(exchange.headers(), "upgrade", "websocket");
+    }
+
+    private static boolean hasToken(Metadata headers, String name, String token) {
+        return headers.all(name).stream().flatMap(value -> Arrays.stream(value.split(",", -1)))
+                .anyMatch(each -> each.strip().equalsIgnoreCase(token));
+    }
+
+    /** Switches protocols, if the request is as it has to be, and hands the exchange that then is there to the handler. */
+    static void accept(HttpExchange outer, int messageBytesMax, HttpHandler then) {
+        String key = outer.headers().get("sec-websocket-key");
+        if (!outer.method().equals("GET")) {
+            refuse(outer, 405, "Method Not Allowed\n");
+        } else if (!hasToken(outer.headers(), "sec-websocket-version", "13") || key == null || key.isEmpty()) {
+            refuse(outer, 400, "Bad Request\n");
+        } else {
+            WebSocketExchange inner = new WebSocketExchange(outer, messageBytesMax);
+            outer.upgrade(inner.handshake(key), inner.frames);
+            outer.onClosed(inner::left);
+            then.handle(inner);
+        }
+    }
+
+    private static void refuse(HttpExchange outer, int status, String text) {
+        outer.respond(status, Metadata.of("Content-Type", "text/plain; charset=utf-8", "Sec-Websocket-Version", "13",
+                "X-Content-Type-Options", "nosniff"), Bytes.utf8(text));
+    }
+
+    private Metadata handshake(String key) {
+        Metadata.Builder fields = Metadata.builder().add("Upgrade", "websocket").add("Connection", "Upgrade")
+                .add("Sec-WebSocket-Accept", acceptOf(key));
+        String protocol = outer.headers().get("sec-websocket-protocol");
+        if (protocol != null && protocol.startsWith("Bearer")) fields.add("Sec-WebSocket-Protocol", "Bearer");
+        return fields.build();
+    }
+
+    private static String acceptOf(String key) {
+        try {
+            byte[] digest = MessageDigest.getInstance("SHA-1").digest((key + ACCEPT_KEY).getBytes(StandardCharsets.ISO_8859_1));
+            return Base64.getEncoder().encodeToString(digest);
+        } catch (NoSuchAlgorithmException missing) {
+            throw new IllegalStateException("this JDK has no SHA-1", missing);
+        }
+    }
+
+    /** Two fields are passed on, and the token, which a browser can only put into the protocol's name or a cookie. */
+    private static Metadata forwarded(Metadata given) {
+        Metadata.Builder fields = Metadata.builder();
+        for (String name : List.of("origin", "referer")) {
+            String value = given.get(name);
+            if (value != null) fields.add(name, value);
+        }
+        String token = token(given);
+        if (token != null) fields.add("authorization", "Bearer " + token);
+        return fields.build();
+    }
+
+    private static @Nullable String token(Metadata given) {
+        for (String cookies : given.all("cookie")) {
+            for (String cookie : cookies.split(";", -1)) {
+                if (cookie.strip().startsWith("token=")) return cookie.strip().substring("token=".length());
+            }
+        }
+        String protocol = given.get("sec-websocket-protocol");
+        int bearer = protocol == null ? -1 : protocol.indexOf("Bearer,");
+        return protocol == null || bearer < 0 ? null : protocol.substring(bearer + "Bearer,".length()).strip();
+    }
+
+    // What the client sends.
+
+    private void received(Bytes message) {
+        HttpBody receiver = body;
+        if (over || receiver == null) return;
+        receiver.chunk(message);
+        if (!over) receiver.chunk(LINE_END);
+    }
+
+    private void control(WebSocketFrames.Control control) {
+        if (over) return;
+        switch (control) {
+            case WebSocketFrames.Ping(Bytes payload) -> outer.write(WebSocketFrames.pong(payload));
+            case WebSocketFrames.Close(Bytes answer) -> {
+                outer.write(answer);
+                left();
+            }
+            case WebSocketFrames.Ended _ -> left();
+        }
+    }
+
+    /** The client has left or wants to. */
+    private void left() {
+        if (over) return;
+        over = true;
+        Runnable told = gone;
+        gone = null;
+        if (told != null) told.run();
+        outer.end();
+    }
+
+    // The exchange.
+
+    @Override
+    public String method() {
+        return "POST";
+    }
+
+    @Override
+    public String target() {
+        return outer.target();
+    }
+
+    @Override
+    public boolean http10() {
+        return false;
+    }
+
+    @Override
+    public Metadata headers() {
+        return headers;
+    }
+
+    @Override
+    public Loop loop() {
+        return outer.loop();
+    }
+
+    @Override
+    public String remoteAddress() {
+        return outer.remoteAddress();
+    }
+
+    @Override
+    public boolean secure() {
+        return outer.secure();
+    }
+
+    @Override
+    public List<X509Certificate> peerCertificates() {
+        return outer.peerCertificates();
+    }
+
+    @Override
+    public void readAll(int bytesMax, Consumer<Bytes> whole, Runnable tooLong) {
+        throw new UnsupportedOperationException("this body never ends");
+    }
+
+    @Override
+    public void read(HttpBody receiver) {
+        body = receiver;
+    }
+
+    @Override
+    public void pauseBody(boolean paused) {
+        outer.pauseBody(paused);
+    }
+
+    @Override
+    public void addToAnswer(Metadata fields) {
+        // an answer has no fields here
+    }
+
+    @Override
+    public void respond(int status, Metadata fields, Bytes content) {
+        write(content);
+        write(LINE_END);
+        end();
+    }
+
+    @Override
+    public void start(int status, Metadata fields) {
+        // as above
+    }
+
+    @Override
+    public void write(Bytes bytes) {
+        if (over) return;
+        for (int at = 0; at < bytes.length(); at++) {
+            if (bytes.at(at) != '\n') {
+                line.write(bytes.at(at));
+            } else if (line.size() > 0) {
+                outer.write(WebSocketFrames.text(Bytes.of(line.toByteArray())));
+                line.reset();
+            }
+        }
+    }
+
+    @Override
+    public boolean writable() {
+        return outer.writable();
+    }
+
+    @Override
+    public void onWritable(Runnable resumed) {
+        outer.onWritable(resumed);
+    }
+
+    @Override
+    public void end() {
+        if (over) return;
+        over = true;
+        outer.end();
+    }
+
+    @Override
+    public void onClosed(Runnable told) {
+        gone = told;
+    }
+
+    @Override
+    public boolean ended() {
+        return over || outer.ended();
+    }
+
+    @Override
+    public void abort() {
+        over = true;
+        outer.abort();
+    }
+
+    @Override
+    public void upgrade(Metadata fields, HttpBody received) {
+        throw new UnsupportedOperationException("it is a WebSocket already");
+    }
+}

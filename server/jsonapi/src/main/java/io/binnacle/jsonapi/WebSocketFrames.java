@@ -1,0 +1,176 @@
+package io.binnacle.jsonapi;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.rpc.HttpBody;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.function.Consumer;
+
+/**
+ * The frames of a WebSocket (RFC 6455 §5): takes a client's apart, puts messages together, makes those of a server. Owned by one
+ * loop.
+ */
+final class WebSocketFrames implements HttpBody {
+
+    private static final int CONTINUATION = 0;
+    private static final int TEXT = 1;
+    private static final int BINARY = 2;
+    private static final int CLOSE = 8;
+    private static final int PING = 9;
+    private static final int PONG = 10;
+    private static final int LAST = 0x80;
+    private static final int MASKED = 0x80;
+    private static final int HEAD_BYTES_MAX = 14;
+    private static final int CONTROL_BYTES_MAX = 125;
+    private static final int PROTOCOL_ERROR = 1002;
+    private static final int TOO_BIG = 1009;
+
+    /** What is no message. */
+    sealed interface Control {}
+
+    /** The client wants to hear that somebody is here. */
+    record Ping(Bytes payload) implements Control {}
+
+    /** The client ends the connection, or has broken the protocol; what is to be answered. */
+    record Close(Bytes answer) implements Control {}
+
+    /** The connection has ended. */
+    record Ended() implements Control {}
+
+    private final int messageBytesMax;
+    private final Consumer<Bytes> messages;
+    private final Consumer<Control> controls;
+    private final ByteBuffer head = ByteBuffer.allocate(HEAD_BYTES_MAX);
+    private final ByteArrayOutputStream message = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream control = new ByteArrayOutputStream();
+    private boolean inPayload;
+    private boolean inMessage; // of more than one frame
+    private int kind;
+    private boolean last;
+    private long payloadLeft;
+    private long payloadAt;
+    private final byte[] mask = new byte[4];
+    private boolean over;
+
+    /**
+     * With the longest message that is accepted; {@code messages} hears of them, {@code controls} of everything else.
+     */
+    WebSocketFrames(int messageBytesMax, Consumer<Bytes> messages, Consumer<Control> controls) {
+        this.messageBytesMax = messageBytesMax;
+        this.messages = messages;
+        this.controls = controls;
+    }
+
+    @Override
+    public void chunk(Bytes bytes) {
+        int at = 0;
+        while (at < bytes.length() && !over) {
+            if (inPayload) {
+                int length = (int) Math.min(payloadLeft, bytes.length() - at);
+                payload(bytes.slice(at, at + length));
+                at += length;
+            } else {
+                head.put(bytes.at(at++));
+                head();
+            }
+            if (inPayload && payloadLeft == 0) frame();
+        }
+    }
+
+    @Override
+    public void end() {
+        if (over) return;
+        over = true;
+        controls.accept(new Ended());
+    }
+
+    /** Reads the head of a frame once it is whole. */
+    private void head() {
+        int have = head.position();
+        if (have < 2) return;
+        if ((head.get(1) & MASKED) == 0) {
+            breakOff(PROTOCOL_ERROR); // a client masks what it sends
+            return;
+        }
+        int lengthBits = head.get(1) & 0x7f;
+        int lengthBytes = lengthBits == 127 ? 8 : lengthBits == 126 ? 2 : 0;
+        if (have < 2 + lengthBytes + mask.length) return;
+        long length = switch (lengthBytes) {
+            case 8 -> head.getLong(2);
+            case 2 -> head.getShort(2) & 0xffff;
+            default -> lengthBits;
+        };
+        last = (head.get(0) & LAST) != 0;
+        kind = head.get(0) & 0x0f;
+        boolean reserved = (head.get(0) & 0x70) != 0;
+        head.get(2 + lengthBytes, mask);
+        head.clear();
+        inPayload = true;
+        payloadLeft = length;
+        payloadAt = 0;
+        boolean known = switch (kind) {
+            case CONTINUATION -> inMessage;
+            case TEXT, BINARY -> !inMessage;
+            case CLOSE, PING, PONG -> last && length <= CONTROL_BYTES_MAX;
+            default -> false;
+        };
+        if (!known || reserved || length < 0) {
+            breakOff(PROTOCOL_ERROR);
+        } else if (kind <= BINARY && message.size() + length > messageBytesMax) {
+            breakOff(TOO_BIG);
+        }
+    }
+
+    private void payload(Bytes bytes) {
+        ByteArrayOutputStream target = kind <= BINARY ? message : control;
+        for (int at = 0; at < bytes.length(); at++) target.write(bytes.at(at) ^ mask[(int) (payloadAt++ & 3)]);
+        payloadLeft -= bytes.length();
+    }
+
+    private void frame() {
+        inPayload = false;
+        Bytes payload = Bytes.of(control.toByteArray());
+        control.reset();
+        switch (kind) {
+            case PING -> controls.accept(new Ping(payload));
+            case CLOSE -> {
+                over = true;
+                // A status is sent back as it came, without the text; none if there was none.
+                controls.accept(new Close(frame(CLOSE, payload.length() < 2 ? Bytes.EMPTY : payload.slice(0, 2))));
+            }
+            case PONG -> { }
+            default -> {
+                inMessage = !last;
+                if (!last) return;
+                Bytes whole = Bytes.of(message.toByteArray());
+                message.reset();
+                messages.accept(whole);
+            }
+        }
+    }
+
+    private void breakOff(int status) {
+        over = true;
+        controls.accept(new Close(frame(CLOSE, Bytes.of(new byte[] {(byte) (status >>> 8), (byte) status}))));
+    }
+
+    /** A message to the client. */
+    static Bytes text(Bytes payload) {
+        return frame(TEXT, payload);
+    }
+
+    /** The answer to a ping. */
+    static Bytes pong(Bytes payload) {
+        return frame(PONG, payload);
+    }
+
+    private static Bytes frame(int kind, Bytes payload) {
+        int length = payload.length();
+        ByteBuffer frame = ByteBuffer.allocate(HEAD_BYTES_MAX + length).put((byte) (LAST | kind));
+        if (length <= CONTROL_BYTES_MAX) frame.put((byte) length);
+        else if (length <= 0xffff) frame.put((byte) 126).putShort((short) length);
+        else frame.put((byte) 127).putLong(length);
+        frame.put(payload.array(), payload.offset(), length);
+        return Bytes.of(frame.array(), 0, frame.position());
+    }
+}

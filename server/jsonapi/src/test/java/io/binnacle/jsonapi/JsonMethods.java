@@ -1,0 +1,52 @@
+package io.binnacle.jsonapi;
+
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.Descriptors.MethodDescriptor;
+import com.google.protobuf.Descriptors.ServiceDescriptor;
+import io.binnacle.api.etcdserverpb.RpcProto;
+import io.binnacle.api.v3electionpb.V3electionpbProto;
+import io.binnacle.api.v3lockpb.V3lockpbProto;
+import io.binnacle.base.Bytes;
+import io.binnacle.rpc.CallHandler;
+import io.binnacle.rpc.CallKind;
+import io.binnacle.rpc.CallReceiver;
+import io.binnacle.rpc.Code;
+import io.binnacle.rpc.RpcMethod;
+import io.binnacle.rpc.Status;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/** All methods that the gateway leads to, with handlers of a test's own. */
+public final class JsonMethods {
+
+    private JsonMethods() {}
+
+    /** The methods, each with the handler made for it. */
+    static List<RpcMethod> of(Function<MethodDescriptor, CallHandler> handlers) {
+        List<RpcMethod> methods = new ArrayList<>();
+        for (FileDescriptor file : List.of(RpcProto.getDescriptor(), V3lockpbProto.getDescriptor(), V3electionpbProto.getDescriptor())) {
+            for (ServiceDescriptor service : file.getServices()) {
+                for (MethodDescriptor method : service.getMethods()) {
+                    CallKind kind = method.isClientStreaming() ? CallKind.BIDI : method.isServerStreaming() ? CallKind.SERVER_STREAM : CallKind.UNARY;
+                    methods.add(new RpcMethod(service.getFullName(), method.getName(), kind, handlers.apply(method)));
+                }
+            }
+        }
+        return methods;
+    }
+
+    /** The methods of a server that answers none of them. */
+    public static List<RpcMethod> refusing() {
+        return of(method -> call -> {
+            call.finish(new Status(Code.UNAVAILABLE, "nobody is here"));
+            return new CallReceiver() {
+                @Override
+                public void message(Bytes message) {}
+
+                @Override
+                public void cancelled(Status why) {}
+            };
+        });
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.binnacle.jsonapi;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,109 @@
+package io.binnacle.member.apply;
+
+import io.binnacle.api.etcdserverpb.AlarmMember;
+import io.binnacle.api.etcdserverpb.AlarmType;
+import io.binnacle.backend.Backend;
+import io.binnacle.backend.Bucket;
+import io.binnacle.base.Bytes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Raised alarms, stored in the bucket {@code alarm}: the key is the encoded member, the value empty.
+ *
+ * <p>Changed by the apply agent alone; {@link #active()} may be read by any thread.
+ */
+public final class Alarms {
+
+    /**
+     * What is raised.
+     *
+     * @param raised all alarms, by type and then member id (unsigned)
+     * @param noSpace whether any NOSPACE alarm is raised, of whatever member
+     * @param corrupt whether any CORRUPT alarm is raised, of whatever member
+     */
+    public record Active(List<AlarmMember> raised, boolean noSpace, boolean corrupt) {
+        static final Active NONE = new Active(List.of(), false, false);
+
+        /** What a raised alarm forbids: CORRUPT everything that changes, NOSPACE what needs room. Null for nothing. */
+        public @Nullable Refusal refusal(boolean needsRoom) {
+            if (corrupt) return Refusal.CORRUPT;
+            return needsRoom && noSpace ? Refusal.NO_SPACE : null;
+        }
+    }
+
+    private record Id(int type, long member) implements Comparable<Id> {
+        @Override
+        public int compareTo(Id other) {
+            int byType = Integer.compare(type, other.type);
+            return byType != 0 ? byType : Long.compareUnsigned(member, other.member);
+        }
+    }
+
+    private final Backend backend;
+    private final MemberCounts counts;
+    private final TreeMap<Id, AlarmMember> raised = new TreeMap<>();
+    private volatile Active active = Active.NONE;
+
+    private Alarms(Backend backend, MemberCounts counts) {
+        this.backend = backend;
+        this.counts = counts;
+    }
+
+    /** Loads what the backend holds; {@code counts} counts what is raised and cleared from now on. */
+    public static Alarms restore(Backend backend, MemberCounts counts) {
+        Alarms alarms = new Alarms(backend, counts);
+        for (Bytes key : Records.all(backend, Bucket.ALARM).keySet()) {
+            AlarmMember member = Stored.parse("alarm", key, key, AlarmMember.parser());
+            alarms.raised.put(idOf(member), member);
+        }
+        alarms.publish();
+        return alarms;
+    }
+
+    /** The raised alarms now. */
+    public Active active() {
+        return active;
+    }
+
+    /** Raises an alarm; one that is raised already stays as it is. The type must not be NONE. */
+    AlarmMember activate(long member, int type) {
+        AlarmMember alarm = AlarmMember.newBuilder().setMemberID(member).setAlarmValue(type).build();
+        counts.alarmed(type, member, 1); // a repeated one too, as etcd's series has it
+        if (raised.putIfAbsent(idOf(alarm), alarm) == null) {
+            backend.put(Bucket.ALARM, Bytes.of(alarm.toByteArray()), Bytes.EMPTY);
+            publish();
+        }
+        return alarm;
+    }
+
+    /** Clears exactly this alarm; false if it is not raised. */
+    boolean deactivate(long member, int type) {
+        AlarmMember alarm = raised.remove(new Id(type, member));
+        if (alarm == null) return false;
+        counts.alarmed(type, member, -1);
+        backend.delete(Bucket.ALARM, Bytes.of(alarm.toByteArray()));
+        publish();
+        return true;
+    }
+
+    /** The raised alarms of a type; of all types for NONE. */
+    List<AlarmMember> of(int type) {
+        List<AlarmMember> found = new ArrayList<>();
+        raised.forEach((id, alarm) -> {
+            if (type == AlarmType.NONE_VALUE || id.type() == type) found.add(alarm);
+        });
+        return found;
+    }
+
+    private static Id idOf(AlarmMember alarm) {
+        return new Id(alarm.getAlarmValue(), alarm.getMemberID());
+    }
+
+    private void publish() {
+        active = new Active(List.copyOf(raised.values()),
+                !of(AlarmType.NOSPACE_VALUE).isEmpty(), !of(AlarmType.CORRUPT_VALUE).isEmpty());
+    }
+}

@@ -1,0 +1,95 @@
+package io.binnacle.member.apply;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.binnacle.api.etcdserverpb.Request;
+import io.binnacle.api.kv.RaftRequest;
+import io.binnacle.api.membershippb.ClusterMemberAttrSetRequest;
+import io.binnacle.api.membershippb.ClusterVersionSetRequest;
+import io.binnacle.api.membershippb.DowngradeInfoSetRequest;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.json.BadJson;
+import io.binnacle.base.json.Json;
+import io.binnacle.member.apply.Membership.Downgrade;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The entries about cluster version, members' attributes and downgrade. Apply agent only. */
+final class ClusterCommands {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterCommands.class);
+    private static final Outcome OK = new Outcome.Done(0, Bytes.EMPTY);
+    private static final Pattern LEGACY_ATTRIBUTES = Pattern.compile("/0/members/([0-9a-fA-F]{1,16})/attributes");
+    private static final String LEGACY_VERSION = "/0/version";
+
+    private final Membership membership;
+    private final ApplyEvents events;
+    private boolean toldOfOldStore;
+
+    ClusterCommands(Membership membership, ApplyEvents events) {
+        this.membership = membership;
+        this.events = events;
+    }
+
+    Outcome apply(RaftRequest.Kind kind, Bytes request) throws InvalidProtocolBufferException {
+        switch (kind) {
+            case CLUSTER_VERSION_SET -> setVersion(OddText.parse(request, ClusterVersionSetRequest.parser()).getVer());
+            case CLUSTER_MEMBER_ATTR_SET -> {
+                ClusterMemberAttrSetRequest set = OddText.parse(request, ClusterMemberAttrSetRequest.parser());
+                membership.setAttributes(set.getMemberID(), set.getMemberAttributes().getName(),
+                        set.getMemberAttributes().getClientUrlsList());
+            }
+            case DOWNGRADE_INFO_SET -> {
+                DowngradeInfoSetRequest set = OddText.parse(request, DowngradeInfoSetRequest.parser());
+                membership.setDowngrade(set.getEnabled() ? new Downgrade(true, set.getVer()) : Downgrade.NONE);
+            }
+            default -> throw new IllegalArgumentException("no request about the cluster: " + kind);
+        }
+        return OK;
+    }
+
+    /**
+     * A request of the store before version 3, as releases up to 3.5 write for these same two purposes. What their
+     * clients write into that store with {@code --enable-v2} changes nothing here.
+     */
+    Outcome applyLegacy(Request request) {
+        Matcher attributes = LEGACY_ATTRIBUTES.matcher(request.getPath());
+        if (request.getMethod().equals("PUT") && attributes.matches()) {
+            setLegacyAttributes(Long.parseUnsignedLong(attributes.group(1), 16), request.getVal());
+            return OK;
+        }
+        if (request.getMethod().equals("PUT") && request.getPath().equals(LEGACY_VERSION)) {
+            setVersion(request.getVal());
+            return OK;
+        }
+        if (!toldOfOldStore) {
+            LOG.atWarn().addKeyValue("method", request.getMethod()).addKeyValue("path", MessageText.of(request.getPath()))
+                    .log("a member serves API version 2; its keys are not kept here");
+        }
+        toldOfOldStore = true; // there may be two such requests a second
+        return OK;
+    }
+
+    private void setLegacyAttributes(long id, String json) {
+        try {
+            Json attributes = Json.parse(Bytes.utf8(json));
+            membership.setAttributes(id, attributes.get("name").text(), attributes.get("clientURLs").texts());
+        } catch (BadJson malformed) {
+            throw new IllegalStateException("attributes of member " + Member.hex(id) + " in the log are no JSON: " + json,
+                    malformed);
+        }
+    }
+
+    private void setVersion(String text) {
+        SemVer version = SemVer.parse(text);
+        if (version == null) throw new IllegalStateException("the log sets a cluster version that is none: " + text);
+        if (SemVer.SERVER.isBelow(version)) {
+            throw new IllegalStateException("the cluster version becomes " + version + ", above this member's " + SemVer.SERVER);
+        }
+        SemVer before = membership.state().clusterVersion();
+        membership.setClusterVersion(version);
+        if (before != null && version.isBelow(before)) events.snapshotNeeded();
+        events.clusterVersionChanged(version);
+    }
+}

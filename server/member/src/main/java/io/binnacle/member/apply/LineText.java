@@ -1,0 +1,85 @@
+package io.binnacle.member.apply;
+
+import io.binnacle.base.Bytes;
+import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+
+/**
+ * Text for one field of a log line. What clients send may be as long as a request, so the text ends at a length, and what
+ * comes after that costs nothing. One thread.
+ */
+final class LineText {
+
+    /** Where the text is cut off. */
+    static final int CHARS_MAX = 8192;
+    private static final String CUT = "...";
+    /** Of one char of Java's. */
+    private static final int UTF8_BYTES_MAX = 3;
+    /** What a field follows at once. */
+    private static final String OPENERS = " {<";
+    private static final HexFormat HEX = HexFormat.of();
+
+    private final StringBuilder text = new StringBuilder();
+
+    /** Whether nothing more will be seen of what is added. */
+    boolean isFull() {
+        return text.length() > CHARS_MAX;
+    }
+
+    LineText add(String part) {
+        if (!isFull()) text.append(part, 0, Math.min(part.length(), CHARS_MAX + 1 - text.length()));
+        return this;
+    }
+
+    /** A blank, unless there is one, or nothing to part from what follows. */
+    LineText blank() {
+        boolean needed = !text.isEmpty() && OPENERS.indexOf(text.charAt(text.length() - 1)) < 0;
+        return needed ? add(" ") : this;
+    }
+
+    /** Begins a field. */
+    LineText name(String field) {
+        return blank().add(field).add(":");
+    }
+
+    /**
+     * Text in quotation marks. What does not print is written as escapes, and so are all bytes beyond ASCII if they are
+     * not UTF-8.
+     */
+    LineText quote(Bytes bytes) {
+        if (isFull()) return this;
+        int shown = Math.min(bytes.length(), UTF8_BYTES_MAX * (CHARS_MAX + 1));
+        boolean whole = shown == bytes.length();
+        CharBuffer chars = CharBuffer.allocate(shown);
+        boolean utf8 = !StandardCharsets.UTF_8.newDecoder().decode(bytes.slice(0, shown).asByteBuffer(), chars, whole).isError();
+        text.append('"');
+        if (utf8) chars.flip().codePoints().forEach(point -> escape(point, true));
+        else for (int at = 0; at < shown; at++) escape(bytes.at(at) & 0xff, false);
+        text.append('"');
+        return this;
+    }
+
+    private void escape(int point, boolean utf8) {
+        switch (point) {
+            case '"' -> text.append("\\\"");
+            case '\\' -> text.append("\\\\");
+            case '\n' -> text.append("\\n");
+            case '\r' -> text.append("\\r");
+            case '\t' -> text.append("\\t");
+            default -> {
+                boolean plain = point >= ' ' && point != 0x7f && (utf8 || point < 0x80);
+                if (plain) text.appendCodePoint(point);
+                else text.append("\\x").append(HEX.toHexDigits((byte) point));
+            }
+        }
+    }
+
+    /** What was added, up to the greatest length; three dots stand for the rest. */
+    @Override
+    public String toString() {
+        if (!isFull()) return text.toString();
+        int end = Character.isHighSurrogate(text.charAt(CHARS_MAX - 1)) ? CHARS_MAX - 1 : CHARS_MAX;
+        return text.substring(0, end) + CUT;
+    }
+}

@@ -1,0 +1,93 @@
+package io.binnacle.member.apply;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.base.GoJson;
+import io.binnacle.base.json.Json;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * A member of the cluster as its log entries and the bucket {@code members} hold it.
+ *
+ * @param id unsigned
+ * @param peerUrls where other members reach it
+ * @param learner whether it has no vote
+ * @param name as it published itself; empty until it has started once
+ * @param clientUrls where clients reach it, as it published them; empty until then
+ */
+public record Member(long id, List<String> peerUrls, boolean learner, String name, List<String> clientUrls) {
+
+    /** Copies the lists. */
+    public Member {
+        peerUrls = List.copyOf(peerUrls);
+        clientUrls = List.copyOf(clientUrls);
+    }
+
+    /** The id as etcd writes it: hexadecimal without leading zeros. */
+    public static String hex(long id) {
+        return Long.toHexString(id);
+    }
+
+    /** This member with what it published about itself. */
+    public Member withAttributes(String newName, List<String> newClientUrls) {
+        return new Member(id, peerUrls, learner, newName, newClientUrls);
+    }
+
+    /** This member with other peer URLs. */
+    public Member withPeerUrls(List<String> urls) {
+        return new Member(id, urls, learner, name, clientUrls);
+    }
+
+    /** This member as a voter. */
+    public Member promoted() {
+        return new Member(id, peerUrls, false, name, clientUrls);
+    }
+
+    /** The JSON that etcd stores: its names, its order, empty fields left out. */
+    public Bytes toJson() {
+        StringBuilder json = new StringBuilder(128).append("{\"id\":").append(Long.toUnsignedString(id));
+        json.append(",\"peerURLs\":");
+        appendList(json, peerUrls);
+        if (learner) json.append(",\"isLearner\":true");
+        if (!name.isEmpty()) GoJson.quote(json.append(",\"name\":"), name);
+        if (!clientUrls.isEmpty()) appendList(json.append(",\"clientURLs\":"), clientUrls);
+        return Bytes.utf8(json.append('}').toString());
+    }
+
+    /**
+     * Reads such a JSON; unknown fields are passed over.
+     *
+     * @throws IOException if it is not a JSON object or has no id
+     */
+    public static Member fromJson(Bytes json) throws IOException {
+        return of(Json.parse(json));
+    }
+
+    /**
+     * The same of a JSON that has been parsed.
+     *
+     * @throws IOException if it is not an object or has no id
+     */
+    public static Member of(Json json) throws IOException {
+        return new Member(idOf(json.get("id")), json.get("peerURLs").texts(), json.get("isLearner").isTrue(), json.get("name").text(),
+                json.get("clientURLs").texts());
+    }
+
+    private static long idOf(Json id) throws IOException {
+        if (id.kind() != Json.Kind.NUMBER) throw new IOException("a member without an id");
+        try {
+            return Long.parseUnsignedLong(id.text());
+        } catch (NumberFormatException none) {
+            throw new IOException("a member with the id " + id.text(), none);
+        }
+    }
+
+    private static void appendList(StringBuilder json, List<String> texts) {
+        json.append('[');
+        for (int at = 0; at < texts.size(); at++) {
+            if (at > 0) json.append(',');
+            GoJson.quote(json, texts.get(at));
+        }
+        json.append(']');
+    }
+}

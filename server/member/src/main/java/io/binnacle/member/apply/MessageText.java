@@ -1,0 +1,133 @@
+package io.binnacle.member.apply;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
+import io.binnacle.api.etcdserverpb.AuthUserChangePasswordRequest;
+import io.binnacle.api.etcdserverpb.InternalAuthenticateRequest;
+import io.binnacle.api.etcdserverpb.InternalRaftRequest;
+import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
+import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
+import io.binnacle.api.kv.Op;
+import io.binnacle.api.kv.Put;
+import io.binnacle.api.kv.RaftRequest;
+import io.binnacle.api.kv.RequestHeader;
+import io.binnacle.api.kv.Txn;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.command.RawText;
+import java.util.Collection;
+import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Requests as etcd's log lines show them: the text format of Go's protobuf library, but with lengths in place of
+ * values, and without passwords and tokens. Whatever a client has sent, the text ends at a length, and costs no more
+ * than that. For lines that are rare.
+ */
+public final class MessageText {
+
+    private static final HexFormat HEX = HexFormat.of();
+
+    private MessageText() {}
+
+    /** A request with its header, from the log. */
+    public static String of(RaftRequest request) {
+        LineText text = new LineText();
+        switch (request.kind()) {
+            case PUT -> operation(text, request, "put:<", Put.decode(request.request()));
+            case TXN -> operation(text, request, "txn:<", Txn.decode(request.request()));
+            default -> other(text, request);
+        }
+        return text.toString();
+    }
+
+    /** A request about keys, without a header. */
+    public static String of(Op request) {
+        LineText text = new LineText();
+        new OperationText(text).add(request);
+        return text.toString();
+    }
+
+    /** What a client has written, such as the name of a user. */
+    public static String of(String words) {
+        return new LineText().add(words).toString();
+    }
+
+    private static void operation(LineText text, RaftRequest request, String opening, Op operation) {
+        header(text.add("header:<"), request.header());
+        new OperationText(text.add("> ").add(opening)).add(operation);
+        text.add(">");
+    }
+
+    private static void header(LineText text, @Nullable RequestHeader header) {
+        if (header == null) return;
+        text.name("ID").add(Long.toUnsignedString(header.id()));
+        if (!header.username().isEmpty()) text.name("username").quote(Bytes.of(RawText.bytes(header.username())));
+        if (header.authRevision() != 0) text.name("auth_revision").add(Long.toString(header.authRevision()));
+    }
+
+    private static void other(LineText text, RaftRequest request) {
+        FieldDescriptor field = InternalRaftRequest.getDescriptor().findFieldByNumber(request.kind().field());
+        Message message = field == null ? null : message(field, request.request());
+        String part = message == null ? null : part(message);
+        header(text.add(part == null ? "header:{" : "header:<"), request.header());
+        text.add(part == null ? "}" : ">");
+        if (field == null || message == null) return;
+        text.name(field.getName());
+        if (part != null) {
+            text.add("<").add(part).add(">");
+        } else {
+            text.add("{");
+            fields(text, message);
+            text.add("}");
+        }
+    }
+
+    /** The request; null if it cannot be read, which whoever carried it out has told. */
+    private static @Nullable Message message(FieldDescriptor field, Bytes request) {
+        if (field.getJavaType() != FieldDescriptor.JavaType.MESSAGE) return null;
+        try {
+            return OddText.parse(request, InternalRaftRequest.newBuilder().newBuilderForField(field).build().getParserForType());
+        } catch (InvalidProtocolBufferException unreadable) {
+            return null;
+        }
+    }
+
+    /** Of requests that are not shown whole, what is: no hash of a password, nor the letters that a token begins with. */
+    private static @Nullable String part(Message request) {
+        return switch (request) {
+            case LeaseGrantRequest grant -> "ttl:" + grant.getTTL() + "-second id:" + HEX.toHexDigits(grant.getID());
+            case LeaseRevokeRequest revoke -> "id:" + HEX.toHexDigits(revoke.getID());
+            case InternalAuthenticateRequest login -> "name:" + login.getName();
+            case AuthUserAddRequest user -> "name:" + user.getName();
+            case AuthUserChangePasswordRequest user -> "name:" + user.getName();
+            default -> null;
+        };
+    }
+
+    private static void fields(LineText text, Message message) {
+        message.getAllFields().forEach((field, value) -> {
+            if (field.isRepeated()) for (Object one : (Collection<?>) value) field(text, field, one);
+            else field(text, field, value);
+        });
+    }
+
+    private static void field(LineText text, FieldDescriptor field, Object value) {
+        if (text.isFull()) return;
+        text.name(field.getName());
+        switch (value) {
+            case Message inner -> {
+                fields(text.add("{"), inner);
+                text.add("}");
+            }
+            case ByteString bytes -> text.quote(Bytes.of(bytes.toByteArray()));
+            case String string -> text.quote(Bytes.of(RawText.bytes(string)));
+            case EnumValueDescriptor word -> text.add(word.getIndex() < 0 ? Integer.toString(word.getNumber()) : word.getName());
+            case Long number when field.getType() == FieldDescriptor.Type.UINT64 -> text.add(Long.toUnsignedString(number));
+            default -> text.add(value.toString());
+        }
+    }
+}

@@ -1,0 +1,197 @@
+package io.binnacle.member.cluster;
+
+import io.binnacle.api.etcdserverpb.AlarmRequest;
+import io.binnacle.api.etcdserverpb.AlarmType;
+import io.binnacle.api.kv.RaftRequest.Kind;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
+import io.binnacle.io.Agent;
+import io.binnacle.io.Offload;
+import io.binnacle.member.apply.Identity;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.cluster.HashSurvey.PeerHash;
+import io.binnacle.member.cluster.OtherMembers.KeysHash;
+import io.binnacle.member.consensus.LinearizableRead;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.mvcc.CompactionHashes;
+import io.binnacle.mvcc.HashAnswer;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+import org.jctools.queues.varhandle.MpscVarHandleArrayQueue;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The agent that, on the leader, compares the keys of all members by their hashes and raises the alarm for a member
+ * whose keys are others: all keys ({@code --corrupt-check-time}), or what compactions have hashed in passing (feature
+ * CompactHashCheck). One of the core agents; what reads the whole store runs elsewhere.
+ */
+public final class HashMonitor implements Agent {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HashMonitor.class);
+    private static final int INBOX_MAX = 64;
+
+    private final LocalMember member;
+    private final Offload offload;
+    private final HashSurvey survey;
+    private final HashComparison comparison;
+    private final long keysNanos;
+    private final long compactionsNanos;
+    private final Queue<Runnable> inbox = new MpscVarHandleArrayQueue<>(INBOX_MAX);
+    private long keysDueNanos;
+    private long compactionsDueNanos;
+    private boolean checkingKeys;
+    private boolean checkingCompactions;
+    /** Compactions up to this revision were found alike on all members. */
+    private long checkedRevision;
+
+    /**
+     * Of this member.
+     *
+     * @param keysNanos the time between two comparisons of all keys, 0 for never
+     * @param compactionsNanos the time between two comparisons of compactions, 0 for never
+     */
+    public HashMonitor(LocalMember member, OtherMembers others, Offload offload, long keysNanos, long compactionsNanos) {
+        this.member = member;
+        this.offload = offload;
+        this.survey = new HashSurvey(member, others);
+        this.comparison = new HashComparison(member.id());
+        this.keysNanos = keysNanos;
+        this.compactionsNanos = compactionsNanos;
+        long now = member.clock().nanoTime();
+        this.keysDueNanos = keysNanos == 0 ? Long.MAX_VALUE : now + keysNanos;
+        this.compactionsDueNanos = compactionsNanos == 0 ? Long.MAX_VALUE : now + compactionsNanos;
+        if (keysNanos > 0) {
+            LOG.atInfo().addKeyValue("local-member-id", Member.hex(member.id()))
+                    .addKeyValue("interval", seconds(keysNanos)).log("enabled corruption checking");
+        }
+    }
+
+    private static String seconds(long nanos) {
+        return nanos / (double) TimeUnit.SECONDS.toNanos(1) + "s";
+    }
+
+    @Override
+    public String name() {
+        return "hash-monitor";
+    }
+
+    @Override
+    public int doWork() {
+        int work = 0;
+        for (Runnable told = inbox.poll(); told != null; told = inbox.poll()) {
+            told.run();
+            work++;
+        }
+        long now = member.clock().nanoTime();
+        boolean leads = member.consensus().leadership().local();
+        if (keysNanos > 0 && now - keysDueNanos >= 0) {
+            keysDueNanos = now + keysNanos;
+            if (leads && !checkingKeys) checkKeys();
+            work++;
+        }
+        if (compactionsNanos > 0 && now - compactionsDueNanos >= 0) {
+            compactionsDueNanos = now + compactionsNanos;
+            if (leads && !checkingCompactions) checkCompactions();
+            work++;
+        }
+        return work;
+    }
+
+    @Override
+    public long nextDeadlineNanos() {
+        if (compactionsNanos == 0) return keysDueNanos;
+        return keysNanos == 0 || compactionsDueNanos - keysDueNanos < 0 ? compactionsDueNanos : keysDueNanos;
+    }
+
+    /** Goes on as this agent. */
+    private void tell(Runnable told) {
+        Check.that(inbox.offer(told), "more answers than questions");
+        member.wakeCore();
+    }
+
+    private void checkKeys() {
+        checkingKeys = true;
+        offload.run(() -> {
+            KeysHash first = ownHash(member);
+            survey.ask(first.revision(), peers -> lookAgain(first, peers));
+        });
+    }
+
+    /** Only who leads after the others have answered can say that nobody may be ahead. */
+    private void lookAgain(KeysHash first, List<PeerHash> peers) {
+        member.readBarrier(new LinearizableRead() {
+            @Override
+            public void ready() {
+                offload.run(() -> {
+                    KeysHash second = ownHash(member);
+                    tell(() -> {
+                        checkingKeys = false;
+                        Long damaged = comparison.damagedPeer(first, peers, second);
+                        if (damaged != null) raise(damaged);
+                    });
+                });
+            }
+
+            @Override
+            public void refused(Refusal why) {
+                LOG.atWarn().addKeyValue("error", why.toString()).log("failed to check hash KV");
+                tell(() -> checkingKeys = false);
+            }
+        });
+    }
+
+    /** The hash of all keys here and now. Reads the whole store: not for an agent. */
+    static KeysHash ownHash(LocalMember member) {
+        return switch (member.hash(0)) {
+            case HashAnswer.Hash(int hash, long revision, long compacted, long current) ->
+                    new KeysHash(current, hash, compacted, revision);
+            case HashAnswer.Refused(var why) -> throw new IllegalStateException("no hash of the newest revision: " + why);
+        };
+    }
+
+    private void checkCompactions() {
+        LOG.atInfo().addKeyValue("local-member-id", Member.hex(member.id()))
+                .addKeyValue("timeout", seconds(member.setup().requestTimeoutNanos())).log("starting compact hash check");
+        checkingCompactions = true;
+        List<CompactionHashes.Stored> newestFirst = member.store().compactionHashes().all().reversed().stream()
+                .filter(stored -> stored.revision() > checkedRevision).toList();
+        checkCompaction(newestFirst, 0);
+    }
+
+    private void checkCompaction(List<CompactionHashes.Stored> newestFirst, int at) {
+        boolean alone = member.membership().members().size() < 2;
+        if (alone || at == newestFirst.size()) {
+            finishCompactions(newestFirst.size());
+            return;
+        }
+        CompactionHashes.Stored stored = newestFirst.get(at);
+        KeysHash own = new KeysHash(stored.revision(), stored.hash(), stored.compactRevision(), stored.revision());
+        survey.ask(stored.revision(), peers -> tell(() -> {
+            switch (comparison.ofCompaction(own, peers)) {
+                case HashComparison.Verdict.Unclear() -> checkCompaction(newestFirst, at + 1);
+                case HashComparison.Verdict.Consistent() -> {
+                    checkedRevision = Math.max(checkedRevision, stored.revision());
+                    finishCompactions(at + 1);
+                }
+                case HashComparison.Verdict.Damaged(List<Long> damaged) -> {
+                    damaged.forEach(this::raise);
+                    finishCompactions(at + 1);
+                }
+            }
+        }));
+    }
+
+    private void finishCompactions(int checked) {
+        checkingCompactions = false;
+        LOG.atInfo().addKeyValue("number-of-hashes-checked", checked).log("finished compaction hash check");
+    }
+
+    private void raise(long damaged) {
+        AlarmRequest request = AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.ACTIVATE).setMemberID(damaged)
+                .setAlarm(AlarmType.CORRUPT).build();
+        member.proposals().propose(Kind.ALARM, Bytes.of(request.toByteArray()), Identity.NONE, outcome -> {});
+    }
+}

@@ -1,0 +1,167 @@
+package io.binnacle.member.cluster;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
+import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
+import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
+import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
+import io.binnacle.api.leasepb.LeaseInternalRequest;
+import io.binnacle.api.leasepb.LeaseInternalResponse;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.json.Json;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.peer.PeerAnswer;
+import io.binnacle.member.peer.PeerAnswer.Answered;
+import io.binnacle.rpc.Metadata;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Asks other members over their peer ports. Safe for all threads. */
+public final class HttpMembers implements OtherMembers {
+
+    private static final Metadata PROTOBUF = Metadata.of("Content-Type", "application/protobuf");
+
+    private final PeerCalls calls;
+    private final long clusterId;
+
+    /** Of a member of this cluster. */
+    public HttpMembers(PeerCalls calls, long clusterId) {
+        this.calls = calls;
+        this.clusterId = clusterId;
+    }
+
+    /** Reads an answer; what it throws says that it cannot be used. */
+    private interface Reading<T> {
+        Reply<T> of(Answered answer) throws IOException;
+    }
+
+    private <T> void ask(Member of, String method, String path, Metadata headers, Bytes body, long timeoutNanos,
+            Reading<T> reading, Consumer<Reply<T>> then) {
+        if (of.peerUrls().isEmpty()) {
+            then.accept(new Reply.Unreachable<>("member " + Member.hex(of.id()) + " has no peer URL"));
+            return;
+        }
+        calls.call(of.peerUrls(), method, path, headers, body, timeoutNanos, answer -> then.accept(switch (answer) {
+            case PeerAnswer.Failed(String why) -> new Reply.Unreachable<>(why);
+            case Answered answered -> read(answered, reading);
+        }));
+    }
+
+    private static <T> Reply<T> read(Answered answer, Reading<T> reading) {
+        try {
+            return reading.of(answer);
+        } catch (IOException malformed) {
+            return new Reply.Unreachable<>("an answer that cannot be read: " + malformed.getMessage());
+        }
+    }
+
+    @Override
+    public void versions(Member of, long timeoutNanos, Consumer<Reply<Versions>> then) {
+        ask(of, "GET", "/version", Metadata.EMPTY, Bytes.EMPTY, timeoutNanos, answer -> {
+            Json versions = Json.parse(answer.body());
+            return new Reply.Got<>(new Versions(versions.get("etcdserver").text(), versions.get("etcdcluster").text()));
+        }, then);
+    }
+
+    @Override
+    public void hashKv(Member of, long revision, long timeoutNanos, Consumer<Reply<KeysHash>> then) {
+        Metadata headers = Metadata.of("Content-Type", "application/json", "X-Etcd-Cluster-ID", Member.hex(clusterId));
+        Bytes body = Bytes.utf8(revision == 0 ? "{}" : "{\"revision\":" + revision + "}");
+        ask(of, "GET", "/members/hashkv", headers, body, timeoutNanos, HttpMembers::hashOf, then);
+    }
+
+    private static Reply<KeysHash> hashOf(Answered answer) throws IOException {
+        String text = answer.body().toUtf8();
+        if (answer.status() == 400 && text.contains("mvcc: required revision has been compacted")) {
+            return new Reply.Refused<>(Refusal.COMPACTED);
+        }
+        if (answer.status() == 400 && text.contains("mvcc: required revision is a future revision")) {
+            return new Reply.Refused<>(Refusal.FUTURE_REVISION);
+        }
+        if (answer.status() != 200) return unknown(answer);
+        Json hash = Json.parse(answer.body());
+        return new Reply.Got<>(new KeysHash(number(hash.get("header").get("revision")), (int) number(hash.get("hash")),
+                number(hash.get("compact_revision")), number(hash.get("hash_revision"))));
+    }
+
+    /** Fields that are zero are left out. */
+    private static long number(Json field) {
+        return Objects.requireNonNullElse(field.whole(), 0L);
+    }
+
+    @Override
+    public void promote(Member leader, long id, @Nullable String token, long timeoutNanos, Consumer<Reply<List<Member>>> then) {
+        Metadata headers = token == null ? Metadata.EMPTY : Metadata.of("Authorization", token);
+        ask(leader, "POST", "/members/promote/" + Long.toUnsignedString(id), headers, Bytes.EMPTY, timeoutNanos,
+                HttpMembers::promotionOf, then);
+    }
+
+    static Reply<List<Member>> promotionOf(Answered answer) throws IOException {
+        String text = answer.body().toUtf8();
+        if (answer.status() == 404) return new Reply.Refused<>(Refusal.MEMBER_NOT_FOUND);
+        if (answer.status() == 412 && text.contains("can only promote a learner member which is in sync with leader")) {
+            return new Reply.Refused<>(Refusal.LEARNER_NOT_READY);
+        }
+        if (answer.status() == 412 && text.contains("membership: can only promote a learner member")) {
+            return new Reply.Refused<>(Refusal.MEMBER_NOT_LEARNER);
+        }
+        if (answer.status() == 403) { // of who is known here by a certificate, which cannot be passed on, only the leader can take it
+            return new Reply.Refused<>(text.contains("invalid auth token") ? Refusal.INVALID_AUTH_TOKEN : Refusal.NOT_LEADER);
+        }
+        if (answer.status() != 200) return unknown(answer);
+        return new Reply.Got<>(members(answer.body()));
+    }
+
+    /**
+     * Members as the peer port lists them.
+     *
+     * @throws IOException if it is not such a list
+     */
+    public static List<Member> members(Bytes json) throws IOException {
+        Json list = Json.parse(json);
+        if (list.kind() != Json.Kind.ARRAY) throw new IOException("no list of members: " + json.toUtf8());
+        List<Member> members = new ArrayList<>();
+        for (Json each : list.elements()) members.add(Member.of(each));
+        return List.copyOf(members);
+    }
+
+    @Override
+    public void renewLease(Member leader, long id, long timeoutNanos, Consumer<Reply<Long>> then) {
+        Bytes body = Bytes.of(LeaseKeepAliveRequest.newBuilder().setID(id).build().toByteArray());
+        ask(leader, "POST", "/leases", PROTOBUF, body, timeoutNanos, answer -> {
+            if (answer.status() == 404) return new Reply.Refused<>(Refusal.LEASE_NOT_FOUND);
+            if (answer.status() != 200) return unknown(answer);
+            LeaseKeepAliveResponse renewed = LeaseKeepAliveResponse.parseFrom(answer.body().asByteBuffer());
+            return renewed.getID() == id ? new Reply.Got<>(renewed.getTTL()) : new Reply.Unreachable<>("an answer for another lease");
+        }, then);
+    }
+
+    @Override
+    public void leaseTimes(Member leader, long id, boolean keys, long timeoutNanos, Consumer<Reply<LeaseTimes>> then) {
+        LeaseTimeToLiveRequest request = LeaseTimeToLiveRequest.newBuilder().setID(id).setKeys(keys).build();
+        Bytes body = Bytes.of(LeaseInternalRequest.newBuilder().setLeaseTimeToLiveRequest(request).build().toByteArray());
+        ask(leader, "POST", "/leases/internal", PROTOBUF, body, timeoutNanos, answer -> {
+            if (answer.status() == 404) return new Reply.Refused<>(Refusal.LEASE_NOT_FOUND);
+            if (answer.status() != 200) return unknown(answer);
+            return timesOf(id, answer.body());
+        }, then);
+    }
+
+    private static Reply<LeaseTimes> timesOf(long id, Bytes body) throws InvalidProtocolBufferException {
+        LeaseTimeToLiveResponse times = LeaseInternalResponse.parseFrom(body.asByteBuffer()).getLeaseTimeToLiveResponse();
+        if (times.getID() != id) return new Reply.Unreachable<>("an answer for another lease");
+        List<Bytes> attached = new ArrayList<>();
+        for (ByteString key : times.getKeysList()) attached.add(Bytes.of(key.toByteArray()));
+        return new Reply.Got<>(new LeaseTimes(times.getTTL(), times.getGrantedTTL(), attached));
+    }
+
+    private static <T> Reply<T> unknown(Answered answer) {
+        return new Reply.Unreachable<>("status " + answer.status() + ": " + answer.body().toUtf8().strip());
+    }
+}

@@ -1,0 +1,158 @@
+package io.binnacle.member.cluster;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.base.json.Json;
+import io.binnacle.base.url.ResolvedUrls;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.consensus.RemoteCluster;
+import io.binnacle.member.peer.PeerAnswer;
+import io.binnacle.member.peer.PeerAnswer.Answered;
+import io.binnacle.rpc.Metadata;
+import java.io.IOException;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Asks members of a cluster over their peer ports before this member is one of them. On the thread that starts the
+ * member, which waits.
+ */
+public final class HttpRemoteCluster implements RemoteCluster {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HttpRemoteCluster.class);
+    private static final long NAMES_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
+    private static final long SMALL_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private final PeerCalls calls;
+
+    /** Through these. */
+    public HttpRemoteCluster(PeerCalls calls) {
+        this.calls = calls;
+    }
+
+    @Override
+    public @Nullable Found members(List<String> peerUrls, long timeoutNanos) {
+        for (String url : peerUrls) {
+            switch (get(url, "/members", timeoutNanos)) {
+                case PeerAnswer.Failed(String why) -> logNoAnswer(url, why);
+                case Answered answered -> {
+                    Found found = foundIn(url, answered);
+                    if (found == null) continue;
+                    return found.members().isEmpty() ? null : found; // a cluster without members cannot be joined
+                }
+            }
+        }
+        return null;
+    }
+
+    private static void logNoAnswer(String url, String why) {
+        LOG.atWarn().addKeyValue("address", url + "/members").addKeyValue("error", "Get \"" + url + "/members\": " + why)
+                .log("failed to get cluster response");
+    }
+
+    private static @Nullable Found foundIn(String url, Answered answered) {
+        List<Member> members;
+        try {
+            members = HttpMembers.members(answered.body());
+        } catch (IOException malformed) {
+            LOG.atWarn().addKeyValue("address", url + "/members").addKeyValue("error", malformed.getMessage())
+                    .log("failed to unmarshal cluster response");
+            return null;
+        }
+        String id = answered.headers().get("x-etcd-cluster-id");
+        try {
+            return new Found(Long.parseUnsignedLong(id == null ? "" : id, 16), members);
+        } catch (NumberFormatException malformed) {
+            LOG.atWarn().addKeyValue("address", url + "/members").addKeyValue("header", id).addKeyValue("error", malformed.getMessage())
+                    .log("failed to parse cluster ID");
+            return null;
+        }
+    }
+
+    @Override
+    public List<String> resolved(List<String> peerUrls) {
+        long deadline = System.nanoTime() + NAMES_NANOS_MAX;
+        while (true) {
+            try {
+                return ResolvedUrls.of(peerUrls);
+            } catch (UnknownHostException unknown) {
+                LOG.atWarn().addKeyValue("url", peerUrls).addKeyValue("error", "lookup " + unknown.getMessage() + ": no such host")
+                        .addKeyValue("retry-interval", "1s").log("failed to resolve URL Host");
+            }
+            if (System.nanoTime() > deadline) return RemoteCluster.super.resolved(peerUrls);
+            try {
+                TimeUnit.SECONDS.sleep(1); // between two questions to the name server
+            } catch (InterruptedException interrupted) {
+                Thread.currentThread().interrupt();
+                return RemoteCluster.super.resolved(peerUrls);
+            }
+        }
+    }
+
+    @Override
+    public @Nullable Versions versions(List<String> peerUrls) {
+        Bytes body = ask(peerUrls, "/version");
+        if (body == null) return null;
+        try {
+            Json answer = Json.parse(body);
+            return new Versions(answer.get("etcdserver").text(), answer.get("etcdcluster").text());
+        } catch (IOException malformed) {
+            LOG.atWarn().addKeyValue("address", peerUrls).addKeyValue("error", malformed.getMessage())
+                    .log("failed to unmarshal response");
+            return null;
+        }
+    }
+
+    @Override
+    public @Nullable Boolean downgradeEnabled(List<String> peerUrls) {
+        Bytes body = ask(peerUrls, "/downgrade/enabled");
+        if (body == null) return null;
+        return switch (body.toUtf8()) {
+            case "true" -> true;
+            case "false" -> false;
+            default -> {
+                LOG.atWarn().addKeyValue("address", peerUrls).addKeyValue("error", body.toUtf8()).log("failed to convert response");
+                yield null;
+            }
+        };
+    }
+
+    private @Nullable Bytes ask(List<String> peerUrls, String path) {
+        for (String url : peerUrls) {
+            switch (get(url, path, SMALL_NANOS)) {
+                case Answered answered when answered.status() == 200 -> {
+                    return answered.body();
+                }
+                case Answered answered -> logUnreachable(url + path, "status " + answered.status());
+                case PeerAnswer.Failed(String why) -> logUnreachable(url + path, why);
+            }
+        }
+        return null;
+    }
+
+    private static void logUnreachable(String address, String why) {
+        LOG.atWarn().addKeyValue("address", address).addKeyValue("error", why).log("failed to reach the peer URL");
+    }
+
+    /** One request, waited for. */
+    private PeerAnswer get(String url, String path, long timeoutNanos) {
+        CompletableFuture<PeerAnswer> answer = new CompletableFuture<>();
+        calls.call(List.of(url), "GET", path, Metadata.EMPTY, Bytes.EMPTY, timeoutNanos, answer::complete);
+        try {
+            return answer.get(2 * timeoutNanos, TimeUnit.NANOSECONDS);
+        } catch (TimeoutException late) {
+            return new PeerAnswer.Failed("no answer within its time");
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            return new PeerAnswer.Failed("interrupted");
+        } catch (ExecutionException impossible) {
+            throw new IllegalStateException("the answer was completed with a failure", impossible);
+        }
+    }
+}

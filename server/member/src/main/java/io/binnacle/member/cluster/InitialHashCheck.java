@@ -1,0 +1,58 @@
+package io.binnacle.member.cluster;
+
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.cluster.HashSurvey.PeerHash;
+import io.binnacle.member.cluster.OtherMembers.KeysHash;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.consensus.StartError;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The comparison of keys with the other members that a member makes when it starts again, before its agents run and
+ * before it serves anybody (feature InitialCorruptCheck). On the thread that starts the member, which it holds up.
+ */
+public final class InitialHashCheck {
+
+    private static final Logger LOG = LoggerFactory.getLogger(InitialHashCheck.class);
+
+    private InitialHashCheck() {}
+
+    /**
+     * Compares.
+     *
+     * @throws StartError if another member has other keys
+     */
+    public static void run(LocalMember member, OtherMembers others) throws StartError, InterruptedException {
+        String id = Member.hex(member.id());
+        long limitNanos = member.setup().requestTimeoutNanos();
+        LOG.atInfo().addKeyValue("local-member-id", id)
+                .addKeyValue("timeout", limitNanos / (double) TimeUnit.SECONDS.toNanos(1) + "s")
+                .log("starting initial corruption check");
+        KeysHash own = HashMonitor.ownHash(member);
+        CompletableFuture<List<PeerHash>> answers = new CompletableFuture<>();
+        new HashSurvey(member, others).ask(own.revision(), answers::complete);
+        if (new HashComparison(member.id()).differsAtStart(own, await(answers, 2 * limitNanos))) {
+            String why = id + " found data inconsistency with peers";
+            LOG.atError().addKeyValue("error", why).log("checkInitialHashKV failed");
+            throw new StartError(why);
+        }
+        LOG.atInfo().addKeyValue("local-member-id", id).log("initial corruption checking passed; no corruption");
+    }
+
+    /** Members that do not answer hold nothing up. */
+    private static List<PeerHash> await(CompletableFuture<List<PeerHash>> answers, long limitNanos) throws InterruptedException {
+        try {
+            return answers.get(limitNanos, TimeUnit.NANOSECONDS);
+        } catch (TimeoutException late) {
+            return List.of();
+        } catch (ExecutionException impossible) {
+            throw new IllegalStateException("the answers were completed with a failure", impossible);
+        }
+    }
+}

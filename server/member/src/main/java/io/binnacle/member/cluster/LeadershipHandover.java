@@ -1,0 +1,97 @@
+package io.binnacle.member.cluster;
+
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.consensus.Leadership;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.consensus.Transport;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Hands the leadership of a member that stops to the voter that has been connected longest. */
+public final class LeadershipHandover {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LeadershipHandover.class);
+
+    private final LocalMember member;
+
+    /** Of this member; before its agents run. */
+    public LeadershipHandover(LocalMember member) {
+        this.member = member;
+        member.onLeadership(this::changed);
+    }
+
+    private synchronized void changed(Leadership now) {
+        notifyAll();
+    }
+
+    /** Hands over if this member leads others, and waits for that, up to the request timeout. On the thread that stops the member. */
+    public void run() {
+        if (member.membership().member(member.id()) == null) return; // removed, or never one of them
+        long leader = member.consensus().leadership().leader();
+        if (!member.consensus().leadership().local()) {
+            log("skipped leadership transfer; local server is not leader", leader);
+            return;
+        }
+        if (member.membership().voters() < 2) {
+            log("skipped leadership transfer for single voting member cluster", leader);
+            return;
+        }
+        Member heir = longestConnected();
+        if (heir == null) {
+            logFailure("etcdserver: unhealthy cluster");
+            return;
+        }
+        LOG.atInfo().addKeyValue("local-member-id", Member.hex(member.id()))
+                .addKeyValue("current-leader-member-id", Member.hex(leader))
+                .addKeyValue("transferee-member-id", Member.hex(heir.id())).log("leadership transfer starting");
+        long began = member.clock().nanoTime();
+        member.transferLeadership(heir.id());
+        if (!awaitLeader(heir.id(), began + member.setup().requestTimeoutNanos())) {
+            logFailure("etcdserver: request timed out, leader transfer took too long");
+            return;
+        }
+        LOG.atInfo().addKeyValue("local-member-id", Member.hex(member.id()))
+                .addKeyValue("old-leader-member-id", Member.hex(leader)).addKeyValue("new-leader-member-id", Member.hex(heir.id()))
+                .addKeyValue("took", TimeUnit.NANOSECONDS.toMillis(member.clock().nanoTime() - began) + "ms")
+                .log("leadership transfer finished");
+    }
+
+    private void log(String what, long leader) {
+        LOG.atInfo().addKeyValue("local-member-id", Member.hex(member.id()))
+                .addKeyValue("current-leader-member-id", Member.hex(leader)).log(what);
+    }
+
+    private void logFailure(String why) {
+        LOG.atWarn().addKeyValue("local-member-id", Member.hex(member.id())).addKeyValue("error", why)
+                .log("leadership transfer failed");
+    }
+
+    private @Nullable Member longestConnected() {
+        Member longest = null;
+        long since = Transport.INACTIVE;
+        for (Member each : member.membership().members()) {
+            if (each.learner() || each.id() == member.id()) continue;
+            long theirs = member.activeSince(each.id());
+            if (theirs == Transport.INACTIVE || (longest != null && theirs - since >= 0)) continue;
+            longest = each;
+            since = theirs;
+        }
+        return longest;
+    }
+
+    private synchronized boolean awaitLeader(long id, long deadlineNanos) {
+        while (member.consensus().leadership().leader() != id) {
+            long leftMillis = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - member.clock().nanoTime());
+            if (leftMillis <= 0) return false;
+            try {
+                wait(leftMillis);
+            } catch (InterruptedException interrupted) {
+                Thread.currentThread().interrupt();
+                return false;
+            }
+        }
+        return true;
+    }
+}

@@ -1,0 +1,118 @@
+package io.binnacle.member.cluster;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
+import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
+import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
+import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
+import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
+import io.binnacle.api.etcdserverpb.ResponseHeader;
+import io.binnacle.api.leasepb.LeaseInternalRequest;
+import io.binnacle.api.leasepb.LeaseInternalResponse;
+import io.binnacle.base.Bytes;
+import io.binnacle.member.apply.Lease;
+import io.binnacle.member.apply.Leases;
+import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.cluster.OtherMembers.LeaseTimes;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.rpc.HttpExchange;
+import io.binnacle.rpc.Metadata;
+import java.util.function.Consumer;
+
+/** {@code /leases} and {@code /leases/internal}: what followers ask the leader about leases. */
+final class LeaseHttp {
+
+    private static final int BODY_BYTES_MAX = 64 * 1024;
+    private static final String NOT_PRIMARY = "not a primary lessor";
+    private static final String NOT_FOUND = "lease not found";
+
+    private final LocalMember member;
+
+    LeaseHttp(LocalMember member) {
+        this.member = member;
+    }
+
+    void renew(HttpExchange exchange) {
+        this.<LeaseKeepAliveRequest>read(exchange, LeaseKeepAliveRequest.parser(), request ->
+                renew(exchange, request.getID()));
+    }
+
+    private void renew(HttpExchange exchange, long id) {
+        switch (LeaderLeases.renewHere(member, id)) {
+            case Leases.Renewal.Renewed(long ttl) ->
+                    respond(exchange, LeaseKeepAliveResponse.newBuilder().setID(id).setTTL(ttl).build());
+            case Leases.Renewal.Unknown() -> PeerHttp.error(exchange, 404, NOT_FOUND);
+            case Leases.Renewal.Checkpointed() -> LeaderLeases.forgetCheckpoint(member, exchange.loop(), id, () -> {
+                if (!exchange.ended()) renew(exchange, id);
+            }, _ -> {
+                if (!exchange.ended()) PeerHttp.error(exchange, 400, NOT_PRIMARY); // the caller has to ask again
+            });
+            case Leases.Renewal.Expired(Lease lease) -> whenRevoked(exchange, lease);
+            case Leases.Renewal.NotPrimary() -> PeerHttp.error(exchange, 400, NOT_PRIMARY);
+        }
+    }
+
+    /** A lease that has expired is gone once it is revoked; where that takes too long, the caller has to ask again. */
+    private void whenRevoked(HttpExchange exchange, Lease lease) {
+        RevocationWait.await(lease, exchange.loop(), member.setup().requestTimeoutNanos(), () -> {
+            if (!exchange.ended()) renew(exchange, lease.id()); // it is gone, or another leads
+        }, () -> {
+            if (!exchange.ended()) PeerHttp.error(exchange, 400, NOT_PRIMARY);
+        });
+    }
+
+    void times(HttpExchange exchange) {
+        this.<LeaseInternalRequest>read(exchange, LeaseInternalRequest.parser(), request -> {
+            if (request.hasLeaseTimeToLiveRequest()) times(exchange, request.getLeaseTimeToLiveRequest());
+            else PeerHttp.error(exchange, 400, "error unmarshalling request"); // etcd drops the connection here
+        });
+    }
+
+    private void times(HttpExchange exchange, LeaseTimeToLiveRequest request) {
+        switch (LeaderLeases.timesHere(member, request.getID(), request.getKeys())) {
+            case Reply.Got(LeaseTimes times) -> {
+                LeaseTimeToLiveResponse.Builder response = LeaseTimeToLiveResponse.newBuilder()
+                        .setHeader(ResponseHeader.getDefaultInstance())
+                        .setID(request.getID())
+                        .setTTL(times.ttlSeconds())
+                        .setGrantedTTL(times.grantedSeconds());
+                for (Bytes key : times.keys()) response.addKeys(ByteString.copyFrom(key.asByteBuffer()));
+                respond(exchange, LeaseInternalResponse.newBuilder().setLeaseTimeToLiveResponse(response).build());
+            }
+            case Reply.Refused(Refusal why) when why == Refusal.LEASE_NOT_FOUND -> PeerHttp.error(exchange, 404, NOT_FOUND);
+            case Reply.Refused<LeaseTimes> _, Reply.Unreachable<LeaseTimes> _ -> PeerHttp.error(exchange, 500, NOT_PRIMARY);
+        }
+    }
+
+    /** Reads the message and waits until this member has applied what it knows to be committed. */
+    private <T extends MessageLite> void read(HttpExchange exchange, Parser<T> parser, Consumer<T> then) {
+        if (!exchange.method().equals("POST")) {
+            PeerHttp.error(exchange, 405, "Method Not Allowed");
+            return;
+        }
+        exchange.readAll(BODY_BYTES_MAX, body -> {
+            T request;
+            try {
+                request = parser.parseFrom(body.asByteBuffer());
+            } catch (InvalidProtocolBufferException _) {
+                PeerHttp.error(exchange, 400, "error unmarshalling request");
+                return;
+            }
+            LeaderLeases.whenSure(member, exchange.loop(), () -> caughtUp(exchange, () -> then.accept(request)), () -> {
+                if (!exchange.ended()) PeerHttp.error(exchange, 400, NOT_PRIMARY);
+            });
+        }, () -> PeerHttp.error(exchange, 413, "request body too large"));
+    }
+
+    private void caughtUp(HttpExchange exchange, Runnable then) {
+        if (exchange.ended()) return;
+        CatchUp.await(member, exchange.loop(), then, () -> PeerHttp.error(exchange, 408,
+                "waiting for node to catch up its applied index has timed out"));
+    }
+
+    private static void respond(HttpExchange exchange, MessageLite message) {
+        exchange.respond(200, Metadata.of("Content-Type", "application/protobuf"), Bytes.of(message.toByteArray()));
+    }
+}

@@ -1,0 +1,16 @@
+package io.binnacle.member.cluster;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.member.peer.PeerAnswer;
+import io.binnacle.rpc.Metadata;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** HTTP requests to other members. Nothing blocks; each is answered once, on any thread. */
+@FunctionalInterface
+public interface PeerCalls {
+
+    /** Tries the URLs in turn until one answers, whatever the status; within the time in all. */
+    void call(List<String> urls, String method, String path, Metadata headers, Bytes body, long timeoutNanos,
+            Consumer<PeerAnswer> then);
+}

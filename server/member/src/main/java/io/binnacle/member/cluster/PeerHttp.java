@@ -1,0 +1,182 @@
+package io.binnacle.member.cluster;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.io.Offload;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.consensus.LinearizableRead;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.rpc.HttpExchange;
+import io.binnacle.rpc.HttpHandler;
+import io.binnacle.rpc.HttpRoutes;
+import io.binnacle.rpc.Metadata;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What a peer port answers besides raft's own messages: members, versions, promotion, hashes and leases
+ * (conformance/http.tsv).
+ */
+public final class PeerHttp {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PeerHttp.class);
+    private static final String PROMOTE = "/members/promote/";
+    private static final long PROMOTION_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private final LocalMember member;
+    private final Reconfiguration changes;
+    private final Function<Refusal, String> texts;
+    private final Function<@Nullable String, @Nullable Refusal> permission;
+    private final HashHttp hashes;
+    private final LeaseHttp leases;
+
+    /**
+     * The answers of a member.
+     *
+     * @param texts the words of a refusal, as clients get them
+     * @param permission whether these credentials, null for none, are an administrator's; null if so
+     * @param offload runs what reads the whole database
+     */
+    public PeerHttp(LocalMember member, Reconfiguration changes, Function<Refusal, String> texts,
+            Function<@Nullable String, @Nullable Refusal> permission, Offload offload) {
+        this.member = member;
+        this.changes = changes;
+        this.texts = texts;
+        this.permission = permission;
+        this.hashes = new HashHttp(member, offload);
+        this.leases = new LeaseHttp(member);
+    }
+
+    /** All of it, and {@code otherwise} for what is not part of it. */
+    public HttpHandler routes(HttpHandler otherwise) {
+        return HttpRoutes.builder(otherwise)
+                .exact("/version", allow("GET", exchange ->
+                        exchange.respond(200, Metadata.of("Content-Type", "application/json"), versions(member))))
+                .exact("/members", allow("GET", this::members))
+                .prefix(PROMOTE, allow("POST", this::promote))
+                .exact("/members/hashkv", allow("GET", hashes::hash))
+                .exact("/downgrade/enabled", allow("GET", this::downgradeEnabled))
+                .exact("/leases", leases::renew)
+                .exact("/leases/internal", leases::times)
+                .build();
+    }
+
+    /** What this member says of versions, on any port. */
+    public static Bytes versions(LocalMember member) {
+        SemVer cluster = member.membership().clusterVersion();
+        return Bytes.utf8("{\"etcdserver\":\"" + SemVer.SERVER + "\",\"etcdcluster\":\""
+                + (cluster == null ? "not_decided" : cluster.toString())
+                + "\",\"storage\":\"" + member.storageVersion() + "\"}");
+    }
+
+    private static HttpHandler allow(String method, HttpHandler handler) {
+        return exchange -> {
+            if (exchange.method().equals(method)) {
+                handler.handle(exchange);
+                return;
+            }
+            Metadata headers = Metadata.of("Allow", method, "Content-Type", "text/plain; charset=utf-8",
+                    "X-Content-Type-Options", "nosniff");
+            exchange.respond(405, headers, Bytes.utf8("Method Not Allowed\n"));
+        };
+    }
+
+    private void members(HttpExchange exchange) {
+        exchange.respond(200, ofCluster("Content-Type", "application/json"), list(member.membership().members()));
+    }
+
+    private static Bytes list(List<Member> members) {
+        StringBuilder json = new StringBuilder("[");
+        for (Member one : members) {
+            if (json.length() > 1) json.append(',');
+            json.append(one.toJson().toUtf8());
+        }
+        return Bytes.utf8(json.append("]\n").toString());
+    }
+
+    private Metadata ofCluster(String... more) {
+        Metadata.Builder headers = Metadata.builder();
+        for (int at = 0; at < more.length; at += 2) headers.add(more[at], more[at + 1]);
+        return headers.add("X-Etcd-Cluster-Id", Member.hex(member.clusterId())).build();
+    }
+
+    /** An error in words, as Go's HTTP library writes them. */
+    static void error(HttpExchange exchange, int status, String text) {
+        exchange.respond(status, Metadata.of("Content-Type", "text/plain; charset=utf-8", "X-Content-Type-Options", "nosniff"),
+                Bytes.utf8(text + "\n"));
+    }
+
+    private void errorOfCluster(HttpExchange exchange, int status, String text) {
+        exchange.respond(status, ofCluster("Content-Type", "text/plain; charset=utf-8", "X-Content-Type-Options", "nosniff"),
+                Bytes.utf8(text + "\n"));
+    }
+
+    private void promote(HttpExchange exchange) {
+        String text = exchange.path().substring(PROMOTE.length());
+        long id;
+        try {
+            if (text.startsWith("+")) throw new NumberFormatException("a sign");
+            id = Long.parseUnsignedLong(text);
+        } catch (NumberFormatException _) {
+            errorOfCluster(exchange, 404, "member " + text + " not found in cluster");
+            return;
+        }
+        String token = exchange.headers().get("authorization");
+        Refusal denied = permission.apply(token);
+        if (denied != null) {
+            refusePromotion(exchange, id, denied);
+            return;
+        }
+        changes.promote(exchange.loop(), id, token, member.clock().nanoTime() + PROMOTION_NANOS,
+                result -> exchange.loop().execute(() -> {
+                    switch (result) {
+                        case Reconfiguration.Result.Changed(List<Member> members) ->
+                                exchange.respond(200, ofCluster("Content-Type", "application/json"), list(members));
+                        case Reconfiguration.Result.Refused(Refusal why) -> refusePromotion(exchange, id, why);
+                    }
+                }));
+    }
+
+    private void refusePromotion(HttpExchange exchange, long id, Refusal why) {
+        LOG.atWarn().addKeyValue("member-id", Member.hex(id)).addKeyValue("error", texts.apply(why))
+                .log("failed to promote a member");
+        String text = promotionText(why, texts);
+        switch (why) {
+            case MEMBER_NOT_FOUND -> errorOfCluster(exchange, 404, text);
+            case MEMBER_NOT_LEARNER, LEARNER_NOT_READY -> errorOfCluster(exchange, 412, text);
+            case USER_EMPTY, PERMISSION_DENIED, INVALID_AUTH_TOKEN -> errorOfCluster(exchange, 403, text);
+            default -> exchange.respond(500, ofCluster("Content-Type", "application/json"),
+                    Bytes.utf8("{\"message\":\"Internal Server Error\"}"));
+        }
+    }
+
+    /** Why a learner was not promoted in the words of members, which are not always those for clients. */
+    public static String promotionText(Refusal why, Function<Refusal, String> texts) {
+        return switch (why) {
+            case MEMBER_NOT_FOUND -> "membership: ID not found";
+            case MEMBER_NOT_LEARNER -> "membership: can only promote a learner member";
+            default -> texts.apply(why);
+        };
+    }
+
+    private void downgradeEnabled(HttpExchange exchange) {
+        member.readBarrier(new LinearizableRead() {
+            @Override
+            public void ready() {
+                exchange.loop().execute(() -> exchange.respond(200, ofCluster("Content-Type", "text/plain"),
+                        Bytes.utf8(Boolean.toString(member.membership().downgrade().enabled()))));
+            }
+
+            @Override
+            public void refused(Refusal why) {
+                exchange.loop().execute(() ->
+                        errorOfCluster(exchange, 500, "failed linearized read: " + texts.apply(why)));
+            }
+        });
+    }
+}

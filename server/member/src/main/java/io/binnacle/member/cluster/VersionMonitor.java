@@ -1,0 +1,211 @@
+package io.binnacle.member.cluster;
+
+import io.binnacle.api.kv.RaftRequest.Kind;
+import io.binnacle.api.membershippb.ClusterVersionSetRequest;
+import io.binnacle.api.membershippb.DowngradeInfoSetRequest;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
+import io.binnacle.io.Agent;
+import io.binnacle.member.apply.Identity;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.apply.Membership;
+import io.binnacle.member.apply.Outcome;
+import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.consensus.Leadership;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.consensus.StorageVersion;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+import org.jctools.queues.varhandle.MpscVarHandleArrayQueue;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The agent that, on the leader, keeps the cluster version where the members' versions or a downgrade want it and ends
+ * a downgrade that is done, and that on every member keeps the storage version at the cluster version. One of the core
+ * agents.
+ */
+public final class VersionMonitor implements Agent {
+
+    private static final Logger LOG = LoggerFactory.getLogger(VersionMonitor.class);
+    private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(4);
+    private static final int INBOX_MAX = 64;
+    private static final SemVer FIRST_STORED = new SemVer(3, 6, 0);
+
+    private final LocalMember member;
+    private final VersionSurvey survey;
+    private final long downgradeCheckNanos;
+    /** What came of questions. */
+    private final Queue<Runnable> inbox = new MpscVarHandleArrayQueue<>(INBOX_MAX);
+    private long decideNanos;
+    private long followNanos;
+    private long downgradeNanos;
+    private long termSeen;
+    private @Nullable SemVer versionSeen;
+    private boolean asking;
+    private boolean surveyed;
+    private volatile boolean proposing;
+
+    /**
+     * Of this member.
+     *
+     * @param downgradeCheckNanos the time between two looks whether a downgrade is done
+     */
+    public VersionMonitor(LocalMember member, OtherMembers others, long downgradeCheckNanos) {
+        this.member = member;
+        this.survey = new VersionSurvey(member, others);
+        this.downgradeCheckNanos = downgradeCheckNanos;
+        long now = member.clock().nanoTime();
+        this.decideNanos = now + PERIOD_NANOS;
+        this.followNanos = now;
+        this.downgradeNanos = now + downgradeCheckNanos;
+    }
+
+    @Override
+    public String name() {
+        return "version-monitor";
+    }
+
+    @Override
+    public int doWork() {
+        int work = 0;
+        for (Runnable told = inbox.poll(); told != null; told = inbox.poll()) {
+            told.run();
+            work++;
+        }
+        long now = member.clock().nanoTime();
+        Leadership leadership = member.consensus().leadership();
+        boolean begun = leadership.local() && leadership.term() != termSeen
+                && member.published().appliedTerm() == leadership.term();
+        if (begun || now - decideNanos >= 0) {
+            termSeen = begun ? leadership.term() : termSeen;
+            decideNanos = now + PERIOD_NANOS;
+            if (leadership.local()) survey(this::decide);
+            else if (!surveyed && isMixed()) survey(_ -> {}); // for its warnings
+            surveyed = true;
+            work++;
+        }
+        SemVer version = member.membership().clusterVersion();
+        if (!Objects.equals(version, versionSeen) || now - followNanos >= 0) {
+            versionSeen = version;
+            followNanos = now + PERIOD_NANOS;
+            followWithStorage();
+            work++;
+        }
+        if (now - downgradeNanos >= 0) {
+            downgradeNanos = now + downgradeCheckNanos;
+            if (leadership.local() && member.membership().downgrade().enabled()) survey(this::endDowngrade);
+            work++;
+        }
+        return work;
+    }
+
+    @Override
+    public long nextDeadlineNanos() {
+        long first = decideNanos - followNanos < 0 ? decideNanos : followNanos;
+        return first - downgradeNanos < 0 ? first : downgradeNanos;
+    }
+
+    /** Whether members of earlier releases may be there. */
+    private boolean isMixed() {
+        SemVer version = member.membership().clusterVersion();
+        return version == null || version.isBelow(SemVer.SERVER);
+    }
+
+    @FunctionalInterface
+    private interface Conclusion {
+        void from(Map<Long, @Nullable SemVer> servers);
+    }
+
+    /** Asks all members which release they run; one such round at a time. */
+    private void survey(Conclusion then) {
+        if (asking) return;
+        asking = true;
+        survey.ask((Map<Long, @Nullable SemVer> servers) -> tell(() -> {
+            asking = false;
+            if (member.consensus().leadership().local()) then.from(servers);
+        }));
+    }
+
+    /** Goes on as this agent. */
+    private void tell(Runnable told) {
+        Check.that(inbox.offer(told), "more answers than questions");
+        member.wakeCore();
+    }
+
+    private void decide(Map<Long, @Nullable SemVer> servers) {
+        Membership.State state = member.membership();
+        SemVer current = state.clusterVersion();
+        SemVer wanted = VersionRules.clusterVersion(current, state.downgrade(), VersionSurvey.lowest(servers));
+        if (wanted == null || proposing) return;
+        if (current == null) {
+            LOG.atInfo().addKeyValue("cluster-version", wanted.majorMinor())
+                    .log("setting up initial cluster version using v3 API");
+        } else {
+            LOG.atInfo().addKeyValue("from", current.majorMinor()).addKeyValue("to", wanted.majorMinor())
+                    .log("updating cluster version using v3 API");
+        }
+        Bytes request = Bytes.of(ClusterVersionSetRequest.newBuilder().setVer(wanted.toString()).build().toByteArray());
+        propose(Kind.CLUSTER_VERSION_SET, request, "failed to update cluster version",
+                () -> LOG.atInfo().addKeyValue("cluster-version", wanted.majorMinor()).log("cluster version is updated"));
+    }
+
+    private void endDowngrade(Map<Long, @Nullable SemVer> servers) {
+        SemVer target = SemVer.parse(member.membership().downgrade().target());
+        if (target == null || proposing) return;
+        for (Map.Entry<Long, @Nullable SemVer> server : servers.entrySet()) {
+            SemVer version = server.getValue();
+            if (version == null) return;
+            if (version.isSameMinor(target)) continue;
+            LOG.atWarn().addKeyValue("remote-member-id", Member.hex(server.getKey()))
+                    .addKeyValue("current-server-version", version.minorOnly().toString())
+                    .addKeyValue("target-version", target.minorOnly().toString())
+                    .log("remotes server has mismatching etcd version");
+            return;
+        }
+        LOG.atInfo().addKeyValue("cluster-version", target.toString()).log("the cluster has been downgraded");
+        propose(Kind.DOWNGRADE_INFO_SET, Bytes.of(DowngradeInfoSetRequest.getDefaultInstance().toByteArray()),
+                "failed to cancel downgrade", () -> {});
+    }
+
+    private void propose(Kind kind, Bytes request, String failure, Runnable then) {
+        proposing = true;
+        member.proposals().propose(kind, request, Identity.NONE, outcome -> {
+            proposing = false;
+            switch (outcome) {
+                case Outcome.Done _ -> then.run();
+                case Outcome.Refused(var why) when why == Refusal.STOPPED -> LOG.atDebug().log("the member stops: " + failure);
+                case Outcome.Refused(var why) -> LOG.atWarn().addKeyValue("error", why.toString()).log(failure);
+            }
+        });
+    }
+
+    private void followWithStorage() {
+        SemVer cluster = member.membership().clusterVersion();
+        if (cluster == null || cluster.isSameMinor(VersionRules.LOWEST)) return;
+        boolean taken = member.onApply(() -> {
+            SemVer stored = StorageVersion.of(member.backend());
+            if (stored != null && stored.isSameMinor(cluster)) return;
+            // An older release cannot read the log from before the lower version, and people stop this one once they see that version.
+            if (stored != null && cluster.isBelow(stored) && member.snapshotPending()) return;
+            LOG.atInfo().addKeyValue("cluster-version", cluster.toString())
+                    .addKeyValue("storage-version", stored == null ? "3.5.0" : stored.toString())
+                    .log("cluster version differs from storage version.");
+            if (stored == null && FIRST_STORED.isBelow(cluster)) logUpdated(FIRST_STORED);
+            logUpdated(cluster.minorOnly());
+            StorageVersion.set(member.backend(), cluster);
+            if (!member.membership().downgrade().enabled()) return;
+            LOG.atInfo().addKeyValue("target-version", member.membership().downgrade().target())
+                    .addKeyValue("server-version", SemVer.SERVER.toString()).log("The server is ready to downgrade");
+        });
+        if (!taken) versionSeen = null; // too much waits there now: look again at the next turn
+    }
+
+    private static void logUpdated(SemVer version) {
+        LOG.atInfo().addKeyValue("new-storage-version", version.toString()).log("updated storage version");
+    }
+}

@@ -1,0 +1,94 @@
+package io.binnacle.member.cluster;
+
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.consensus.LocalMember;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Asks all members at once which release they run. Safe for all threads; the answer comes on any. */
+final class VersionSurvey {
+
+    private static final Logger LOG = LoggerFactory.getLogger(VersionSurvey.class);
+
+    private final LocalMember member;
+    private final OtherMembers others;
+    /** What was said of members last; those that are gone stay, few as they are. */
+    private final Map<Long, SemVer> warnedOf = new ConcurrentHashMap<>();
+
+    VersionSurvey(LocalMember member, OtherMembers others) {
+        this.member = member;
+        this.others = others;
+    }
+
+    /** Tells the versions by id, ascending; null stands for a member that did not say. */
+    void ask(Consumer<Map<Long, @Nullable SemVer>> then) {
+        List<Member> members = member.membership().members();
+        Map<Long, @Nullable SemVer> servers = Collections.synchronizedMap(new TreeMap<>(Long::compareUnsigned));
+        Gathering gathering = new Gathering(members.size(), () -> then.accept(servers));
+        for (Member each : members) {
+            if (each.id() == member.id()) {
+                servers.put(each.id(), SemVer.SERVER);
+                gathering.arrived();
+            } else {
+                others.versions(each, member.setup().requestTimeoutNanos(), reply -> {
+                    servers.put(each.id(), versionOf(each, reply));
+                    gathering.arrived();
+                });
+            }
+        }
+    }
+
+    private @Nullable SemVer versionOf(Member of, Reply<OtherMembers.Versions> reply) {
+        return switch (reply) {
+            case Reply.Got(OtherMembers.Versions(String server, String _)) -> parsed(of, server);
+            case Reply.Refused(var why) -> failed(of, why.toString());
+            case Reply.Unreachable(String why) -> failed(of, why);
+        };
+    }
+
+    private @Nullable SemVer parsed(Member of, String server) {
+        SemVer version = SemVer.parse(server);
+        if (version == null) {
+            LOG.atWarn().addKeyValue("remote-member-id", Member.hex(of.id())).addKeyValue("remote-member-version", server)
+                    .log("failed to parse server version of remote member");
+        } else if (SemVer.SERVER.isBelow(version)) {
+            LOG.atWarn().addKeyValue("local-member-version", SemVer.SERVER.toString())
+                    .addKeyValue("remote-member-id", Member.hex(of.id())).addKeyValue("remote-member-version", server)
+                    .log("leader found higher-versioned member");
+        } else {
+            warnOfPatch(of, version);
+        }
+        return version;
+    }
+
+    private void warnOfPatch(Member of, SemVer version) {
+        SemVer needed = VersionRules.patchNeeded(version);
+        if (version.equals(warnedOf.put(of.id(), version)) || needed == null) return;
+        LOG.atWarn().addKeyValue("remote-member-id", Member.hex(of.id())).addKeyValue("remote-member-version", version.toString())
+                .addKeyValue("needed-version", needed.toString())
+                .log("a member of an old patch release carries out writes that others refuse; bring it to the needed version first");
+    }
+
+    private static @Nullable SemVer failed(Member of, String why) {
+        LOG.atWarn().addKeyValue("remote-member-id", Member.hex(of.id())).addKeyValue("error", why).log("failed to get version");
+        return null;
+    }
+
+    /** The oldest of them; null if one is not known. */
+    static @Nullable SemVer lowest(Map<Long, @Nullable SemVer> servers) {
+        SemVer lowest = null;
+        for (SemVer server : servers.values()) {
+            if (server == null) return null;
+            if (lowest == null || server.isBelow(lowest)) lowest = server;
+        }
+        return lowest;
+    }
+}

@@ -1,0 +1,64 @@
+package io.binnacle.member.consensus;
+
+import io.binnacle.io.Clock;
+import io.binnacle.member.apply.Leases;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * Lets leases expire while this member leads: promoted with the first entry of its own term, demoted when it loses the
+ * lead. A part of the apply agent.
+ */
+final class LeaseKeeper {
+
+    private static final long PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    /** Expired leases handed out per period, so at most 1000 a second. */
+    private static final int EXPIRED_MAX = 500;
+
+    /** Proposes the end of a lease, which only the leader of this term may decide: the next one may have renewed it. */
+    @FunctionalInterface
+    interface Revocation {
+        void propose(long leaseId, long term);
+    }
+
+    private final Supplier<Leases> all;
+    private final Clock clock;
+    private final Consensus consensus;
+    private final Revocation revocation;
+    private final long electionNanos;
+    private long primaryTerm = -1;
+    private long nextNanos;
+
+    /** What comes to nothing is handed out again. */
+    LeaseKeeper(Supplier<Leases> all, Clock clock, Consensus consensus, Revocation revocation, long electionNanos) {
+        this.all = all;
+        this.clock = clock;
+        this.consensus = consensus;
+        this.revocation = revocation;
+        this.electionNanos = electionNanos;
+        this.nextNanos = clock.nanoTime();
+    }
+
+    /** One turn; {@code appliedTerm} is that of the last applied entry. */
+    int doWork(long appliedTerm) {
+        Leadership now = consensus.leadership();
+        Leases leases = all.get();
+        if (leases.primary() && (!now.local() || now.term() != primaryTerm)) leases.demote();
+        if (!leases.primary() && now.local() && now.term() == appliedTerm) {
+            primaryTerm = appliedTerm;
+            leases.promote(electionNanos, clock.nanoTime());
+        }
+        long nanos = clock.nanoTime();
+        if (nanos - nextNanos < 0) return 0;
+        nextNanos = nanos + PERIOD_NANOS;
+        if (!leases.primary() || !consensus.leadsSurely()) return 0; // another leader may have renewed what is over here
+        List<Long> expired = leases.takeExpired(EXPIRED_MAX, nanos);
+        for (Long id : expired) revocation.propose(id, now.term());
+        return expired.size();
+    }
+
+    long nextDeadlineNanos() {
+        return nextNanos;
+    }
+}

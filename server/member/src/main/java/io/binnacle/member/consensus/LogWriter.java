@@ -1,0 +1,228 @@
+package io.binnacle.member.consensus;
+
+import io.binnacle.api.raftpb.ConfState;
+import io.binnacle.api.raftpb.Entry;
+import io.binnacle.api.raftpb.HardState;
+import io.binnacle.api.raftpb.SnapshotMetadata;
+import io.binnacle.api.raftpb.WalSnapshot;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
+import io.binnacle.io.Agent;
+import io.binnacle.io.Clock;
+import io.binnacle.member.apply.MemberCounts;
+import io.binnacle.raft.EntrySlice;
+import io.binnacle.raft.EntryType;
+import io.binnacle.raft.Message;
+import io.binnacle.raft.Snapshot;
+import io.binnacle.wal.SnapFiles;
+import io.binnacle.wal.Wal;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.function.Consumer;
+import org.jctools.queues.varhandle.MpscVarHandleArrayQueue;
+import org.jctools.queues.varhandle.SpscVarHandleArrayQueue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The agent that makes log records durable: however many batches wait, one write and one sync serve them all, and only
+ * then is the core told (thesis §10.2.1).
+ */
+final class LogWriter implements Agent {
+
+    /** Ranges of entries that may be asked for at a time. */
+    static final int READS_MAX = 16;
+
+    /** A snapshot whose database part is durable already. */
+    record SnapshotTask(long index, long term, io.binnacle.raft.ConfState members, Bytes document, Runnable done) {}
+
+    /** Entries to be read back. */
+    record ReadTask(long low, long high, long maxBytes, Consumer<EntrySlice> then) {}
+
+    private final Wal wal;
+    private final SnapFiles snapFiles;
+    private final MemberCounts counts;
+    private final Clock clock;
+    private final int batchesMax;
+    private final Queue<Message> batches;
+    private final Queue<SnapshotTask> snapshots = new MpscVarHandleArrayQueue<>(16);
+    private final Queue<ReadTask> reads = new SpscVarHandleArrayQueue<>(READS_MAX);
+    private final List<Message> turn = new ArrayList<>();
+    private @Nullable Consensus consensus;
+    private long newestSnapshot;
+    /** In the middle of a large entry nothing is written before. */
+    private long restUntilNanos;
+    private volatile long syncs;
+
+    /** The log's newest snapshot is at {@code newestSnapshot}; so many batches may wait. */
+    LogWriter(Wal wal, SnapFiles snapFiles, long newestSnapshot, MemberCounts counts, Clock clock, int batchesMax) {
+        this.batchesMax = batchesMax;
+        this.batches = new SpscVarHandleArrayQueue<>(batchesMax);
+        this.wal = wal;
+        this.counts = counts;
+        this.clock = clock;
+        this.restUntilNanos = clock.nanoTime();
+        this.newestSnapshot = newestSnapshot;
+        this.snapFiles = snapFiles;
+    }
+
+    /** Sets who hears, on this agent's thread, that a batch is durable; before the agent runs. */
+    void connect(Consensus toCore) {
+        this.consensus = toCore;
+    }
+
+    /** Hands over a batch; false if too many wait. Consensus agent only. */
+    boolean offer(Message batch) {
+        return batches.offer(batch);
+    }
+
+    boolean hasRoom() {
+        return batches.size() < batchesMax - 2;
+    }
+
+    /** Hands over a snapshot; false if too many wait. Any thread. */
+    boolean offer(SnapshotTask task) {
+        return snapshots.offer(task);
+    }
+
+    /** Asks for entries; false if too much is asked for. Consensus agent only. */
+    boolean offer(ReadTask task) {
+        return reads.offer(task);
+    }
+
+    /** How often the log was synced for entries, terms or votes. */
+    long syncs() {
+        return syncs;
+    }
+
+    @Override
+    public String name() {
+        return "log-writer";
+    }
+
+    @Override
+    public int doWork() throws IOException {
+        for (Message batch = batches.poll(); batch != null; batch = batches.poll()) {
+            if (batch.snapshot() != null) receive(batch, batch.snapshot());
+            else wal.append(stateOf(batch), recordsOf(batch.entries()));
+            turn.add(batch);
+        }
+        int work = turn.size();
+        if (work > 0) {
+            if (wal.mustSync()) { // a moved commit index alone stays in the buffer: losing it costs nothing
+                wal.flush();
+                long done = syncs + 1; // this agent is the only writer
+                syncs = done;
+            }
+            Consensus core = Check.present(consensus);
+            for (Message batch : turn) core.stored(batch);
+            turn.clear();
+        }
+        for (SnapshotTask task = snapshots.poll(); task != null; task = snapshots.poll()) {
+            save(task);
+            work++;
+        }
+        for (ReadTask task = reads.poll(); task != null; task = reads.poll()) {
+            read(task);
+            work++;
+        }
+        return work;
+    }
+
+    /**
+     * A turn in the middle of a large entry, whose end others wait for: the disk gets half of the time at most, but what waits never fills
+     * the room, since then the core could not even send heartbeats.
+     */
+    void turnWithinEntry() throws IOException {
+        long began = clock.nanoTime();
+        if (hasRoom() && began - restUntilNanos < 0) return;
+        doWork();
+        long ended = clock.nanoTime();
+        restUntilNanos = ended + (ended - began);
+    }
+
+    @Override
+    public void onClose() throws IOException {
+        wal.close();
+    }
+
+    /**
+     * A snapshot from another member, whose database is durable under its index. The record comes before the hard state
+     * that commits it, since a log whose hard state commits more than it holds could not be opened; a record that
+     * nothing commits counts for nothing.
+     */
+    private void receive(Message batch, Snapshot received) throws IOException {
+        wal.persist();
+        ConfState members = recordOf(received.meta().confState());
+        write(received.data(), new SnapshotMetadata(members, received.index(), received.term()));
+        wal.snapshot(new WalSnapshot(received.index(), received.term(), members));
+        wal.append(stateOf(batch), recordsOf(batch.entries()));
+        wal.persist();
+        newestSnapshot = received.index();
+        wal.release(received.index());
+        // An older received database stays: it may be about to be taken over. The next snapshot of this member deletes it.
+    }
+
+    /** The order of durability rule 4: the database is durable, then the hard state, the file, the record; then release. */
+    private void save(SnapshotTask task) throws IOException {
+        if (task.index() <= newestSnapshot) { // one from another member came meanwhile; the newest record must be the last
+            task.done().run();
+            return;
+        }
+        newestSnapshot = task.index();
+        ConfState members = recordOf(task.members());
+        wal.persist();
+        write(task.document(), new SnapshotMetadata(members, task.index(), task.term()));
+        wal.snapshot(new WalSnapshot(task.index(), task.term(), members));
+        wal.release(Math.min(task.index(), Check.present(consensus).kept().firstIndex()));
+        snapFiles.deleteDatabasesBelow(task.index());
+        task.done().run();
+    }
+
+    private void write(@Nullable Bytes document, SnapshotMetadata metadata) throws IOException {
+        long began = clock.nanoTime();
+        Bytes content = SnapFiles.content(new io.binnacle.api.raftpb.Snapshot(document, metadata));
+        counts.snapEncodings.observeNanos(clock.nanoTime() - began);
+        snapFiles.write(metadata.term(), metadata.index(), content);
+        counts.snapSaves.observeNanos(clock.nanoTime() - began);
+    }
+
+    /** Reads entries back that are no longer in memory; consensus is told through {@code then}, on this agent's thread. */
+    private void read(ReadTask task) throws IOException {
+        task.then().accept(entriesOf(wal.read(task.low(), task.high(), task.maxBytes())));
+    }
+
+    /** Term, vote and commit travel in the message's own fields; all zero when none of them changed. */
+    private static @Nullable HardState stateOf(Message batch) {
+        if (batch.term() == 0 && batch.vote() == 0 && batch.commit() == 0) return null;
+        return new HardState(batch.term(), batch.vote(), batch.commit());
+    }
+
+    private static List<Entry> recordsOf(EntrySlice entries) {
+        if (entries.isEmpty()) return List.of();
+        List<Entry> records = new ArrayList<>(entries.size());
+        for (int at = 0; at < entries.size(); at++) {
+            io.binnacle.raft.Entry entry = entries.get(at);
+            records.add(new Entry(entry.type().number(), entry.typeSet(), entry.term(), entry.index(), entry.data()));
+        }
+        return records;
+    }
+
+    /** Records as the core knows them. */
+    static EntrySlice entriesOf(List<Entry> records) {
+        EntryType[] types = EntryType.values();
+        io.binnacle.raft.Entry[] entries = new io.binnacle.raft.Entry[records.size()];
+        for (int at = 0; at < entries.length; at++) {
+            Entry record = records.get(at);
+            entries[at] = new io.binnacle.raft.Entry(types[record.type()], record.typeSet(), record.term(), record.index(),
+                    record.data());
+        }
+        return EntrySlice.of(entries);
+    }
+
+    private static ConfState recordOf(io.binnacle.raft.ConfState members) {
+        return new ConfState(members.voters(), members.learners(), members.votersOutgoing(), members.learnersNext(),
+                members.autoLeave(), members.autoLeaveSet());
+    }
+}

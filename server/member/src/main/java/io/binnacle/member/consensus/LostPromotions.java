@@ -1,0 +1,51 @@
+package io.binnacle.member.consensus;
+
+import io.binnacle.api.raftpb.Entry;
+import io.binnacle.api.raftpb.WalSnapshot;
+import io.binnacle.backend.Backend;
+import io.binnacle.member.apply.ConfChanges;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.apply.Membership;
+import io.binnacle.raft.EntryType;
+import io.binnacle.raft.confchange.ConfChange;
+import io.binnacle.raft.confchange.ConfChangeType;
+import io.binnacle.raft.confchange.MembershipChange;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Promotions that the log knows and the database does not: releases of etcd 3.5 did not always store them there. A member that took such
+ * a voter for a learner would count another majority than those that know better. Nobody ever loses a vote but by leaving, so whoever had
+ * one has it still.
+ */
+final class LostPromotions {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LostPromotions.class);
+
+    private LostPromotions() {}
+
+    /** Gives learners their votes that had them in the log's snapshot, or by an entry that the database covers; before agents run. */
+    static void makeGood(Membership membership, Backend backend, WalSnapshot at, List<Entry> entries) {
+        List<Member> learners = membership.state().members().stream().filter(Member::learner).toList();
+        if (learners.isEmpty()) return;
+        Set<Long> voters = new HashSet<>(at.confState() == null ? List.of() : at.confState().voters());
+        for (Entry entry : entries) {
+            if (entry.index() > backend.consistentIndex()) break;
+            if (entry.type() == EntryType.CONF_CHANGE.number()
+                    && MembershipChange.of(EntryType.CONF_CHANGE, entry.data()) instanceof ConfChange change
+                    && change.type() == ConfChangeType.ADD_NODE && ConfChanges.isPromotion(entry.index(), change)) {
+                voters.add(change.nodeId());
+            }
+        }
+        for (Member learner : learners) {
+            if (!voters.contains(learner.id())) continue;
+            LOG.atWarn().addKeyValue("member-id", Member.hex(learner.id())).addKeyValue("snapshot-index", at.index())
+                    .log("the database has a member as learner that is a voter by the log; it is one from now on");
+            membership.promote(learner.id());
+            backend.maintained();
+        }
+    }
+}

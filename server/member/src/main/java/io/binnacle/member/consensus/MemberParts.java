@@ -1,0 +1,14 @@
+package io.binnacle.member.consensus;
+
+import io.binnacle.backend.Backend;
+import io.binnacle.io.Agent;
+import io.binnacle.io.Clock;
+import io.binnacle.member.apply.MemberCounts;
+import io.binnacle.member.apply.Quota;
+import io.binnacle.member.apply.SlowRequests;
+import io.binnacle.wal.SegmentPipeline;
+
+/** What {@link MemberStart} has put together for {@link LocalMember}. */
+record MemberParts(Clock clock, Backend backend, Quota quota, ApplyLoop apply, LogWriter logWriter, Consensus consensus,
+        Snapshots snapshots, Transport transport, SelfRemoval selfRemoval, Agent compactor, SegmentPipeline segmentPipeline,
+        LogPurge purge, MemberCounts counts, SlowRequests slow, SnapshotInstall install) {}

@@ -1,0 +1,363 @@
+package io.binnacle.member.consensus;
+
+import io.binnacle.api.etcdserverpb.Metadata;
+import io.binnacle.api.raftpb.Entry;
+import io.binnacle.api.raftpb.HardState;
+import io.binnacle.api.raftpb.WalSnapshot;
+import io.binnacle.backend.Backend;
+import io.binnacle.backend.BoltBackend;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
+import io.binnacle.base.command.HumanBytes;
+import io.binnacle.bolt.BoltException;
+import io.binnacle.io.Clock;
+import io.binnacle.io.Disk;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.apply.MemberCounts;
+import io.binnacle.member.apply.Membership;
+import io.binnacle.member.apply.Quota;
+import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.apply.SlowRequests;
+import io.binnacle.mvcc.StoredKeys;
+import io.binnacle.raft.MemoryStorage;
+import io.binnacle.raft.Peer;
+import io.binnacle.raft.RaftConfig;
+import io.binnacle.raft.RaftLimits;
+import io.binnacle.raft.RaftOptions;
+import io.binnacle.raft.Snapshot;
+import io.binnacle.raft.SnapshotMeta;
+import io.binnacle.raft.core.RaftNode;
+import io.binnacle.wal.SnapFiles;
+import io.binnacle.wal.Wal;
+import io.binnacle.wal.WalContents;
+import io.binnacle.wal.WalException;
+import io.binnacle.wal.WalReading;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Puts a member together from its directory, or makes one in an empty directory. The order: database, then log, then
+ * what the database says, then the core.
+ */
+public final class MemberStart {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MemberStart.class);
+
+    private static final WalSnapshot NO_SNAPSHOT = new WalSnapshot(0, 0, null);
+
+    private final MemberSetup setup;
+    private final MemberWorld world;
+    private final Disk disk;
+    private final Clock clock;
+    private final DataDirectory directory;
+    private final ClusterBootstrap bootstrap;
+    private @Nullable Wal wal;
+
+    /** For a member of this setup in this world. */
+    public MemberStart(MemberSetup setup, MemberWorld world) {
+        this.setup = setup;
+        this.world = world;
+        this.disk = world.disk();
+        this.clock = world.clock();
+        this.directory = new DataDirectory(disk, setup.dataDir(), setup.walDir());
+        this.bootstrap = new ClusterBootstrap(setup, world.remote());
+    }
+
+    /**
+     * The log as found or made, with the ids that it carries.
+     *
+     * @param founders the members that are put into an empty log; none into one that is not empty or is filled by others
+     * @param known members of a cluster that is joined
+     */
+    private record OpenLog(Wal wal, WalSnapshot at, long memberId, long clusterId, List<Member> founders, List<Member> known) {
+
+        boolean founded() {
+            return !founders.isEmpty();
+        }
+    }
+
+    /**
+     * Makes the member; its agents do not run yet.
+     *
+     * @throws StartError if configuration and directory do not allow it
+     * @throws IOException if the disk fails
+     */
+    public LocalMember start() throws StartError, IOException {
+        boolean hasLog = directory.hasLog();
+        ClusterBootstrap.Decision decision = hasLog ? null : bootstrap.decide(); // before anything is written
+        directory.prepare();
+        boolean hadDatabase = disk.exists(directory.db());
+        Backend backend = openDatabase(); // its lock guards the directory: nothing else in there is read or changed before
+        boolean done = false;
+        try {
+            directory.clean();
+            WalSnapshot at = hasLog ? WalReading.newestSnapshot(disk, directory.wal()) : NO_SNAPSHOT;
+            bringUpTo(at, backend);
+            checkStorageVersion(backend, hadDatabase);
+            OpenLog log = decision == null ? openLog(at, backend) : newLog(decision, backend);
+            LocalMember member = assemble(backend, log);
+            done = true;
+            return member;
+        } finally {
+            if (!done) {
+                closeQuietly("log", wal);
+                closeQuietly("database", backend);
+            }
+        }
+    }
+
+    /** A database that is older than the snapshot gives way to the one that came with it. */
+    private void bringUpTo(WalSnapshot at, Backend backend) throws StartError, IOException {
+        if (backend.consistentIndex() >= at.index()) return;
+        var received = directory.receivedDb(at.index());
+        if (!disk.exists(received)) {
+            throw new StartError("failed to find database snapshot file (snap: snapshot file doesn't exist)");
+        }
+        LOG.atInfo().addKeyValue("snapshot-index", at.index()).log("Recovering from snapshot backend");
+        backend.replace(received);
+        if (backend.consistentIndex() != 0 && backend.consistentIndex() < at.index()) {
+            throw new StartError("database file (" + directory.db() + " index " + backend.consistentIndex()
+                    + ") does not match with snapshot (index " + at.index() + ")");
+        }
+    }
+
+    private Backend openDatabase() throws StartError, IOException {
+        long began = clock.nanoTime();
+        try {
+            Backend backend = BoltBackend.open(disk, directory.db(), world.backend(), clock,
+                    () -> LOG.atInfo().addKeyValue("path", directory.db().toString())
+                            .addKeyValue("took", TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - began) / 1000.0 + "s")
+                            .log("db file is flocked by another process, or taking too long"));
+            LOG.atInfo().addKeyValue("path", directory.db().toString())
+                    .addKeyValue("took", TimeUnit.NANOSECONDS.toMicros(clock.nanoTime() - began) / 1000.0 + "ms").log("opened backend db");
+            LOG.atInfo().addKeyValue("index", backend.consistentIndex()).log("restore consistentIndex");
+            return backend;
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new StartError("interrupted while another process holds " + directory.db(), interrupted);
+        } catch (BoltException unusable) {
+            throw StartError.database(directory.db(), unusable);
+        }
+    }
+
+    private static void checkStorageVersion(Backend backend, boolean hadDatabase) throws StartError {
+        SemVer stored = StorageVersion.of(backend);
+        if (hadDatabase && stored != null && SemVer.SERVER.isBelow(stored)) {
+            throw new StartError("Failed to validate schema: version \"" + stored + "\" is not supported, this member is "
+                    + SemVer.SERVER);
+        }
+    }
+
+    private OpenLog openLog(WalSnapshot at, Backend backend) throws StartError, IOException {
+        Wal wal = openLog(at, backend.consistentIndex());
+        Metadata metadata = metadataOf(wal.contents());
+        boolean empty = at.index() == 0 && wal.contents().entries().isEmpty() && wal.contents().state() == null
+                && backend.consistentIndex() == 0;
+        if (!empty) {
+            long size = backend.sizeBytes();
+            long used = backend.sizeInUseBytes();
+            LOG.atInfo().addKeyValue("backend-size-bytes", size).addKeyValue("backend-size", HumanBytes.format(size))
+                    .addKeyValue("backend-size-in-use-bytes", used).addKeyValue("backend-size-in-use", HumanBytes.format(used))
+                    .log("recovered v3 backend");
+            HardState state = wal.contents().state();
+            LOG.atInfo().addKeyValue("cluster-id", Member.hex(metadata.getClusterID()))
+                    .addKeyValue("local-member-id", Member.hex(metadata.getNodeID()))
+                    .addKeyValue("commit-index", state == null ? 0 : state.commit()).log("restarting local member");
+            return new OpenLog(wal, at, metadata.getNodeID(), metadata.getClusterID(), List.of(), List.of());
+        }
+        ClusterBootstrap.Decision again = setup.joinsExisting() ? bootstrap.decide() : bootstrap.founders();
+        checkSame(metadata, again);
+        logStarting(again);
+        return new OpenLog(wal, at, metadata.getNodeID(), metadata.getClusterID(), again.founders(), again.known());
+    }
+
+    private static void logStarting(ClusterBootstrap.Decision ids) {
+        LOG.atInfo().addKeyValue("local-member-id", Member.hex(ids.memberId())).addKeyValue("cluster-id", Member.hex(ids.clusterId()))
+                .log("starting local member");
+    }
+
+    private Wal opened(Wal log) {
+        wal = log;
+        return log;
+    }
+
+    /** Entries that the database has and the log has not could never be written again under their numbers. */
+    private Wal openLog(WalSnapshot at, long consistentIndex) throws StartError, IOException {
+        try {
+            return opened(Wal.open(disk, directory.wal(), at, consistentIndex, world.log()));
+        } catch (WalException refused) {
+            if (refused.kind() != WalException.Kind.ENTRIES_MISSING) throw refused;
+            if (setup.forceNewCluster()) { // in etcd's words, which its tools and people's alerts look for
+                LOG.atError().addKeyValue("adjusted-commit-index", consistentIndex)
+                        .log("adjusted commit index is ahead of the last WAL entry");
+            }
+            throw new StartError(refused.getMessage() + "; the database " + directory.db() + " holds entries up to " + consistentIndex
+                    + ": a part of the log is missing, as in a copy of a running member. Replace this member; or, if etcd ran here last and the"
+                    + " other members are well, start etcd here once, which heals it; or " + wayOut(), refused);
+        }
+    }
+
+    /** Of a database that is left alone. */
+    private String wayOut() {
+        return "found a new cluster with what is in the database: etcdutl snapshot restore --skip-hash-check --data-dir NEW_DIRECTORY "
+                + directory.db() + ", and the --name, --initial-cluster and --initial-advertise-peer-urls that it will be started with";
+    }
+
+    /**
+     * A log without a single entry is that of a member which ended before its first entry was durable. It can have promised
+     * nothing, so it founds or joins its cluster again, under the ids that the log carries.
+     */
+    private void checkSame(Metadata metadata, ClusterBootstrap.Decision configured) throws StartError {
+        if (configured.memberId() == metadata.getNodeID() && configured.clusterId() == metadata.getClusterID()) return;
+        throw new StartError("the log in " + directory.wal() + " was begun by member " + Member.hex(metadata.getNodeID())
+                + " of cluster " + Member.hex(metadata.getClusterID()) + " and holds no entry, but the configuration "
+                + (configured.founds() ? "founds" : "joins as") + " member "
+                + Member.hex(configured.memberId()) + " of cluster " + Member.hex(configured.clusterId())
+                + ": start with the configuration of the first start, or with an empty directory");
+    }
+
+    private static Metadata metadataOf(WalContents contents) throws StartError {
+        try {
+            return Metadata.parseFrom(Check.present(contents.metadata()).asByteBuffer());
+        } catch (com.google.protobuf.InvalidProtocolBufferException malformed) {
+            throw new StartError("the log's metadata record does not parse: " + malformed.getMessage(), malformed);
+        }
+    }
+
+    /** Makes the log of a new member. */
+    private OpenLog newLog(ClusterBootstrap.Decision decision, Backend backend) throws StartError, IOException {
+        if (backend.consistentIndex() > 0) {
+            throw new StartError("the database " + directory.db() + " holds entries up to "
+                    + backend.consistentIndex() + " but there is no log in " + directory.wal()
+                    + ": restore the log, or " + wayOut());
+        }
+        Metadata ids = Metadata.newBuilder().setNodeID(decision.memberId()).setClusterID(decision.clusterId()).build();
+        Wal wal = opened(Wal.create(disk, directory.wal(), Bytes.of(ids.toByteArray()), world.log()));
+        logStarting(decision);
+        return new OpenLog(wal, NO_SNAPSHOT, decision.memberId(), decision.clusterId(), decision.founders(), decision.known());
+    }
+
+    private LocalMember assemble(Backend backend, OpenLog log) throws IOException {
+        MemberCounts counts = new MemberCounts();
+        SlowRequests slow = new SlowRequests(counts);
+        Replica replica = Replica.restore(backend, setup, StoredKeys.read(backend, world.readAhead(), world.limits().store()), counts,
+                world.limits().store());
+        LostPromotions.makeGood(replica.membership(), backend, log.at(), log.wal().contents().entries());
+        Membership.State members = replica.membership().state();
+        if (backend.appliedIndex() == 0) backend.entryApplied(0, 0);
+        LOG.atInfo().addKeyValue("current-rev", replica.store().revision()).log("kvstore restored");
+
+        Quota quota = new Quota(backend, setup.quotaBytes());
+        PendingCalls pending = new PendingCalls();
+        SnapFiles snapFiles = new SnapFiles(disk, directory.snap());
+        LogWriter logWriter = new LogWriter(log.wal(), snapFiles, log.at().index(), counts, clock, world.limits().logBatches());
+        Fetching fetching = new Fetching(logWriter);
+        MemoryStorage memory = storage(members, log, backend, fetching);
+        // What the database holds is not delivered again, as far as the log knows it to be committed.
+        long applied = Math.max(log.at().index(),
+                Math.min(backend.consistentIndex(), memory.initialState().hardState().commit()));
+        SnapshotInstall install = new SnapshotInstall(backend, directory, setup, world, counts);
+        RequestEnds ends = new RequestEnds(counts, slow, setup.requestTimeoutNanos());
+        ApplyLoop apply = new ApplyLoop(backend, replica, quota, setup.learnersMax(), install, pending, ends, clock, applied,
+                applied == 0 ? 0 : memory.term(applied));
+        Snapshots snapshots = new Snapshots(backend, logWriter, world.coreWaker(), setup.snapshotCount(), log.at().index());
+        if (isLeavingItsRelease(members, backend)) snapshots.force();
+
+        RaftNode raft = new RaftNode(
+                new RaftConfig(log.memberId(), applied, setup.electionTicks(), 1, RaftLimits.etcd(),
+                        RaftOptions.production(setup.preVote())),
+                memory, world.random(), world.raftLogger());
+        if (log.founded()) raft.bootstrap(log.founders().stream().map(each -> new Peer(each.id(), each.toJson())).toList());
+        Transport transport = world.transports().open(log.memberId(), log.clusterId());
+        SelfRemoval selfRemoval = new SelfRemoval(log.memberId(), clock);
+        PeerInbox fromPeers = new PeerInbox(log.memberId(), id -> apply.published().membership().removed().contains(id),
+                world.coreWaker(), selfRemoval::refused, install);
+        transport.connect(fromPeers);
+        List<Member> known = new ArrayList<>(log.known());
+        known.addAll(log.founders());
+        known.addAll(members.members().isEmpty() ? StartState.named(log.wal().contents().entries()) : members.members());
+        Peers peers = new Peers(log.memberId(), transport, known);
+        Consensus consensus = new Consensus(raft, memory, logWriter, apply, pending, fromPeers, peers, transport, clock,
+                world.coreWaker(), setup, ends, world.limits());
+        fetching.consensus = consensus;
+        MemberParts parts = new MemberParts(clock, backend, quota, apply, logWriter, consensus, snapshots, transport,
+                selfRemoval, new ReplicaCompactor(apply, clock, world.coreWaker()), log.wal().pipeline(),
+                new LogPurge(clock, directory.wal(), disk, snapFiles, setup.snapshotsMax(), setup.walsMax()), counts, slow, install);
+        LocalMember member = new LocalMember(log.memberId(), log.clusterId(), setup, parts, world.coreWaker(), clock.wallMillis(),
+                world.meanwhile());
+        if (!log.founded()) campaignAtOnce(raft); // a founder first applies its own addition
+        return member;
+    }
+
+    /** An older release is to take the directory over: the snapshot that it needs was perhaps not written before this member ended. */
+    private static boolean isLeavingItsRelease(Membership.State members, Backend backend) {
+        SemVer stored = StorageVersion.of(backend);
+        return stored != null && members.clusterVersion() != null && members.clusterVersion().isBelow(stored);
+    }
+
+    private MemoryStorage storage(Membership.State members, OpenLog log, Backend backend, Fetching fetching)
+            throws IOException {
+        WalContents contents = log.wal().contents();
+        MemoryStorage storage = new MemoryStorage(Integer.MAX_VALUE, setup.logBytesMax(), fetching);
+        HardState saved = contents.state();
+        List<Entry> entries = contents.entries();
+        long commit = saved == null ? 0 : saved.commit();
+        if (setup.forceNewCluster() && !log.founded()) {
+            ForcedCluster forced = ForcedCluster.of(log.memberId(), log.clusterId(), log.at(), contents, backend.consistentIndex());
+            log.wal().append(null, forced.added());
+            log.wal().flush();
+            entries = forced.entries();
+            commit = forced.commit();
+        }
+        SnapshotMeta meta = new SnapshotMeta(StartState.confStateOf(members), log.at().index(), log.at().term());
+        storage.applySnapshot(new Snapshot(meta, null));
+        storage.append(LogWriter.entriesOf(entries));
+        // What the database holds was committed, even if the log has not heard of it: a commit index alone is not synced. Without this a
+        // leader that needs another's word for it could not help that one with a snapshot, since the database is ahead of what it may name.
+        long held = backend.consistentIndex();
+        if (held > commit && held <= storage.lastIndex() && storage.term(held) == backend.consistentTerm()) {
+            commit = held;
+            // With the next sync: a snapshot above the commit index that the log knows would not count.
+            if (saved != null) log.wal().append(new HardState(saved.term(), saved.vote(), commit), List.of());
+        }
+        if (saved != null) storage.setHardState(new io.binnacle.raft.HardState(saved.term(), saved.vote(), commit));
+        return storage;
+    }
+
+    /** The only voter need not wait for anybody's silence. */
+    private static void campaignAtOnce(RaftNode raft) {
+        List<Long> voters = raft.confState().voters();
+        if (voters.size() == 1 && voters.getFirst() == raft.id()) raft.campaign();
+    }
+
+    /** Reads entries back through the log writer; where nothing can be asked, the core asks again. */
+    private static final class Fetching implements MemoryStorage.Fetcher {
+        private final LogWriter logWriter;
+        private @Nullable Consensus consensus;
+
+        Fetching(LogWriter logWriter) {
+            this.logWriter = logWriter;
+        }
+
+        @Override
+        public void fetch(long low, long high, long maxBytes) {
+            Consensus to = Check.present(consensus);
+            if (!logWriter.offer(new LogWriter.ReadTask(low, high, maxBytes, entries -> to.fetched(low, entries)))) {
+                to.notFetched(low);
+            }
+        }
+    }
+
+    private static void closeQuietly(String what, @Nullable AutoCloseable opened) {
+        try {
+            if (opened != null) opened.close();
+        } catch (Exception failed) {
+            LOG.atWarn().addKeyValue("error", String.valueOf(failed.getMessage())).log("closing the " + what + " failed");
+        }
+    }
+}

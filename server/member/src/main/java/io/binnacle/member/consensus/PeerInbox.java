@@ -1,0 +1,126 @@
+package io.binnacle.member.consensus;
+
+import io.binnacle.io.Waker;
+import io.binnacle.raft.Message;
+import io.binnacle.raft.MessageType;
+import java.nio.file.Path;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongPredicate;
+import org.jctools.queues.varhandle.MpscVarHandleArrayQueue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What other members have sent and the transport has to report, until the consensus agent takes it. Proposals of others wait apart,
+ * so that no number of them keeps a heartbeat waiting; each queue is bounded, and so are the bytes of both together.
+ */
+final class PeerInbox implements TransportInbox {
+
+    /** How the sending of a snapshot ended. */
+    record SnapshotReport(long to, boolean delivered) {}
+
+    private static final int MESSAGES_MAX = 4096;
+    private static final int PROPOSALS_MAX = 4096;
+    /** Data of entries that may wait; one message always may. */
+    private static final long BYTES_MAX = 64L << 20;
+
+    private final long self;
+    private final LongPredicate removed;
+    private final Waker waker;
+    private final Runnable selfRemoved;
+    private final SnapshotInstall install;
+    private final Queue<Message> messages = new MpscVarHandleArrayQueue<>(MESSAGES_MAX);
+    private final Queue<Message> proposals = new MpscVarHandleArrayQueue<>(PROPOSALS_MAX);
+    /** One for each transfer, of which there are few; none may be lost, since the core waits for it. */
+    private final Queue<SnapshotReport> snapshots = new ConcurrentLinkedQueue<>();
+    private final Set<Long> unreachable = ConcurrentHashMap.newKeySet(); // at most one for each member
+    private final AtomicLong bytes = new AtomicLong();
+
+    /**
+     * The inbox of one member.
+     *
+     * @param removed whether an id was removed from the cluster
+     * @param waker wakes the consensus agent
+     * @param selfRemoved called when another member says that this one was removed
+     * @param install hears of databases that come
+     */
+    PeerInbox(long self, LongPredicate removed, Waker waker, Runnable selfRemoved, SnapshotInstall install) {
+        this.self = self;
+        this.removed = removed;
+        this.waker = waker;
+        this.selfRemoved = selfRemoved;
+        this.install = install;
+    }
+
+    @Override
+    public boolean received(Message message) {
+        if (message.to() != self || removed.test(message.from())) return false;
+        long size = message.entries().dataBytes();
+        if (bytes.addAndGet(size) > BYTES_MAX && bytes.get() != size) {
+            bytes.addAndGet(-size);
+            return false;
+        }
+        boolean taken = (message.type() == MessageType.PROP ? proposals : messages).offer(message);
+        if (!taken) bytes.addAndGet(-size);
+        waker.wake();
+        return taken;
+    }
+
+    @Override
+    public void arrived(long index, Path file) {
+        install.arrived(index, file);
+    }
+
+    @Override
+    public void unreachable(long id) {
+        if (unreachable.add(id)) waker.wake();
+    }
+
+    @Override
+    public void snapshotSent(long id, boolean delivered) {
+        snapshots.add(new SnapshotReport(id, delivered));
+        waker.wake();
+    }
+
+    @Override
+    public boolean removed(long id) {
+        return removed.test(id);
+    }
+
+    @Override
+    public void refusedAsRemoved() {
+        selfRemoved.run();
+    }
+
+    // The consensus agent.
+
+    /** The next message that is not a proposal, null if none waits. */
+    @Nullable Message nextMessage() {
+        return taken(messages.poll());
+    }
+
+    /** The next proposal of another member, null if none waits. */
+    @Nullable Message nextProposal() {
+        return taken(proposals.poll());
+    }
+
+    @Nullable SnapshotReport nextSnapshotReport() {
+        return snapshots.poll();
+    }
+
+    /** A member that could not be reached lately, 0 if there is none. */
+    long nextUnreachable() {
+        if (unreachable.isEmpty()) return 0;
+        Long id = unreachable.iterator().next();
+        unreachable.remove(id);
+        return id;
+    }
+
+    private @Nullable Message taken(@Nullable Message message) {
+        if (message != null) bytes.addAndGet(-message.entries().dataBytes());
+        return message;
+    }
+}

@@ -1,0 +1,63 @@
+package io.binnacle.member.consensus;
+
+import io.binnacle.backend.Backend;
+import io.binnacle.base.command.GoDuration;
+import io.binnacle.base.command.HumanBytes;
+import io.binnacle.member.apply.Alarms;
+import io.binnacle.member.apply.AuthStore;
+import io.binnacle.member.apply.Leases;
+import io.binnacle.member.apply.MemberCounts;
+import io.binnacle.member.apply.Membership;
+import io.binnacle.mvcc.CompactionEnd;
+import io.binnacle.mvcc.MvccConfig;
+import io.binnacle.mvcc.MvccStore;
+import io.binnacle.mvcc.StoreLimits;
+import io.binnacle.mvcc.StoredKeys;
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The replicated state, as one database holds it: a received database makes a new one. The apply agent changes it; what other
+ * threads may do with a part is said there.
+ */
+public record Replica(MvccStore store, Leases leases, AuthStore auth, Alarms alarms, Membership membership) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
+
+    /**
+     * Reads what is not known yet of it from the database. For a caller that is the only user of the backend at the
+     * moment. What it does is counted in {@code counts}, which goes on from one replica to the next.
+     *
+     * @param keys those of this database
+     * @throws IOException if a record cannot be read
+     */
+    static Replica restore(Backend backend, MemberSetup setup, StoredKeys keys, MemberCounts counts,
+            StoreLimits limits) throws IOException {
+        Leases leases = Leases.restore(backend, leaseTtlSecondsMin(setup), counts); // before the keys, which attach themselves
+        MvccConfig config = new MvccConfig(setup.compactionBatch(), setup.compactionPauseNanos(), counts.store, end -> log(end, backend))
+                .with(limits);
+        MvccStore store = MvccStore.restore(backend, config,
+                (key, lease) -> leases.attach(lease, key), keys);
+        return new Replica(store, leases, AuthStore.restore(backend), Alarms.restore(backend, counts), Membership.restore(backend));
+    }
+
+    private static void log(CompactionEnd end, Backend backend) {
+        long size = backend.sizeBytes();
+        long used = backend.sizeInUseBytes();
+        LOG.atInfo().addKeyValue("compact-revision", end.revision()).addKeyValue("took", GoDuration.format(end.nanos()))
+                .addKeyValue("number-of-keys-compacted", end.deleted()).addKeyValue("hash", Integer.toUnsignedLong(end.hash()))
+                .addKeyValue("current-db-size-bytes", size).addKeyValue("current-db-size", HumanBytes.format(size))
+                .addKeyValue("current-db-size-in-use-bytes", used).addKeyValue("current-db-size-in-use", HumanBytes.format(used))
+                .log("finished scheduled compaction");
+        if (!end.hashKept()) return;
+        LOG.atInfo().addKeyValue("hash", Integer.toUnsignedLong(end.hash())).addKeyValue("revision", end.revision())
+                .addKeyValue("compact-revision", end.previousRevision()).log("storing new hash");
+    }
+
+    private static long leaseTtlSecondsMin(MemberSetup setup) {
+        long nanos = setup.electionNanos() * 3 / 2;
+        return (nanos + TimeUnit.SECONDS.toNanos(1) - 1) / TimeUnit.SECONDS.toNanos(1);
+    }
+}

@@ -1,0 +1,93 @@
+package io.binnacle.member.consensus;
+
+import io.binnacle.backend.Backend;
+import io.binnacle.backend.Checkpoint;
+import io.binnacle.base.Bytes;
+import io.binnacle.io.Waker;
+import io.binnacle.raft.ConfState;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides when a snapshot is due and carries it through: first the database is made durable at exactly this entry, then
+ * the log writer writes file and record (durability rule 4). A part of the apply agent.
+ */
+final class Snapshots {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Snapshots.class);
+
+    private final Backend backend;
+    private final LogWriter logWriter;
+    private final Waker waker;
+    private final long everyEntries;
+    private long lastIndex;
+    private boolean forced;
+    private volatile boolean underWay;
+    /** The last one came to nothing: the next turn takes one. */
+    private volatile boolean missed;
+
+    /** The last one was taken at {@code lastIndex}. */
+    Snapshots(Backend backend, LogWriter logWriter, Waker waker, long everyEntries, long lastIndex) {
+        this.backend = backend;
+        this.logWriter = logWriter;
+        this.waker = waker;
+        this.everyEntries = everyEntries;
+        this.lastIndex = lastIndex;
+    }
+
+    /** The next turn takes one, however few entries there are. */
+    void force() {
+        forced = true;
+    }
+
+    /** There is one at this index, which came from another member. */
+    void taken(long index) {
+        lastIndex = index;
+        forced = false;
+        missed = false;
+    }
+
+    /** Whether one is still to be written. */
+    boolean pending() {
+        return forced || missed || underWay;
+    }
+
+    /** Called after a batch; nothing has been written since its last entry. */
+    void maybeTrigger(ApplyLoop.Position at) {
+        long appliedIndex = at.index();
+        boolean due = forced || missed || appliedIndex - lastIndex > everyEntries;
+        if (!due || underWay || (appliedIndex == lastIndex && !missed)) return;
+        LOG.atInfo().addKeyValue("local-member-applied-index", appliedIndex)
+                .addKeyValue("local-member-snapshot-index", lastIndex)
+                .addKeyValue("local-member-snapshot-count", everyEntries)
+                .log("triggering snapshot");
+        forced = false;
+        missed = false;
+        underWay = true;
+        lastIndex = appliedIndex;
+        Bytes data = StartState.document(at.members());
+        Checkpoint checkpoint = backend.checkpoint();
+        checkpoint.onSettled(() -> {
+            boolean ready = checkpoint.state() == Checkpoint.State.READY;
+            checkpoint.close();
+            if (ready) handOver(at, data);
+            else miss();
+        });
+    }
+
+    private void handOver(ApplyLoop.Position at, Bytes data) {
+        ConfState conf = StartState.confStateOf(at.members());
+        boolean taken = logWriter.offer(new LogWriter.SnapshotTask(at.index(), at.term(), conf, data, () -> {
+            underWay = false;
+            LOG.atInfo().addKeyValue("snapshot-index", at.index()).log("saved snapshot to disk");
+        }));
+        if (!taken) miss();
+        waker.wake();
+    }
+
+    /** Any agent. */
+    private void miss() {
+        missed = true;
+        underWay = false;
+    }
+}

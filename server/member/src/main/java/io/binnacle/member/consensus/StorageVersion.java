@@ -1,0 +1,38 @@
+package io.binnacle.member.consensus;
+
+import io.binnacle.backend.Backend;
+import io.binnacle.backend.BackendView;
+import io.binnacle.backend.Bucket;
+import io.binnacle.base.Bytes;
+import io.binnacle.member.apply.SemVer;
+import org.jspecify.annotations.Nullable;
+
+/** The version of the database's layout, as the database says it. */
+public final class StorageVersion {
+
+    private static final Bytes KEY = Bytes.utf8("storageVersion");
+
+    private StorageVersion() {}
+
+    /** What the database says, null if nothing. Apply agent, or before it runs. */
+    public static @Nullable SemVer of(Backend backend) {
+        BackendView view = backend.view();
+        try {
+            return of(view);
+        } finally {
+            view.release();
+        }
+    }
+
+    /** The same, from a view that is held. */
+    static @Nullable SemVer of(BackendView view) {
+        Bytes text = view.get(Bucket.META, KEY);
+        return text == null ? null : SemVer.parse(text.toUtf8());
+    }
+
+    /** Sets it. Apply agent only, between entries. */
+    public static void set(Backend backend, SemVer version) {
+        backend.put(Bucket.META, KEY, Bytes.utf8(version.minorOnly().toString()));
+        backend.maintained();
+    }
+}

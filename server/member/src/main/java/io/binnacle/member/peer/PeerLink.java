@@ -1,0 +1,281 @@
+package io.binnacle.member.peer;
+
+import io.binnacle.io.Clock;
+import io.binnacle.io.Offload;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.consensus.SnapshotSource;
+import io.binnacle.member.consensus.TransportInbox;
+import io.binnacle.raft.Message;
+import io.binnacle.raft.MessageType;
+import io.binnacle.rpc.HttpClient;
+import io.binnacle.rpc.HttpExchange;
+import io.binnacle.rpc.HttpTarget;
+import io.binnacle.rpc.Loop;
+import io.binnacle.rpc.Metadata;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * All that connects this member with one other. What dials belongs to one loop; {@link #send} and {@link #flush} are the consensus
+ * agent's.
+ */
+final class PeerLink {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PeerLink.class);
+    private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(1); // between log lines about dropped messages
+
+    private final long id;
+    private final Surroundings around;
+    private final Loop loop;
+    private final UrlChoice urls;
+    private final PeerStatus status;
+    private final Pipeline pipeline = new Pipeline(this);
+    private final AtomicReference<@Nullable StreamWriter> appendWriter = new AtomicReference<>();
+    private final AtomicReference<@Nullable StreamWriter> messageWriter = new AtomicReference<>();
+    private final List<StreamReader> readers;
+    private final List<Prober> probers;
+    private @Nullable SnapshotPost snapshot; // under way
+    private volatile boolean stopped;
+    private volatile long quietUntilNanos;
+
+    /**
+     * A link to a member.
+     *
+     * @param full whether it is a member of the cluster; else one that is only answered, since it is not known here yet
+     */
+    PeerLink(long id, List<String> urls, Loop loop, Surroundings around, boolean full) {
+        this.id = id;
+        this.around = around;
+        this.loop = loop;
+        this.urls = new UrlChoice(urls);
+        this.status = new PeerStatus(id, around.clock(), around.events());
+        this.readers = full ? List.of(new StreamReader(this, StreamKind.APPEND), new StreamReader(this, StreamKind.MESSAGE))
+                : List.of();
+        this.probers = full ? List.of(new Prober(this, "ROUND_TRIPPER_RAFT_MESSAGE"), new Prober(this, "ROUND_TRIPPER_SNAPSHOT"))
+                : List.of();
+        this.quietUntilNanos = around.clock().nanoTime();
+    }
+
+    // What the parts work with.
+
+    long id() {
+        return id;
+    }
+
+    Loop loop() {
+        return loop;
+    }
+
+    LocalPeer self() {
+        return around.self();
+    }
+
+    HttpClient http() {
+        return around.http();
+    }
+
+    Clock clock() {
+        return around.clock();
+    }
+
+    Offload offload() {
+        return around.offload();
+    }
+
+    PeerEvents events() {
+        return around.events();
+    }
+
+    PeerLimits limits() {
+        return around.limits();
+    }
+
+    TransportInbox inbox() {
+        return around.incoming().inbox();
+    }
+
+    UrlChoice urls() {
+        return urls;
+    }
+
+    PeerStatus status() {
+        return status;
+    }
+
+    // The consensus agent's.
+
+    void start() {
+        LOG.atInfo().addKeyValue("remote-peer-id", Member.hex(id)).log("starting remote peer");
+        loop.execute(() -> {
+            if (stopped) return;
+            pipeline.start();
+            for (StreamKind _ : StreamKind.values()) { // they write once the other member has connected
+                LOG.atInfo().addKeyValue("local-member-id", self().hexId()).addKeyValue("remote-peer-id", Member.hex(id))
+                        .log("started stream writer with remote peer");
+            }
+            readers.forEach(StreamReader::start);
+            probers.forEach(Prober::start);
+        });
+        LOG.atInfo().addKeyValue("remote-peer-id", Member.hex(id)).log("started remote peer");
+    }
+
+    void update(List<String> peerUrls) {
+        loop.execute(() -> urls.replace(peerUrls));
+    }
+
+    void stop() {
+        LOG.atInfo().addKeyValue("remote-peer-id", Member.hex(id)).log("stopping remote peer");
+        stopped = true;
+        for (StreamKind kind : StreamKind.values()) {
+            StreamWriter writer = slot(kind).getAndSet(null);
+            if (writer != null) writer.close(false);
+        }
+        loop.execute(() -> {
+            pipeline.stop();
+            readers.forEach(StreamReader::stop);
+            probers.forEach(Prober::stop);
+            if (snapshot != null) snapshot.stop();
+            if (status.active()) around.events().active(id, false);
+            LOG.atInfo().addKeyValue("remote-peer-id", Member.hex(id)).log("stopped remote peer");
+        });
+    }
+
+    /** Gives a message to the best channel there is: its own stream, the stream of all messages, single posts. */
+    void send(Message message) {
+        StreamWriter writer = message.type() == MessageType.APP ? writer(StreamKind.APPEND) : null;
+        if (writer == null && message.type() != MessageType.SNAP) writer = writer(StreamKind.MESSAGE);
+        if (writer == null ? pipeline.offer(message) : writer.offer(message)) return;
+        if (mayLog()) {
+            LOG.atWarn().addKeyValue("message-type", message.type().label()).addKeyValue("local-member-id", self().hexId())
+                    .addKeyValue("from", Member.hex(message.from())).addKeyValue("remote-peer-id", Member.hex(id))
+                    .addKeyValue("remote-peer-name", writer == null ? "pipeline" : "stream")
+                    .addKeyValue("remote-peer-active", status.active())
+                    .log("dropped internal Raft message since sending buffer is full");
+        }
+        dropped(message);
+    }
+
+    /** The stream that the other member has dialled; null while there is none. Any thread. */
+    @Nullable StreamWriter writer(StreamKind kind) {
+        return slot(kind).get();
+    }
+
+    private AtomicReference<@Nullable StreamWriter> slot(StreamKind kind) {
+        return switch (kind) {
+            case APPEND -> appendWriter;
+            case MESSAGE -> messageWriter;
+        };
+    }
+
+    /** Has what was given sent. */
+    void flush() {
+        StreamWriter appends = appendWriter.get();
+        if (appends != null) appends.wake();
+        StreamWriter messages = messageWriter.get();
+        if (messages != null) messages.wake();
+        pipeline.wake();
+    }
+
+    void sendSnapshot(Message message, SnapshotSource database) {
+        loop.execute(() -> {
+            if (stopped || snapshot != null) { // the core sends one at a time; another is refused and repeated
+                around.offload().run(database::close);
+                inbox().snapshotSent(id, false);
+                return;
+            }
+            snapshot = new SnapshotPost(this, message, database);
+            snapshot.start();
+        });
+    }
+
+    // From the parts.
+
+    void snapshotOver(SnapshotPost which) {
+        if (snapshot == which) snapshot = null;
+    }
+
+    /** The other member has dialled a stream: write into it from now on. On the exchange's loop. */
+    void attach(StreamKind kind, HttpExchange exchange, Metadata headers) {
+        StreamWriter next = new StreamWriter(this, kind, exchange);
+        next.start(headers);
+        status.activate();
+        LOG.atInfo().addKeyValue("from", self().hexId()).addKeyValue("to", Member.hex(id))
+                .addKeyValue("stream-type", kind.label()).log("set message encoder");
+        StreamWriter before = slot(kind).getAndSet(next);
+        if (before != null) before.close(true);
+        LOG.atInfo().addKeyValue("stream-writer-type", kind.label()).addKeyValue("local-member-id", self().hexId())
+                .addKeyValue("remote-peer-id", Member.hex(id)).log("established TCP streaming connection with remote peer");
+        if (stopped && slot(kind).compareAndSet(next, null)) next.close(false);
+    }
+
+    void detached(StreamKind kind, StreamWriter writer) {
+        slot(kind).compareAndSet(writer, null);
+    }
+
+    void sent(long bytes) {
+        around.events().sent(id, bytes);
+    }
+
+    /** A message came on a stream of the other member. */
+    void received(Message message, long bytes) {
+        around.events().received(message.from(), bytes);
+        if (RaftMessages.isLinkHeartbeat(message)) return;
+        if (around.incoming().take(message) != Incoming.Verdict.FULL) return;
+        around.events().receiveFailed(Member.hex(id));
+        if (!mayLog()) return;
+        LOG.atWarn().addKeyValue("message-type", message.type().label()).addKeyValue("local-member-id", self().hexId())
+                .addKeyValue("from", Member.hex(message.from())).addKeyValue("remote-peer-id", Member.hex(message.to()))
+                .addKeyValue("remote-peer-active", status.active())
+                .log("dropped internal Raft message since receiving buffer is full (overloaded network)");
+    }
+
+    /** A message will not arrive. */
+    void dropped(Message message) {
+        around.events().sendFailed(id);
+        unreachable();
+        if (message.type() == MessageType.SNAP) inbox().snapshotSent(id, false);
+    }
+
+    void unreachable() {
+        if (!stopped) inbox().unreachable(id);
+    }
+
+    /** What a refused post means; tells consensus where it means that this member was removed. */
+    String refusal(HttpTarget target, String path, int code, Metadata headers, String text) {
+        switch (code) {
+            case 403, 410 -> {
+                inbox().refusedAsRemoved();
+                return "the member has been permanently removed from the cluster";
+            }
+            case 412 -> {
+                if (text.equals(LocalPeer.CLUSTER_MISMATCH)) {
+                    LOG.atError().addKeyValue("remote-peer-id", Member.hex(id))
+                            .addKeyValue("remote-peer-cluster-id", headers.get("X-Etcd-Cluster-ID"))
+                            .addKeyValue("local-member-cluster-id", self().hexClusterId())
+                            .log("request sent was ignored due to cluster ID mismatch");
+                    return text;
+                }
+                if (text.equals(LocalPeer.INCOMPATIBLE)) {
+                    LOG.atError().addKeyValue("remote-peer-id", Member.hex(id))
+                            .log("request sent was ignored by peer due to server version incompatibility");
+                    return text;
+                }
+                return "unhandled error \"" + text + "\" when precondition failed";
+            }
+            default -> {
+                return "unexpected http status " + code + " while posting to \"" + UrlChoice.text(target) + path + "\"";
+            }
+        }
+    }
+
+    private boolean mayLog() {
+        long now = clock().nanoTime();
+        if (now - quietUntilNanos < 0) return false;
+        quietUntilNanos = now + QUIET_NANOS;
+        return true;
+    }
+}

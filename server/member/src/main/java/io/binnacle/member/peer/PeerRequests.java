@@ -1,0 +1,144 @@
+package io.binnacle.member.peer;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.rpc.HttpClient;
+import io.binnacle.rpc.HttpClientCall;
+import io.binnacle.rpc.HttpClientReceiver;
+import io.binnacle.rpc.HttpTarget;
+import io.binnacle.rpc.Loop;
+import io.binnacle.rpc.Metadata;
+import java.io.ByteArrayOutputStream;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Small requests to other members: versions, members, hashes, leases. Safe for all threads. */
+public final class PeerRequests {
+
+    private static final int ANSWER_BYTES_MAX = 16 << 20;
+
+    private final HttpClient http;
+    private final List<Loop> loops;
+    private final AtomicInteger turn = new AtomicInteger();
+
+    /** Requests over this client, on these loops in turn. */
+    public PeerRequests(HttpClient http, List<Loop> loops) {
+        this.http = http;
+        this.loops = List.copyOf(loops);
+    }
+
+    /**
+     * Makes a request to one member, at its URLs in turn until one of them answers; returns at once.
+     *
+     * @param urls where the member is reached; each gets an equal share of the time that is left
+     * @param headers further header fields
+     * @param timeoutNanos for all of it
+     * @param then hears the outcome, once, on an event loop; must not block
+     */
+    public void call(List<String> urls, String method, String pathAndQuery, Metadata headers, Bytes body, long timeoutNanos,
+            Consumer<PeerAnswer> then) {
+        Loop loop = loops.get(Math.floorMod(turn.getAndIncrement(), loops.size()));
+        loop.execute(() -> new Request(loop, List.copyOf(urls), method, pathAndQuery, headers, body,
+                loop.nanoTime() + timeoutNanos, then).next("no URL to ask at"));
+    }
+
+    /** One request. Owned by its loop. */
+    private final class Request {
+        private final Loop loop;
+        private final List<String> urls;
+        private final String method;
+        private final String path;
+        private final Metadata headers;
+        private final Bytes body;
+        private final long deadlineNanos;
+        private final Consumer<PeerAnswer> then;
+        private int tried;
+
+        Request(Loop loop, List<String> urls, String method, String path, Metadata headers, Bytes body, long deadlineNanos,
+                Consumer<PeerAnswer> then) {
+            this.loop = loop;
+            this.urls = urls;
+            this.method = method;
+            this.path = path;
+            this.headers = headers;
+            this.body = body;
+            this.deadlineNanos = deadlineNanos;
+            this.then = then;
+        }
+
+        void next(String lastFailure) {
+            String failure = lastFailure;
+            long left = deadlineNanos - loop.nanoTime();
+            while (tried < urls.size() && left > 0) {
+                String url = urls.get(tried++);
+                HttpTarget target = UrlChoice.targetOf(url);
+                if (target != null) {
+                    new Attempt(this).open(target, left / (urls.size() - tried + 1));
+                    return;
+                }
+                failure = "unsupported URL " + url;
+            }
+            then.accept(new PeerAnswer.Failed(failure));
+        }
+    }
+
+    /** A request at one URL. */
+    private final class Attempt implements HttpClientReceiver {
+        private final Request request;
+        private final ByteArrayOutputStream collected = new ByteArrayOutputStream();
+        private @Nullable HttpClientCall call;
+        private Loop.@Nullable Timer timer;
+        private int status;
+        private Metadata headers = Metadata.EMPTY;
+        private boolean over;
+
+        Attempt(Request request) {
+            this.request = request;
+        }
+
+        void open(HttpTarget target, long nanos) {
+            HttpClientCall opened = http.open(request.loop, target, request.method, request.path, request.headers,
+                    request.body.length(), nanos, this);
+            call = opened;
+            opened.write(request.body);
+            opened.endBody();
+            timer = request.loop.schedule(() -> breakOff("context deadline exceeded"), nanos);
+        }
+
+        private void breakOff(String why) {
+            if (over) return;
+            if (call != null) call.abort();
+            failed(why);
+        }
+
+        @Override
+        public void head(int code, Metadata fields) {
+            status = code;
+            headers = fields;
+        }
+
+        @Override
+        public void chunk(Bytes bytes) {
+            if (collected.size() + bytes.length() > ANSWER_BYTES_MAX) breakOff("the answer is too long");
+            else collected.write(bytes.array(), bytes.offset(), bytes.length());
+        }
+
+        @Override
+        public void end() {
+            over();
+            request.then.accept(new PeerAnswer.Answered(status, headers, Bytes.of(collected.toByteArray())));
+        }
+
+        @Override
+        public void failed(String why) {
+            over();
+            request.next(why);
+        }
+
+        private void over() {
+            over = true;
+            if (timer != null) timer.cancel();
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package io.binnacle.member.peer;
+
+import io.binnacle.io.Clock;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.consensus.Transport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Whether a member is reachable, and since when. Safe for all threads. */
+final class PeerStatus {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PeerStatus.class);
+
+    private final long id;
+    private final Clock clock;
+    private final PeerEvents events;
+    private volatile long activeSince = Transport.INACTIVE;
+
+    PeerStatus(long id, Clock clock, PeerEvents events) {
+        this.id = id;
+        this.clock = clock;
+        this.events = events;
+    }
+
+    long activeSince() {
+        return activeSince;
+    }
+
+    boolean active() {
+        return activeSince != Transport.INACTIVE;
+    }
+
+    /** Something reached the member or came from it. */
+    void activate() {
+        if (active()) return;
+        synchronized (this) {
+            if (active()) return;
+            LOG.atInfo().addKeyValue("peer-id", Member.hex(id)).log("peer became active");
+            activeSince = clock.nanoTime();
+            events.active(id, true);
+        }
+    }
+
+    /** Something failed: {@code failed to ACTION MEMBER on SOURCE (WHY)}. */
+    synchronized void deactivate(String source, String action, String why) {
+        String error = "failed to " + action + " " + Member.hex(id) + " on " + source + " (" + why + ")";
+        if (!active()) {
+            LOG.atDebug().addKeyValue("peer-id", Member.hex(id)).addKeyValue("error", error).log("peer deactivated again");
+            return;
+        }
+        LOG.atWarn().addKeyValue("peer-id", Member.hex(id)).addKeyValue("error", error)
+                .log("peer became inactive (message send to peer failed)");
+        activeSince = Transport.INACTIVE;
+        events.active(id, false);
+    }
+}

@@ -1,0 +1,120 @@
+package io.binnacle.member.peer;
+
+import io.binnacle.api.raftpb.Entry;
+import io.binnacle.api.raftpb.Message;
+import io.binnacle.api.raftpb.Snapshot;
+import io.binnacle.api.raftpb.SnapshotMetadata;
+import io.binnacle.api.wire.ProtoFormatException;
+import io.binnacle.api.wire.Wire;
+import io.binnacle.base.Bytes;
+import io.binnacle.raft.ConfState;
+import io.binnacle.raft.EntrySlice;
+import io.binnacle.raft.EntryType;
+import io.binnacle.raft.MessageType;
+import io.binnacle.raft.SnapshotMeta;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The core's messages and entries as they are on the wire, and back. */
+final class RaftMessages {
+
+    /** From nobody to nobody: says that a stream is alive and is not for raft. */
+    static final io.binnacle.raft.Message LINK_HEARTBEAT = io.binnacle.raft.Message.bare(MessageType.HEARTBEAT, 0, 0, 0);
+
+    private RaftMessages() {}
+
+    static boolean isLinkHeartbeat(io.binnacle.raft.Message message) {
+        return message.type() == MessageType.HEARTBEAT && message.from() == 0 && message.to() == 0;
+    }
+
+    /**
+     * Reads a message.
+     *
+     * @return null for a type that this version does not know: it is passed over, as raft does with it
+     * @throws BadFrame if it is none
+     */
+    static io.binnacle.raft.@Nullable Message decode(Bytes bytes) throws BadFrame {
+        Message wire;
+        try {
+            wire = Message.decode(bytes);
+        } catch (ProtoFormatException broken) {
+            throw new BadFrame("no raft message: " + broken.getMessage());
+        }
+        MessageType type = MessageType.ofNumber(wire.type());
+        if (type == null) return null;
+        return new io.binnacle.raft.Message(type, wire.to(), wire.from(), wire.term(), wire.logTerm(), wire.index(),
+                entries(wire.entries()), wire.commit(), snapshot(wire.snapshot()), wire.reject(), wire.rejectHint(), wire.context(),
+                wire.vote(), List.of());
+    }
+
+    /** Reads an entry. */
+    static io.binnacle.raft.Entry decodeEntry(Bytes bytes) throws BadFrame {
+        try {
+            return entry(Entry.decode(bytes));
+        } catch (ProtoFormatException broken) {
+            throw new BadFrame("no raft entry: " + broken.getMessage());
+        }
+    }
+
+    private static EntrySlice entries(List<Entry> wire) throws BadFrame {
+        if (wire.isEmpty()) return EntrySlice.EMPTY;
+        io.binnacle.raft.Entry[] entries = new io.binnacle.raft.Entry[wire.size()];
+        for (int at = 0; at < entries.length; at++) entries[at] = entry(wire.get(at));
+        return EntrySlice.of(entries);
+    }
+
+    private static io.binnacle.raft.Entry entry(Entry wire) throws BadFrame {
+        EntryType type = EntryType.ofNumber(wire.type());
+        if (type == null) throw new BadFrame("an entry of the unknown type " + wire.type());
+        return new io.binnacle.raft.Entry(type, wire.typeSet(), wire.term(), wire.index(), wire.data());
+    }
+
+    private static io.binnacle.raft.@Nullable Snapshot snapshot(@Nullable Snapshot wire) {
+        if (wire == null) return null;
+        var members = wire.metadata().confState();
+        ConfState state = members == null ? ConfState.EMPTY
+                : new ConfState(members.voters(), members.learners(), members.votersOutgoing(), members.learnersNext(),
+                        members.autoLeave(), members.autoLeaveSet());
+        return new io.binnacle.raft.Snapshot(new SnapshotMeta(state, wire.metadata().index(), wire.metadata().term()), wire.data());
+    }
+
+    /** The message as a 3.7 member writes it. */
+    static Message toWire(io.binnacle.raft.Message message) {
+        return new Message(message.type().number(), message.to(), message.from(), message.term(), message.logTerm(), message.index(),
+                toWire(message.entries()), message.commit(), toWire(message.snapshot()),
+                message.reject(), message.rejectHint(), message.context(), message.vote());
+    }
+
+    private static List<Entry> toWire(EntrySlice entries) {
+        if (entries.isEmpty()) return List.of();
+        List<Entry> wire = new ArrayList<>(entries.size());
+        for (int at = 0; at < entries.size(); at++) wire.add(toWire(entries.get(at)));
+        return wire;
+    }
+
+    static Entry toWire(io.binnacle.raft.Entry entry) {
+        return new Entry(entry.type().number(), entry.typeSet(), entry.term(), entry.index(), entry.data());
+    }
+
+    private static @Nullable Snapshot toWire(io.binnacle.raft.@Nullable Snapshot snapshot) {
+        if (snapshot == null) return null;
+        ConfState members = snapshot.meta().confState();
+        return new Snapshot(snapshot.data(), new SnapshotMetadata(new io.binnacle.api.raftpb.ConfState(members.voters(),
+                members.learners(), members.votersOutgoing(), members.learnersNext(), members.autoLeave(), members.autoLeaveSet()),
+                snapshot.index(), snapshot.term()));
+    }
+
+    /** Length of an append request in its full form, which counters count whatever form was sent. */
+    static long appendBytes(io.binnacle.raft.Message append) {
+        long bytes = 2L + Wire.sizeOfVarintField(2, append.to()) + Wire.sizeOfVarintField(3, append.from())
+                + Wire.sizeOfVarintField(4, append.term()) + Wire.sizeOfVarintField(5, append.logTerm())
+                + Wire.sizeOfVarintField(6, append.index()) + Wire.sizeOfVarintField(8, append.commit());
+        EntrySlice entries = append.entries();
+        for (int at = 0; at < entries.size(); at++) {
+            long entry = entries.get(at).encodedBytes();
+            bytes += 1 + Wire.sizeOfVarint(entry) + entry;
+        }
+        return bytes;
+    }
+}

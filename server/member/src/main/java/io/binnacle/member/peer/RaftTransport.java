@@ -1,0 +1,158 @@
+package io.binnacle.member.peer;
+
+import io.binnacle.io.Clock;
+import io.binnacle.io.Offload;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.consensus.SnapshotSource;
+import io.binnacle.member.consensus.Transport;
+import io.binnacle.member.consensus.TransportInbox;
+import io.binnacle.raft.Message;
+import io.binnacle.rpc.HttpClient;
+import io.binnacle.rpc.Loop;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Carries raft's messages between members over HTTP as etcd does. Its other half, what others ask of this member, is {@link
+ * PeerRoutes}. Methods are the consensus agent's, but for {@link #activeSince}.
+ */
+public final class RaftTransport implements Transport {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RaftTransport.class);
+    /** Senders that are answered though they are not known as members yet. */
+    private static final int REMOTES_MAX = 64;
+
+    private final Surroundings around;
+    private final List<Loop> loops;
+    private final Map<Long, PeerLink> peers = new ConcurrentHashMap<>();
+    private final Map<Long, PeerLink> remotes = new ConcurrentHashMap<>();
+    private final List<PeerLink> touched = new ArrayList<>(); // in one batch
+
+    /**
+     * A transport that talks to nobody yet.
+     *
+     * @param self this member
+     * @param loops where connections live; the same as the client's
+     * @param http makes the connections
+     * @param offload reads and writes snapshots off the loops
+     * @param events hears what is to be counted
+     */
+    public RaftTransport(LocalPeer self, List<Loop> loops, HttpClient http, Clock clock, Offload offload, PeerEvents events,
+            PeerLimits limits) {
+        this.around = new Surroundings(self, http, clock, offload, events, limits, new Incoming(self));
+        this.loops = List.copyOf(loops);
+    }
+
+    @Override
+    public void connect(TransportInbox inbox) {
+        around.incoming().connect(inbox);
+    }
+
+    @Override
+    public void send(List<Message> messages) {
+        for (int at = 0; at < messages.size(); at++) {
+            Message message = messages.get(at);
+            PeerLink link = peers.get(message.to());
+            if (link == null) link = remotes.get(message.to());
+            if (link == null) {
+                LOG.debug("ignored message send request; unknown remote peer target {}", message.to());
+                continue;
+            }
+            link.send(message);
+            if (!touched.contains(link)) touched.add(link); // a handful at most
+        }
+        for (int at = 0; at < touched.size(); at++) touched.get(at).flush();
+        touched.clear();
+    }
+
+    @Override
+    public void sendSnapshot(Message message, SnapshotSource database) {
+        PeerLink link = peers.get(message.to());
+        if (link != null) {
+            link.sendSnapshot(message, database);
+            return;
+        }
+        around.offload().run(database::close);
+        around.incoming().inbox().snapshotSent(message.to(), false);
+    }
+
+    @Override
+    public void addPeer(long id, List<String> peerUrls) {
+        if (id == around.self().id() || peers.containsKey(id)) return;
+        PeerLink link = new PeerLink(id, peerUrls, loopOf(id), around, true);
+        peers.put(id, link);
+        link.start();
+        PeerLink remote = remotes.remove(id);
+        if (remote != null) remote.stop();
+        LOG.atInfo().addKeyValue("local-member-id", around.self().hexId()).addKeyValue("remote-peer-id", Member.hex(id))
+                .addKeyValue("remote-peer-urls", peerUrls).log("added remote peer");
+    }
+
+    @Override
+    public void updatePeer(long id, List<String> peerUrls) {
+        PeerLink link = peers.get(id);
+        if (link == null) return;
+        link.update(peerUrls);
+        LOG.atInfo().addKeyValue("local-member-id", around.self().hexId()).addKeyValue("updated-remote-peer-id", Member.hex(id))
+                .addKeyValue("updated-remote-peer-urls", peerUrls).log("updated remote peer");
+    }
+
+    @Override
+    public void removePeer(long id) {
+        PeerLink link = peers.remove(id);
+        if (link == null) return;
+        link.stop();
+        LOG.atInfo().addKeyValue("local-member-id", around.self().hexId()).addKeyValue("removed-remote-peer-id", Member.hex(id))
+                .log("removed remote peer");
+    }
+
+    @Override
+    public void removeAll() {
+        for (Map<Long, PeerLink> links : List.of(peers, remotes)) {
+            for (Long id : List.copyOf(links.keySet())) {
+                PeerLink link = links.remove(id);
+                if (link != null) link.stop();
+            }
+        }
+    }
+
+    @Override
+    public long activeSince(long id) {
+        PeerLink link = peers.get(id);
+        return link == null ? INACTIVE : link.status().activeSince();
+    }
+
+    private Loop loopOf(long id) {
+        return loops.get((int) Long.remainderUnsigned(id, loops.size()));
+    }
+
+    // For the routes, on any loop.
+
+    Surroundings around() {
+        return around;
+    }
+
+    @Nullable PeerLink peer(long id) {
+        return peers.get(id);
+    }
+
+    /**
+     * Somebody of the same cluster spoke who is not known as a member here, because this member is behind: it is answered where it
+     * says that it can be reached, until it is known.
+     */
+    void met(long id, List<String> peerUrls) {
+        if (id == around.self().id() || peers.containsKey(id) || remotes.containsKey(id) || remotes.size() >= REMOTES_MAX) return;
+        if (around.incoming().inbox().removed(id)) return;
+        if (peerUrls.stream().allMatch(url -> UrlChoice.targetOf(url) == null)) return;
+        PeerLink remote = new PeerLink(id, peerUrls, loopOf(id), around, false);
+        if (remotes.putIfAbsent(id, remote) != null) return;
+        remote.start();
+        LOG.atInfo().addKeyValue("local-member-id", around.self().hexId()).addKeyValue("remote-peer-id", Member.hex(id))
+                .addKeyValue("remote-peer-urls", peerUrls).log("added new remote peer");
+    }
+}

@@ -1,0 +1,201 @@
+package io.binnacle.member.peer;
+
+import io.binnacle.base.Check;
+import io.binnacle.base.command.HumanBytes;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.consensus.SnapshotSource;
+import io.binnacle.raft.Message;
+import io.binnacle.raft.Snapshot;
+import io.binnacle.rpc.HttpClientCall;
+import io.binnacle.rpc.HttpTarget;
+import io.binnacle.rpc.Loop;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends a snapshot message and the database behind it: a piece is read off the loop while the connection takes the last
+ * one, so that no more than two are in memory, and they go at a bounded rate. Owned by the member's loop.
+ */
+final class SnapshotPost implements PostAnswer.Outcome {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotPost.class);
+    private static final String SOURCE = "sendMsgSnap";
+    private static final String PATH = "/raft/snapshot";
+    private static final int PIECE_BYTES = 1024 * 1024;
+    /** So late may a piece be and the next ones still make up for it. */
+    private static final long BURST_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final PeerLink link;
+    private final Loop loop;
+    private final Message message;
+    private final SnapshotSource database;
+    private final HttpTarget target;
+    private final long total;
+    private final long begunNanos;
+    private @Nullable HttpClientCall call;
+    private long offset; // of the piece that is read or waits
+    private @Nullable ByteBuffer next;
+    private final ArrayDeque<ByteBuffer> free = new ArrayDeque<>(); // to read the next piece into
+    private long earliestNanos; // of the next piece
+    private long progressNanos;
+    private boolean waiting; // for the rate
+    private boolean reading; // a piece, off the loop
+    private boolean bodyEnded;
+    private boolean over;
+
+    SnapshotPost(PeerLink link, Message message, SnapshotSource database) {
+        this.link = link;
+        this.loop = link.loop();
+        this.message = message;
+        this.database = database;
+        this.target = link.urls().pick();
+        this.total = database.length();
+        this.begunNanos = loop.nanoTime();
+        for (int at = 0; at < 2; at++) free.add(ByteBuffer.allocateDirect((int) Math.min(PIECE_BYTES, total)));
+    }
+
+    void start() {
+        logged("sending database snapshot");
+        link.events().snapshotSending(link.id());
+        earliestNanos = begunNanos;
+        progressNanos = begunNanos;
+        HttpClientCall opened = link.http().open(loop, target, "POST", PATH,
+                link.self().postHeaders("application/octet-stream"), -1, link.limits().connectNanos(),
+                new PostAnswer(link, target, PATH, this));
+        call = opened;
+        opened.onWritable(this::pump);
+        opened.write(SnapshotEnvelope.of(message));
+        pump();
+        lookLater();
+    }
+
+    private void logged(String event) {
+        LOG.atInfo().addKeyValue("snapshot-index", index()).addKeyValue("remote-peer-id", Member.hex(link.id()))
+                .addKeyValue("bytes", total).addKeyValue("size", HumanBytes.format(total)).log(event);
+    }
+
+    private long index() {
+        Snapshot snapshot = message.snapshot();
+        return snapshot == null ? 0 : snapshot.index();
+    }
+
+    private void pump() {
+        HttpClientCall to = call;
+        if (over || waiting || bodyEnded || to == null) return;
+        if (next == null && offset < total) {
+            ByteBuffer buffer = reading ? null : free.poll();
+            if (buffer == null) return; // until it is read, or one is sent
+            reading = true;
+            link.offload().run(() -> readPiece(buffer));
+            return;
+        }
+        if (!to.writable()) return;
+        long now = loop.nanoTime();
+        progressNanos = now;
+        ByteBuffer piece = next;
+        if (piece == null) {
+            bodyEnded = true;
+            to.endBody();
+            return;
+        }
+        if (now - earliestNanos < 0) {
+            waiting = true;
+            var _ = loop.schedule(() -> {
+                waiting = false;
+                pump();
+            }, earliestNanos - now);
+            return;
+        }
+        long due = Math.max(earliestNanos - now, -BURST_NANOS) + now;
+        earliestNanos = due + TimeUnit.SECONDS.toNanos(1) * piece.remaining() / link.limits().snapshotBytesPerSecond();
+        offset += piece.remaining();
+        next = null;
+        to.write(piece, () -> {
+            free.add(piece);
+            pump();
+        });
+        pump(); // so that the next piece is read while this one is on its way
+    }
+
+    /** Off the loop, one at a time. */
+    private void readPiece(ByteBuffer piece) {
+        piece.clear().limit((int) Math.min(PIECE_BYTES, total - offset));
+        String failure = null;
+        try {
+            database.read(offset, piece);
+            if (piece.hasRemaining()) failure = "the database ended at " + (offset + piece.position()) + " of " + total + " bytes";
+        } catch (IOException broken) {
+            failure = String.valueOf(broken.getMessage());
+        }
+        String why = failure;
+        loop.execute(() -> havePiece(piece.flip(), why));
+    }
+
+    private void havePiece(ByteBuffer piece, @Nullable String failure) {
+        reading = false;
+        if (over) {
+            link.offload().run(database::close);
+        } else if (failure != null) {
+            breakOff(failure);
+        } else {
+            next = piece;
+            pump();
+        }
+    }
+
+    private void lookLater() {
+        var _ = loop.schedule(() -> {
+            if (over) return;
+            long patience = bodyEnded ? link.limits().snapshotAnswerNanos() : link.limits().snapshotStallNanos();
+            if (loop.nanoTime() - progressNanos > patience) breakOff("i/o timeout");
+            else lookLater();
+        }, LOOK_NANOS);
+    }
+
+    private void breakOff(String why) {
+        Check.present(call).abort();
+        failed(why);
+    }
+
+    /** The member is gone or this one ends. */
+    void stop() {
+        if (!over) breakOff("the transport is stopped");
+    }
+
+    @Override
+    public void taken() {
+        over();
+        link.status().activate();
+        link.sent(total);
+        link.events().snapshotSent(link.id(), true, loop.nanoTime() - begunNanos);
+        logged("sent database snapshot");
+        link.inbox().snapshotSent(link.id(), true);
+    }
+
+    @Override
+    public void failed(String why) {
+        if (over) return;
+        over();
+        LOG.atWarn().addKeyValue("snapshot-index", index()).addKeyValue("remote-peer-id", Member.hex(link.id()))
+                .addKeyValue("bytes", total).addKeyValue("size", HumanBytes.format(total)).addKeyValue("error", why)
+                .log("failed to send database snapshot");
+        link.urls().failed(target);
+        link.status().deactivate(SOURCE, "post", why);
+        link.unreachable();
+        link.events().sendFailed(link.id());
+        link.events().snapshotSent(link.id(), false, loop.nanoTime() - begunNanos);
+        link.inbox().snapshotSent(link.id(), false);
+    }
+
+    private void over() {
+        over = true;
+        if (!reading) link.offload().run(database::close);
+        link.snapshotOver(this);
+    }
+}

@@ -1,0 +1,221 @@
+package io.binnacle.member.peer;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
+import io.binnacle.base.command.HumanBytes;
+import io.binnacle.raft.Message;
+import io.binnacle.raft.MessageType;
+import io.binnacle.rpc.HttpBody;
+import io.binnacle.rpc.HttpExchange;
+import io.binnacle.rpc.HttpHandler;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Receives snapshots: {@code POST /raft/snapshot}. */
+final class SnapshotRoute implements HttpHandler {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotRoute.class);
+    private static final String UNKNOWN_SENDER = "UNKNOWN_SNAPSHOT_SENDER";
+    private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1) / 2;
+
+    private final PeerRoutes routes;
+    private final Surroundings around;
+    private final SnapshotFolder folder;
+
+    SnapshotRoute(PeerRoutes routes, Surroundings around, SnapshotFolder folder) {
+        this.routes = routes;
+        this.around = around;
+        this.folder = folder;
+    }
+
+    @Override
+    public void handle(HttpExchange exchange) {
+        if (!routes.allowed(exchange, "POST") || !routes.welcome(exchange, routes.clusterId())) {
+            around.events().snapshotRefused(UNKNOWN_SENDER);
+            return;
+        }
+        Transfer transfer = new Transfer(exchange);
+        exchange.onClosed(transfer::left);
+        exchange.read(transfer);
+        transfer.lookLater();
+    }
+
+    /** One snapshot that comes in. Owned by the exchange's loop. */
+    private final class Transfer implements HttpBody, SnapshotReceipt.Watcher {
+        private final HttpExchange exchange;
+        private final String from;
+        private final long begunNanos;
+        private final SnapshotEnvelope envelope = new SnapshotEnvelope();
+        private @Nullable SnapshotReceipt receipt;
+        private long heardNanos;
+        private boolean paused;
+        private boolean bodyEnded;
+        private boolean over;
+
+        Transfer(HttpExchange exchange) {
+            this.exchange = exchange;
+            this.from = Objects.requireNonNullElse(exchange.headers().get("X-Server-From"), "0");
+            this.begunNanos = exchange.loop().nanoTime();
+            this.heardNanos = begunNanos;
+        }
+
+        @Override
+        public void chunk(Bytes bytes) {
+            if (over) return;
+            Bytes database = receipt == null ? envelope(bytes) : bytes;
+            if (!over && database != null && !database.isEmpty()) chunk(database.asByteBuffer(), () -> {});
+        }
+
+        @Override
+        public void chunk(ByteBuffer bytes, Runnable release) {
+            heardNanos = exchange.loop().nanoTime();
+            if (over) release.run();
+            else if (receipt == null) HttpBody.super.chunk(bytes, release); // the message is kept, so it is copied
+            else if (receipt.write(bytes, release)) pause(true);
+        }
+
+        /** Reads the message before the database; what follows it, once it is whole. */
+        private @Nullable Bytes envelope(Bytes bytes) {
+            Bytes behind;
+            try {
+                behind = envelope.feed(bytes);
+            } catch (BadFrame bad) {
+                undecodable(String.valueOf(bad.getMessage()));
+                return null;
+            }
+            if (behind == null) return null;
+            Message message = Check.present(envelope.message());
+            around.events().received(message.from(), envelope.messageBytes());
+            if (message.type() != MessageType.SNAP || message.snapshot() == null) {
+                LOG.atWarn().addKeyValue("local-member-id", around.self().hexId()).addKeyValue("remote-snapshot-sender-id", from)
+                        .addKeyValue("message-type", message.type().label()).log("unexpected Raft message type");
+                refuse(400, "wrong raft message type");
+                return null;
+            }
+            if (around.incoming().refuses(message)) { // etcd finds out when it has the whole database
+                refuse(500, "failed to process raft message (" + Incoming.Verdict.REFUSED + ")");
+                return null;
+            }
+            receipt = folder.begin(index(), this);
+            if (receipt == null) {
+                refuse(500, "failed to save KV snapshot (too many snapshots are being received)");
+                return null;
+            }
+            around.events().snapshotReceiving(from);
+            LOG.atInfo().addKeyValue("local-member-id", around.self().hexId()).addKeyValue("remote-snapshot-sender-id", from)
+                    .addKeyValue("incoming-snapshot-index", index())
+                    .addKeyValue("incoming-snapshot-message-size-bytes", envelope.messageBytes())
+                    .addKeyValue("incoming-snapshot-message-size", HumanBytes.format(envelope.messageBytes()))
+                    .log("receiving database snapshot");
+            return behind;
+        }
+
+        private long index() {
+            return Check.present(Check.present(envelope.message()).snapshot()).index();
+        }
+
+        private void undecodable(String why) {
+            LOG.atWarn().addKeyValue("local-member-id", around.self().hexId()).addKeyValue("remote-snapshot-sender-id", from)
+                    .addKeyValue("error", why).log("failed to decode Raft message");
+            around.events().receiveFailed(exchange.remoteAddress());
+            refuse(400, "failed to decode raft message (" + why + ")");
+        }
+
+        private void refuse(int status, String text) {
+            over = true;
+            around.events().snapshotRefused(from);
+            routes.error(exchange, status, text, routes.clusterId());
+        }
+
+        @Override
+        public void end() {
+            if (over) return;
+            bodyEnded = true;
+            if (receipt != null) receipt.complete();
+            else undecodable("unexpected EOF");
+        }
+
+        private void pause(boolean pause) {
+            if (paused == pause) return;
+            paused = pause;
+            heardNanos = exchange.loop().nanoTime();
+            if (!bodyEnded) exchange.pauseBody(pause);
+        }
+
+        /** The sender has gone, or is silent: half a database is of no use, a whole one is. */
+        private void left() {
+            if (over || bodyEnded) return;
+            if (receipt != null) receipt.abandon(); // which ends it all
+            else over = true;
+        }
+
+        private void lookLater() {
+            var _ = exchange.loop().schedule(this::look, LOOK_NANOS);
+        }
+
+        private void look() {
+            if (over || bodyEnded) return;
+            if (!paused && exchange.loop().nanoTime() - heardNanos > around.limits().silenceNanos()) {
+                left();
+                exchange.abort();
+            } else {
+                lookLater();
+            }
+        }
+
+        // From the disk's side.
+
+        @Override
+        public void room() {
+            exchange.loop().execute(() -> pause(false));
+        }
+
+        @Override
+        public void written(Path temporaryFile) {
+            around.incoming().inbox().arrived(index(), temporaryFile);
+        }
+
+        @Override
+        public void ended(long bytes, @Nullable String failure) {
+            exchange.loop().execute(() -> {
+                if (failure == null) saved(bytes);
+                else unsaved(failure);
+            });
+        }
+
+        private void unsaved(String failure) {
+            over = true;
+            LOG.atWarn().addKeyValue("local-member-id", around.self().hexId()).addKeyValue("remote-snapshot-sender-id", from)
+                    .addKeyValue("incoming-snapshot-index", index()).addKeyValue("error", failure)
+                    .log("failed to save incoming database snapshot");
+            around.events().snapshotReceived(from, false, exchange.loop().nanoTime() - begunNanos);
+            routes.error(exchange, 500, "failed to save KV snapshot (" + failure + ")", routes.clusterId());
+        }
+
+        private void saved(long bytes) {
+            over = true;
+            Message message = Check.present(envelope.message());
+            long took = exchange.loop().nanoTime() - begunNanos;
+            around.events().received(message.from(), bytes);
+            LOG.atInfo().addKeyValue("local-member-id", around.self().hexId()).addKeyValue("remote-snapshot-sender-id", from)
+                    .addKeyValue("incoming-snapshot-index", index()).addKeyValue("incoming-snapshot-size-bytes", bytes)
+                    .addKeyValue("incoming-snapshot-size", HumanBytes.format(bytes))
+                    .addKeyValue("download-took", took / 1_000_000 + "ms").log("received and saved database snapshot");
+            Incoming.Verdict verdict = around.incoming().take(message);
+            boolean taken = verdict == Incoming.Verdict.TAKEN;
+            around.events().snapshotReceived(from, taken, took);
+            if (taken) {
+                exchange.respond(204, routes.clusterId(), Bytes.EMPTY);
+            } else {
+                LOG.atWarn().addKeyValue("local-member-id", around.self().hexId()).addKeyValue("remote-snapshot-sender-id", from)
+                        .addKeyValue("error", verdict.toString()).log("failed to process Raft message");
+                routes.error(exchange, 500, "failed to process raft message (" + verdict + ")", routes.clusterId());
+            }
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package io.binnacle.member.peer;
+
+import org.jspecify.annotations.Nullable;
+
+/** The two streams between members. */
+enum StreamKind {
+    /** Append requests alone, in their short form. */
+    APPEND("msgapp", "stream MsgApp v2"),
+    /** Everything else, and append requests while there is no stream of their own. */
+    MESSAGE("message", "stream Message");
+
+    private final String path;
+    private final String label;
+
+    StreamKind(String path, String label) {
+        this.path = path;
+        this.label = label;
+    }
+
+    /** The part of the URL that names it. */
+    String path() {
+        return path;
+    }
+
+    /** The name in logs. */
+    String label() {
+        return label;
+    }
+
+    static @Nullable StreamKind ofPath(String path) {
+        for (StreamKind kind : values()) {
+            if (kind.path.equals(path)) return kind;
+        }
+        return null;
+    }
+
+    /** A new encoder for a new connection from {@code local} to another member. */
+    StreamEncoder encoder() {
+        return switch (this) {
+            case APPEND -> new AppendEncoder();
+            case MESSAGE -> new MessageEncoder();
+        };
+    }
+
+    /** A new decoder for a new connection. */
+    StreamDecoder decoder(long local, long remote, MessageSink sink) {
+        return switch (this) {
+            case APPEND -> new AppendDecoder(local, remote, sink);
+            case MESSAGE -> new MessageDecoder(sink);
+        };
+    }
+}

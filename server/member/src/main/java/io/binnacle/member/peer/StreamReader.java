@@ -1,0 +1,190 @@
+package io.binnacle.member.peer;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.member.apply.Member;
+import io.binnacle.rpc.HttpClientCall;
+import io.binnacle.rpc.HttpClientReceiver;
+import io.binnacle.rpc.HttpTarget;
+import io.binnacle.rpc.Loop;
+import io.binnacle.rpc.Metadata;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Dials one stream of another member, reads it, and dials again whenever it ends. Owned by the member's loop. */
+final class StreamReader {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StreamReader.class);
+    private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1) / 2; // whether the stream is silent
+    private static final int TEXT_BYTES_MAX = 1024; // of a refusal
+
+    private final PeerLink link;
+    private final StreamKind kind;
+    private final Loop loop;
+    private @Nullable Attempt attempt;
+    private long dialledNanos;
+    private boolean stopped;
+
+    StreamReader(PeerLink link, StreamKind kind) {
+        this.link = link;
+        this.kind = kind;
+        this.loop = link.loop();
+    }
+
+    void start() {
+        LOG.atInfo().addKeyValue("stream-reader-type", kind.label()).addKeyValue("local-member-id", link.self().hexId())
+                .addKeyValue("remote-peer-id", Member.hex(link.id())).log("started stream reader with remote peer");
+        dial();
+    }
+
+    void stop() {
+        stopped = true;
+        if (attempt != null && attempt.call != null) attempt.call.abort();
+        attempt = null;
+        LOG.atInfo().addKeyValue("stream-reader-type", kind.label()).addKeyValue("local-member-id", link.self().hexId())
+                .addKeyValue("remote-peer-id", Member.hex(link.id())).log("stopped stream reader with remote peer");
+    }
+
+    private void dial() {
+        if (stopped) return;
+        dialledNanos = loop.nanoTime();
+        Attempt next = new Attempt(link.urls().pick());
+        attempt = next;
+        next.call = link.http().open(loop, next.target, "GET", "/raft/stream/" + kind.path() + "/" + link.self().hexId(),
+                link.self().streamHeaders(link.id()), 0, link.limits().connectNanos(), next);
+        next.lookLater();
+    }
+
+    private void dialLater() {
+        long wait = link.limits().redialNanos() - (loop.nanoTime() - dialledNanos);
+        var _ = loop.schedule(this::dial, Math.max(0, wait));
+    }
+
+    /** One connection, or the attempt to make one. */
+    private final class Attempt implements HttpClientReceiver {
+        final HttpTarget target;
+        @Nullable HttpClientCall call;
+        private @Nullable StreamDecoder decoder; // once it is a stream
+        private int status;
+        private Metadata headers = Metadata.EMPTY;
+        private String text = "";
+        private long heardNanos = loop.nanoTime();
+
+        Attempt(HttpTarget target) {
+            this.target = target;
+        }
+
+        private boolean over() {
+            return attempt != this;
+        }
+
+        @Override
+        public void head(int code, Metadata fields) {
+            if (over()) return;
+            heardNanos = loop.nanoTime();
+            status = code;
+            headers = fields;
+            if (!link.self().readsStreamsOf(fields)) {
+                refused("unsupported stream type", false);
+            } else if (code == 200) {
+                decoder = kind.decoder(link.self().id(), link.id(), link::received);
+                link.status().activate();
+                LOG.atInfo().addKeyValue("stream-reader-type", kind.label()).addKeyValue("local-member-id", link.self().hexId())
+                        .addKeyValue("remote-peer-id", Member.hex(link.id()))
+                        .log("established TCP streaming connection with remote peer");
+            }
+        }
+
+        @Override
+        public void chunk(Bytes bytes) {
+            if (over()) return;
+            heardNanos = loop.nanoTime();
+            StreamDecoder reads = decoder;
+            if (reads == null) {
+                if (text.length() < TEXT_BYTES_MAX) text += bytes.toUtf8();
+                return;
+            }
+            try {
+                reads.feed(bytes);
+            } catch (BadFrame bad) {
+                broken(String.valueOf(bad.getMessage()), true);
+            }
+        }
+
+        @Override
+        public void end() {
+            if (over()) return;
+            if (decoder != null) broken("EOF", false);
+            else refusal();
+        }
+
+        @Override
+        public void failed(String why) {
+            if (over()) return;
+            if (decoder != null) broken(why, true);
+            else refused(why, true);
+        }
+
+        private void refusal() {
+            String said = text.strip();
+            switch (status) {
+                case 410 -> {
+                    link.inbox().refusedAsRemoved();
+                    refused("the member has been permanently removed from the cluster", true);
+                }
+                case 404 -> refused("peer " + Member.hex(link.id()) + " failed to find local node " + link.self().hexId(), true);
+                case 412 -> {
+                    if (said.equals(LocalPeer.INCOMPATIBLE)) {
+                        LOG.atWarn().addKeyValue("local-member-id", link.self().hexId())
+                                .addKeyValue("remote-peer-id", Member.hex(link.id())).addKeyValue("error", said)
+                                .log("request sent was ignored by remote peer due to server version incompatibility");
+                    } else if (said.equals(LocalPeer.CLUSTER_MISMATCH)) {
+                        LOG.atWarn().addKeyValue("remote-peer-id", Member.hex(link.id()))
+                                .addKeyValue("remote-peer-cluster-id", headers.get("X-Etcd-Cluster-ID"))
+                                .addKeyValue("local-member-id", link.self().hexId())
+                                .addKeyValue("local-member-cluster-id", link.self().hexClusterId()).addKeyValue("error", said)
+                                .log("request sent was ignored by remote peer due to cluster ID mismatch");
+                    } else {
+                        said = "unhandled error \"" + said + "\" when precondition failed";
+                    }
+                    refused(said, true);
+                }
+                default -> refused("unhandled http status " + status, true);
+            }
+        }
+
+        /** There is no stream; the next attempt goes to the next URL. */
+        private void refused(String why, boolean counts) {
+            link.urls().failed(target);
+            if (counts) link.status().deactivate(kind.label(), "dial", why);
+            giveUp();
+        }
+
+        /** There was a stream. Its plain end says nothing about the other member. */
+        private void broken(String why, boolean counts) {
+            LOG.atWarn().addKeyValue("stream-reader-type", kind.label()).addKeyValue("local-member-id", link.self().hexId())
+                    .addKeyValue("remote-peer-id", Member.hex(link.id())).addKeyValue("error", why)
+                    .log("lost TCP streaming connection with remote peer");
+            if (counts) link.status().deactivate(kind.label(), "read", why);
+            giveUp();
+        }
+
+        private void giveUp() {
+            attempt = null;
+            if (call != null) call.abort();
+            dialLater();
+        }
+
+        private void lookLater() {
+            var _ = loop.schedule(this::look, LOOK_NANOS);
+        }
+
+        private void look() {
+            if (over()) return;
+            long patience = link.limits().silenceNanos() + (status == 0 ? link.limits().connectNanos() : 0);
+            if (loop.nanoTime() - heardNanos > patience) failed("read tcp: i/o timeout");
+            else lookLater();
+        }
+    }
+}

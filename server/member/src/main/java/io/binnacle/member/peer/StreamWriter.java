@@ -1,0 +1,164 @@
+package io.binnacle.member.peer;
+
+import io.binnacle.api.wire.ProtoWriter;
+import io.binnacle.base.Bytes;
+import io.binnacle.member.apply.Member;
+import io.binnacle.raft.Message;
+import io.binnacle.rpc.HttpBody;
+import io.binnacle.rpc.HttpExchange;
+import io.binnacle.rpc.Loop;
+import io.binnacle.rpc.Metadata;
+import java.util.Queue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jctools.queues.varhandle.SpscVarHandleArrayQueue;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A stream that another member has dialled, with the messages that wait for it, bounded by number and by the data of their entries.
+ * Messages are encoded when the connection takes them, so that what waits shares the entries that the log holds. {@link #offer} and {@link #wake} are the consensus
+ * agent's; everything else belongs to the connection's loop.
+ */
+final class StreamWriter {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StreamWriter.class);
+    private static final int PIECE_BYTES = 64 * 1024;
+    private static final int SCRATCH_BYTES_MAX = 1 << 20; // a larger one is not kept
+
+    private final PeerLink link;
+    private final StreamKind kind;
+    private final HttpExchange exchange;
+    private final Loop loop;
+    private final StreamEncoder encoder;
+    private final Queue<Message> queue = new SpscVarHandleArrayQueue<>(PeerLimits.STREAM_MESSAGES_MAX);
+    private final AtomicLong waitingBytes = new AtomicLong(); // data of the entries in the queue
+    private final AtomicBoolean woken = new AtomicBoolean();
+    private final Runnable turn = this::turn;
+    private ProtoWriter scratch = new ProtoWriter(1024);
+    private long takenNanos; // when the connection last took something
+    private boolean closed;
+
+    StreamWriter(PeerLink link, StreamKind kind, HttpExchange exchange) {
+        this.link = link;
+        this.kind = kind;
+        this.exchange = exchange;
+        this.loop = exchange.loop();
+        this.encoder = kind.encoder();
+    }
+
+    // The consensus agent's.
+
+    /** Lets a message wait; false if too many do, or too much data, though one message of any size may. */
+    boolean offer(Message message) {
+        long bytes = message.entries().dataBytes();
+        long waiting = waitingBytes.get();
+        if (waiting > 0 && waiting + bytes > PeerLimits.STREAM_BYTES_MAX) return false;
+        if (bytes > 0) waitingBytes.addAndGet(bytes); // before it can be taken
+        if (queue.offer(message)) return true;
+        waitingBytes.addAndGet(-bytes);
+        return false;
+    }
+
+    /** Has what waits sent, if anything does. */
+    void wake() {
+        if (!queue.isEmpty() && woken.compareAndSet(false, true)) loop.execute(turn);
+    }
+
+    // The loop's.
+
+    /** Answers the other member and begins to write. */
+    void start(Metadata headers) {
+        exchange.start(200, headers);
+        exchange.read(new HttpBody() { // so that the connection is read and its end is seen
+            @Override
+            public void chunk(Bytes bytes) {}
+
+            @Override
+            public void end() {}
+        });
+        exchange.onClosed(this::lost);
+        exchange.onWritable(this::resumed);
+        takenNanos = loop.nanoTime();
+        beatLater();
+    }
+
+    private void turn() {
+        woken.set(false); // before looking: whoever offers from now on wakes anew
+        while (!closed && exchange.writable() && encode()) {
+            exchange.write(scratch.toBytes());
+            if (scratch.array().length > SCRATCH_BYTES_MAX) scratch = new ProtoWriter(1024);
+        }
+    }
+
+    /** Encodes what waits, up to a piece; whether anything did. */
+    private boolean encode() {
+        scratch.reset();
+        takenNanos = loop.nanoTime();
+        long bytes = 0;
+        while (scratch.length() < PIECE_BYTES) {
+            Message message = queue.poll();
+            if (message == null) break;
+            if (!message.entries().isEmpty()) waitingBytes.addAndGet(-message.entries().dataBytes());
+            bytes += encoder.encode(message, scratch);
+        }
+        if (bytes == 0) return false;
+        link.sent(bytes);
+        return true;
+    }
+
+    private void resumed() {
+        takenNanos = loop.nanoTime();
+        turn();
+    }
+
+    private void beatLater() {
+        var _ = loop.schedule(this::beat, link.limits().heartbeatNanos());
+    }
+
+    private void beat() {
+        if (closed) return;
+        if (exchange.writable()) {
+            takenNanos = loop.nanoTime();
+            scratch.reset();
+            encoder.heartbeat(scratch);
+            exchange.write(scratch.toBytes());
+        } else if (loop.nanoTime() - takenNanos > link.limits().silenceNanos()) {
+            link.status().deactivate(kind.label(), "heartbeat", "write tcp: i/o timeout");
+            lost();
+            exchange.abort();
+            return;
+        }
+        beatLater();
+    }
+
+    /** The connection has ended, or does not take anything any more: what was written may not have arrived. */
+    private void lost() {
+        if (closed) return;
+        closed = true;
+        exchange.end(); // for whoever has only ended its own side
+        link.detached(kind, this);
+        LOG.atWarn().addKeyValue("stream-writer-type", kind.label()).addKeyValue("local-member-id", link.self().hexId())
+                .addKeyValue("remote-peer-id", Member.hex(link.id())).log("lost TCP streaming connection with remote peer");
+        link.unreachable();
+    }
+
+    /** Ends the stream from this side; any thread. */
+    void close(boolean replaced) {
+        loop.execute(() -> {
+            if (closed) return;
+            closed = true;
+            exchange.end();
+            if (replaced) {
+                LOG.atWarn().addKeyValue("stream-writer-type", kind.label()).addKeyValue("local-member-id", link.self().hexId())
+                        .addKeyValue("remote-peer-id", Member.hex(link.id()))
+                        .log("closed TCP streaming connection with remote peer");
+            } else {
+                LOG.atWarn().addKeyValue("stream-writer-type", kind.label()).addKeyValue("remote-peer-id", Member.hex(link.id()))
+                        .log("closed TCP streaming connection with remote peer");
+                LOG.atInfo().addKeyValue("stream-writer-type", kind.label()).addKeyValue("remote-peer-id", Member.hex(link.id()))
+                        .log("stopped TCP streaming connection with remote peer");
+            }
+        });
+    }
+}

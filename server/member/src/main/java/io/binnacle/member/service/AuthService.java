@@ -1,0 +1,145 @@
+package io.binnacle.member.service;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
+import io.binnacle.api.etcdserverpb.AuthDisableRequest;
+import io.binnacle.api.etcdserverpb.AuthEnableRequest;
+import io.binnacle.api.etcdserverpb.AuthRoleAddRequest;
+import io.binnacle.api.etcdserverpb.AuthRoleDeleteRequest;
+import io.binnacle.api.etcdserverpb.AuthRoleGetRequest;
+import io.binnacle.api.etcdserverpb.AuthRoleGrantPermissionRequest;
+import io.binnacle.api.etcdserverpb.AuthRoleListRequest;
+import io.binnacle.api.etcdserverpb.AuthRoleRevokePermissionRequest;
+import io.binnacle.api.etcdserverpb.AuthStatusRequest;
+import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
+import io.binnacle.api.etcdserverpb.AuthUserChangePasswordRequest;
+import io.binnacle.api.etcdserverpb.AuthUserDeleteRequest;
+import io.binnacle.api.etcdserverpb.AuthUserGetRequest;
+import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
+import io.binnacle.api.etcdserverpb.AuthUserListRequest;
+import io.binnacle.api.etcdserverpb.AuthUserRevokeRoleRequest;
+import io.binnacle.api.etcdserverpb.AuthenticateRequest;
+import io.binnacle.api.kv.RaftRequest.Kind;
+import io.binnacle.api.wire.StrictWalk;
+import io.binnacle.base.Bytes;
+import io.binnacle.member.apply.AuthStore;
+import io.binnacle.member.apply.Identity;
+import io.binnacle.member.apply.Refusal;
+import io.binnacle.rpc.Call;
+import io.binnacle.rpc.CallKind;
+import io.binnacle.rpc.Code;
+import io.binnacle.rpc.RpcMethod;
+import io.binnacle.rpc.Status;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * etcd's Auth service but for logins ({@link Logins}). Everything goes through the log and is judged there; what
+ * happens here is that passwords become hashes first, so that none is ever in the log.
+ */
+public final class AuthService {
+
+    private static final String NAME = "etcdserverpb.Auth";
+
+    private final Services services;
+    private final Passwords passwords;
+    private final Logins logins;
+
+    /** The service of one member. */
+    public AuthService(Services services, Passwords passwords, Logins logins) {
+        this.services = services;
+        this.passwords = passwords;
+        this.logins = logins;
+    }
+
+    /** Its methods. */
+    public List<RpcMethod> methods() {
+        return List.of(
+                logged("AuthEnable", AuthEnableRequest.getDefaultInstance(), Kind.AUTH_ENABLE),
+                logged("AuthDisable", AuthDisableRequest.getDefaultInstance(), Kind.AUTH_DISABLE),
+                unary("AuthStatus", AuthStatusRequest.getDefaultInstance(), AuthStatusRequest.parser(), (call, _) ->
+                        propose(call, Kind.AUTH_STATUS, AuthStatusRequest.getDefaultInstance())), // from anybody, so without what was added
+                unary("Authenticate", AuthenticateRequest.getDefaultInstance(), AuthenticateRequest.parser(), logins::begin),
+                unary("UserAdd", AuthUserAddRequest.getDefaultInstance(), AuthUserAddRequest.parser(), this::addUser),
+                logged("UserGet", AuthUserGetRequest.getDefaultInstance(), Kind.AUTH_USER_GET),
+                logged("UserList", AuthUserListRequest.getDefaultInstance(), Kind.AUTH_USER_LIST),
+                logged("UserDelete", AuthUserDeleteRequest.getDefaultInstance(), Kind.AUTH_USER_DELETE),
+                unary("UserChangePassword", AuthUserChangePasswordRequest.getDefaultInstance(),
+                        AuthUserChangePasswordRequest.parser(), this::changePassword),
+                logged("UserGrantRole", AuthUserGrantRoleRequest.getDefaultInstance(), Kind.AUTH_USER_GRANT_ROLE),
+                logged("UserRevokeRole", AuthUserRevokeRoleRequest.getDefaultInstance(), Kind.AUTH_USER_REVOKE_ROLE),
+                unary("RoleAdd", AuthRoleAddRequest.getDefaultInstance(), AuthRoleAddRequest.parser(), this::addRole),
+                logged("RoleGet", AuthRoleGetRequest.getDefaultInstance(), Kind.AUTH_ROLE_GET),
+                logged("RoleList", AuthRoleListRequest.getDefaultInstance(), Kind.AUTH_ROLE_LIST),
+                logged("RoleDelete", AuthRoleDeleteRequest.getDefaultInstance(), Kind.AUTH_ROLE_DELETE),
+                logged("RoleGrantPermission", AuthRoleGrantPermissionRequest.getDefaultInstance(),
+                        Kind.AUTH_ROLE_GRANT_PERMISSION),
+                logged("RoleRevokePermission", AuthRoleRevokePermissionRequest.getDefaultInstance(),
+                        Kind.AUTH_ROLE_REVOKE_PERMISSION));
+    }
+
+    @FunctionalInterface
+    private interface Handler<T> {
+        void handle(UnaryCall call, T request);
+    }
+
+    /** A method whose request goes through the log as it is. */
+    private RpcMethod logged(String method, Message prototype, Kind kind) {
+        return unary(method, prototype, prototype.getParserForType(), (call, request) -> propose(call, kind, request));
+    }
+
+    private <T extends Message> RpcMethod unary(String method, Message prototype, Parser<T> parser, Handler<T> handler) {
+        StrictWalk walk = Services.walk(prototype.getDescriptorForType());
+        return new RpcMethod(NAME, method, CallKind.UNARY, call -> services.unary(call, walk, (same, message) -> {
+            try {
+                handler.handle(same, parser.parseFrom(message.asByteBuffer()));
+            } catch (InvalidProtocolBufferException malformed) {
+                same.finish(Services.unreadable(malformed.getMessage()));
+            }
+        }));
+    }
+
+    private void propose(Call call, Kind kind, Message request) {
+        Identity who = services.identify(call);
+        if (who == null) return;
+        services.propose(call, kind, Bytes.of(request.toByteArray()), who);
+    }
+
+    private void addRole(Call call, AuthRoleAddRequest request) {
+        if (AuthStore.isStorable(request.getName())) propose(call, Kind.AUTH_ROLE_ADD, request);
+        else Services.refuse(call, Refusal.REQUEST_TOO_LARGE);
+    }
+
+    private void addUser(UnaryCall call, AuthUserAddRequest request) {
+        if (!AuthStore.isStorable(request.getName())) {
+            Services.refuse(call, Refusal.REQUEST_TOO_LARGE);
+            return;
+        }
+        AuthUserAddRequest.Builder complete = request.toBuilder().clearPassword();
+        Kind kind = Kind.AUTH_USER_ADD;
+        if (request.getOptions().getNoPassword()) propose(call, kind, complete.build());
+        else hash(call, kind, request.getPassword(), hash -> propose(call, kind, complete.setHashedPassword(hash).build()));
+    }
+
+    private void changePassword(UnaryCall call, AuthUserChangePasswordRequest request) {
+        AuthUserChangePasswordRequest.Builder complete = request.toBuilder().clearPassword();
+        Kind kind = Kind.AUTH_USER_CHANGE_PASSWORD;
+        if (request.getPassword().isEmpty()) propose(call, kind, complete.build()); // with the client's own hash, if any
+        else hash(call, kind, request.getPassword(), hash -> propose(call, kind, complete.setHashedPassword(hash).build()));
+    }
+
+    private void hash(UnaryCall call, Kind kind, String password, Consumer<String> then) {
+        if (password.getBytes(StandardCharsets.UTF_8).length > Passwords.PASSWORD_BYTES_MAX) {
+            call.finish(new Status(Code.UNKNOWN, "bcrypt: password length exceeds 72 bytes"));
+            return;
+        }
+        Identity who = services.identify(call);
+        if (who == null) return;
+        services.unlessStranger(call, kind, Bytes.EMPTY, who, () -> // nothing is worth hashing for somebody unknown
+                passwords.hash(PasswordAsker.of(call), password, hash -> call.loop().execute(() -> {
+                    if (!call.ended()) then.accept(hash);
+                })));
+    }
+}

@@ -1,0 +1,105 @@
+package io.binnacle.member.service;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.binnacle.api.etcdserverpb.PutRequest;
+import io.binnacle.api.etcdserverpb.RangeRequest;
+import io.binnacle.api.etcdserverpb.RequestOp;
+import io.binnacle.api.etcdserverpb.ResponseHeader;
+import io.binnacle.api.etcdserverpb.TxnRequest;
+import io.binnacle.api.etcdserverpb.TxnResponse;
+import io.binnacle.api.mvccpb.KeyValue;
+import io.binnacle.api.v3electionpb.CampaignRequest;
+import io.binnacle.api.v3electionpb.CampaignResponse;
+import io.binnacle.api.v3electionpb.LeaderKey;
+import io.binnacle.api.wire.StrictWalk;
+import io.binnacle.base.Bytes;
+import io.binnacle.rpc.Call;
+import io.binnacle.rpc.CallReceiver;
+import io.binnacle.rpc.Status;
+import org.jspecify.annotations.Nullable;
+
+/** One call of Campaign: a key with the candidate's value, then the wait until it is the oldest. Who leaves while waiting resigns. */
+final class CampaignCall implements CallReceiver {
+
+    private final Services services;
+    private final InnerCalls calls;
+    private final Call call;
+    private final StrictWalk walk;
+    private @Nullable Candidacy candidacy;
+    /** The own key while it waits for its turn; null before and after. */
+    private @Nullable LeaderKey waiting;
+
+    CampaignCall(Services services, InnerCalls calls, Call call, StrictWalk walk) {
+        this.services = services;
+        this.calls = calls;
+        this.call = call;
+        this.walk = walk;
+    }
+
+    @Override
+    public void message(Bytes message) {
+        services.unary(call, walk, (same, request) -> begin(request)).message(message);
+    }
+
+    private void begin(Bytes message) {
+        try {
+            CampaignRequest request = CampaignRequest.parseFrom(message.asByteBuffer());
+            Candidacy entered = new Candidacy(calls, call, request.getName(), text -> call.finish(Candidacy.unknown(text)));
+            candidacy = entered;
+            entered.withLease(request.getLease(), lease -> enter(entered, request, lease));
+        } catch (InvalidProtocolBufferException malformed) {
+            call.finish(Services.unreadable(malformed.getMessage()));
+        }
+    }
+
+    private void enter(Candidacy queue, CampaignRequest request, long lease) {
+        ByteString key = queue.key(lease);
+        PutRequest put = PutRequest.newBuilder().setKey(key).setValue(request.getValue()).setLease(lease).build();
+        TxnRequest txn = TxnRequest.newBuilder()
+                .addCompare(Candidacy.created(key, 0))
+                .addSuccess(RequestOp.newBuilder().setRequestPut(put))
+                .addFailure(RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(key)))
+                .build();
+        queue.txn(txn, entered -> entered(queue, request, lease, entered));
+    }
+
+    private void entered(Candidacy queue, CampaignRequest request, long lease, TxnResponse entered) {
+        LeaderKey.Builder own = LeaderKey.newBuilder()
+                .setName(request.getName()).setKey(queue.key(lease)).setRev(entered.getHeader().getRevision()).setLease(lease);
+        if (entered.getSucceeded()) {
+            await(queue, own.build(), entered.getHeader());
+            return;
+        }
+        KeyValue there = entered.getResponses(0).getResponseRange().getKvs(0);
+        LeaderKey leader = own.setRev(there.getCreateRevision()).build();
+        if (there.getValue().equals(request.getValue())) {
+            await(queue, leader, entered.getHeader());
+            return;
+        }
+        queue.txn(ElectionService.proclamation(leader, lease, request.getValue()), done -> {
+            if (done.getSucceeded()) await(queue, leader, entered.getHeader());
+            else call.finish(Candidacy.unknown("election: not leader"));
+        });
+    }
+
+    private void await(Candidacy queue, LeaderKey own, ResponseHeader header) {
+        waiting = own;
+        queue.awaitTurn(own.getKey(), own.getRev(), _ -> {
+            waiting = null;
+            call.reply(Bytes.of(CampaignResponse.newBuilder().setHeader(header).setLeader(own).build().toByteArray()));
+        }, () -> {
+            waiting = null;
+            call.finish(Candidacy.unknown("election: not leader"));
+        });
+    }
+
+    @Override
+    public void cancelled(Status why) {
+        if (candidacy != null) candidacy.leaveWatch();
+        if (waiting == null) return;
+        calls.unary(call, "etcdserverpb.KV/Txn", ElectionService.resignation(waiting),
+                TxnResponse.parser(), InnerCalls.unheard());
+        waiting = null;
+    }
+}

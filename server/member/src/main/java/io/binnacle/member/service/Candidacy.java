@@ -1,0 +1,188 @@
+package io.binnacle.member.service;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.binnacle.api.etcdserverpb.Compare;
+import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
+import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
+import io.binnacle.api.etcdserverpb.RangeRequest;
+import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.api.etcdserverpb.ResponseHeader;
+import io.binnacle.api.etcdserverpb.TxnRequest;
+import io.binnacle.api.etcdserverpb.TxnResponse;
+import io.binnacle.api.etcdserverpb.WatchCreateRequest;
+import io.binnacle.api.etcdserverpb.WatchRequest;
+import io.binnacle.api.etcdserverpb.WatchResponse;
+import io.binnacle.api.mvccpb.Event;
+import io.binnacle.base.Bytes;
+import io.binnacle.rpc.Call;
+import io.binnacle.rpc.Code;
+import io.binnacle.rpc.Status;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One caller's place in a queue of keys under a prefix, each with its owner's lease; who has the oldest key has the
+ * lock or the lead. What locks and elections have in common. On the caller's loop.
+ */
+final class Candidacy {
+
+    private static final long LEASE_SECONDS = 60;
+    private static final String RANGE = "etcdserverpb.KV/Range";
+
+    private final InnerCalls calls;
+    private final Call call;
+    private final ByteString prefix;
+    private final Consumer<String> failure;
+    private InnerCalls.@Nullable InnerStream watch;
+
+    /** A candidacy of a call under {@code name/}; {@code failure} hears the text of what goes wrong, and ends the call. */
+    Candidacy(InnerCalls calls, Call call, ByteString name, Consumer<String> failure) {
+        this.calls = calls;
+        this.call = call;
+        this.prefix = name.concat(ByteString.copyFromUtf8("/"));
+        this.failure = failure;
+    }
+
+    /** All keys of the queue begin so. */
+    ByteString prefix() {
+        return prefix;
+    }
+
+    /** The key that a lease has in the queue. */
+    ByteString key(long lease) {
+        String hex = lease < 0 ? "-" + Long.toHexString(-lease) : Long.toHexString(lease); // as Go prints a signed number
+        return prefix.concat(ByteString.copyFromUtf8(hex));
+    }
+
+    /** Goes on with the lease, or with a new one for 0, which nobody renews. */
+    void withLease(long lease, LongConsumer then) {
+        if (lease != 0) {
+            then.accept(lease);
+            return;
+        }
+        LeaseGrantRequest request = LeaseGrantRequest.newBuilder().setTTL(LEASE_SECONDS).build();
+        calls.unary(call, "etcdserverpb.Lease/LeaseGrant", request, LeaseGrantResponse.parser(),
+                orFail(granted -> then.accept(granted.getID())));
+    }
+
+    /** Makes a transaction. */
+    void txn(TxnRequest request, Consumer<TxnResponse> then) {
+        calls.unary(call, "etcdserverpb.KV/Txn", request, TxnResponse.parser(), orFail(then));
+    }
+
+    /** Makes a linearizable read. */
+    void range(RangeRequest request, Consumer<RangeResponse> then) {
+        calls.unary(call, RANGE, request, RangeResponse.parser(), orFail(then));
+    }
+
+    /** An answer goes on unless the caller has left meanwhile; a refusal ends the call. */
+    private <T> InnerCalls.Answered<T> orFail(Consumer<T> then) {
+        return new InnerCalls.Answered<>() {
+            @Override
+            public void answered(T response) {
+                if (!call.ended()) then.accept(response);
+            }
+
+            @Override
+            public void refused(Status why) {
+                failure.accept(why.message());
+            }
+        };
+    }
+
+    /** How etcd reports what goes wrong inside. */
+    static Status unknown(String text) {
+        return new Status(Code.UNKNOWN, text);
+    }
+
+    /** That a key does not exist, or that it was created at a revision. */
+    static Compare created(ByteString key, long revision) {
+        return Compare.newBuilder()
+                .setTarget(Compare.CompareTarget.CREATE)
+                .setResult(Compare.CompareResult.EQUAL)
+                .setKey(key)
+                .setCreateRevision(revision)
+                .build();
+    }
+
+    /** The oldest key of the queue. */
+    RangeRequest first() {
+        return queue().setSortOrder(RangeRequest.SortOrder.ASCEND).build();
+    }
+
+    private RangeRequest.Builder queue() {
+        return RangeRequest.newBuilder()
+                .setKey(prefix)
+                .setRangeEnd(prefix.substring(0, prefix.size() - 1).concat(ByteString.copyFromUtf8("0"))) // '/' + 1
+                .setSortTarget(RangeRequest.SortTarget.CREATE)
+                .setLimit(1);
+    }
+
+    /**
+     * Waits until the caller's key, which was created at a revision, is the oldest. Whether it still is that key is read last: its lease
+     * may have ended meanwhile. Then {@code lost} runs, and nothing is left to clean up.
+     */
+    void awaitTurn(ByteString key, long created, Consumer<ResponseHeader> then, Runnable lost) {
+        RangeRequest newestBefore = queue()
+                .setSortOrder(RangeRequest.SortOrder.DESCEND)
+                .setMaxCreateRevision(created - 1)
+                .build();
+        range(newestBefore, found -> {
+            if (found.getKvsCount() > 0) {
+                awaitDeletion(found.getKvs(0).getKey(), found.getHeader().getRevision(), () -> awaitTurn(key, created, then, lost));
+                return;
+            }
+            range(RangeRequest.newBuilder().setKey(key).build(), own -> {
+                if (own.getKvsCount() > 0 && own.getKvs(0).getCreateRevision() == created) then.accept(own.getHeader());
+                else lost.run();
+            });
+        });
+    }
+
+    /** Goes on once the key is gone, or perhaps is: a compaction may have overtaken the watch. */
+    private void awaitDeletion(ByteString key, long from, Runnable then) {
+        WatchCreateRequest create = WatchCreateRequest.newBuilder().setKey(key).setStartRevision(from).build();
+        watch(create, events -> {
+            for (Event event : events.getEventsList()) {
+                if (event.getType() != Event.EventType.DELETE) continue;
+                leaveWatch();
+                then.run();
+                return;
+            }
+        }, then, failure);
+    }
+
+    /**
+     * Watches, one thing at a time. Unless {@link #leaveWatch} comes before, it ends once: {@code compacted} runs where a compaction has
+     * overtaken it, so that only reading again tells what there is, and {@code lost} hears why else it can't go on.
+     */
+    void watch(WatchCreateRequest create, Consumer<WatchResponse> events, Runnable compacted, Consumer<String> lost) {
+        WatchRequest request = WatchRequest.newBuilder().setCreateRequest(create).build();
+        watch = calls.stream(call, "etcdserverpb.Watch/Watch", request, message -> {
+            WatchResponse response = parsed(message);
+            if (response.getCanceled()) {
+                leaveWatch();
+                if (response.getCompactRevision() == 0) lost.accept(response.getCancelReason());
+                else if (!call.ended()) compacted.run();
+            } else if (!call.ended()) {
+                events.accept(response);
+            }
+        }, status -> lost.accept(status.message()));
+    }
+
+    private static WatchResponse parsed(Bytes message) {
+        try {
+            return WatchResponse.parseFrom(message.asByteBuffer());
+        } catch (InvalidProtocolBufferException impossible) {
+            throw new IllegalStateException("an answer of our own", impossible);
+        }
+    }
+
+    /** Ends the watch, if there is one. */
+    void leaveWatch() {
+        if (watch != null) watch.cancel();
+        watch = null;
+    }
+}

@@ -1,0 +1,126 @@
+package io.binnacle.member.service;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
+import io.binnacle.api.etcdserverpb.PutRequest;
+import io.binnacle.api.etcdserverpb.RequestOp;
+import io.binnacle.api.etcdserverpb.TxnRequest;
+import io.binnacle.api.v3electionpb.CampaignRequest;
+import io.binnacle.api.v3electionpb.LeaderKey;
+import io.binnacle.api.v3electionpb.LeaderRequest;
+import io.binnacle.api.v3electionpb.LeaderResponse;
+import io.binnacle.api.v3electionpb.ProclaimRequest;
+import io.binnacle.api.v3electionpb.ProclaimResponse;
+import io.binnacle.api.v3electionpb.ResignRequest;
+import io.binnacle.api.v3electionpb.ResignResponse;
+import io.binnacle.api.wire.StrictWalk;
+import io.binnacle.base.Bytes;
+import io.binnacle.rpc.Call;
+import io.binnacle.rpc.CallKind;
+import io.binnacle.rpc.RpcMethod;
+import java.util.List;
+
+/** etcd's Election service, on keys and leases of the same member. */
+public final class ElectionService {
+
+    private static final String NAME = "v3electionpb.Election";
+    private static final StrictWalk CAMPAIGN = Services.walk(CampaignRequest.getDescriptor());
+    private static final StrictWalk PROCLAIM = Services.walk(ProclaimRequest.getDescriptor());
+    private static final StrictWalk LEADER = Services.walk(LeaderRequest.getDescriptor());
+    private static final StrictWalk RESIGN = Services.walk(ResignRequest.getDescriptor());
+    private static final String NO_LEADER_FIELD = "\"leader\" field must be provided";
+
+    private final Services services;
+    private final InnerCalls calls;
+
+    /** The service of a member whose keys, leases and watches {@code inner} serve. */
+    public ElectionService(Services services, List<RpcMethod> inner) {
+        this.services = services;
+        this.calls = new InnerCalls(inner);
+    }
+
+    /** Its methods. */
+    public List<RpcMethod> methods() {
+        return List.of(
+                new RpcMethod(NAME, "Campaign", CallKind.UNARY, call -> new CampaignCall(services, calls, call, CAMPAIGN)),
+                new RpcMethod(NAME, "Proclaim", CallKind.UNARY, call -> services.unary(call, PROCLAIM, this::proclaim)),
+                new RpcMethod(NAME, "Leader", CallKind.UNARY, call -> services.unary(call, LEADER, this::leader)),
+                new RpcMethod(NAME, "Observe", CallKind.SERVER_STREAM, call -> new ObserveCall(services, calls, call, LEADER)),
+                new RpcMethod(NAME, "Resign", CallKind.UNARY, call -> services.unary(call, RESIGN, this::resign)));
+    }
+
+    private Candidacy candidacy(Call call, ByteString name) {
+        return new Candidacy(calls, call, name, text -> call.finish(Candidacy.unknown(text)));
+    }
+
+    private void proclaim(Call call, Bytes message) {
+        try {
+            ProclaimRequest request = ProclaimRequest.parseFrom(message.asByteBuffer());
+            if (!request.hasLeader()) {
+                call.finish(Candidacy.unknown(NO_LEADER_FIELD));
+                return;
+            }
+            LeaderKey leader = request.getLeader();
+            Candidacy own = candidacy(call, leader.getName());
+            own.withLease(leader.getLease(), lease -> own.txn(proclamation(leader, lease, request.getValue()), done -> {
+                if (!done.getSucceeded()) call.finish(Candidacy.unknown("election: not leader"));
+                else call.reply(Bytes.of(ProclaimResponse.newBuilder().setHeader(done.getHeader()).build().toByteArray()));
+            }));
+        } catch (InvalidProtocolBufferException malformed) {
+            call.finish(Services.unreadable(malformed.getMessage()));
+        }
+    }
+
+    /** Sets the value of a key that is still the one that was created for the candidate. */
+    static TxnRequest proclamation(LeaderKey leader, long lease, ByteString value) {
+        PutRequest put = PutRequest.newBuilder().setKey(leader.getKey()).setValue(value).setLease(lease).build();
+        return TxnRequest.newBuilder()
+                .addCompare(Candidacy.created(leader.getKey(), leader.getRev()))
+                .addSuccess(RequestOp.newBuilder().setRequestPut(put))
+                .build();
+    }
+
+    private void leader(Call call, Bytes message) {
+        try {
+            LeaderRequest request = LeaderRequest.parseFrom(message.asByteBuffer());
+            Candidacy queue = candidacy(call, request.getName());
+            queue.range(queue.first(), found -> {
+                if (found.getKvsCount() == 0) {
+                    call.finish(Candidacy.unknown("election: no leader"));
+                    return;
+                }
+                LeaderResponse response = LeaderResponse.newBuilder()
+                        .setHeader(found.getHeader()).setKv(found.getKvs(0)).build();
+                call.reply(Bytes.of(response.toByteArray()));
+            });
+        } catch (InvalidProtocolBufferException malformed) {
+            call.finish(Services.unreadable(malformed.getMessage()));
+        }
+    }
+
+    private void resign(Call call, Bytes message) {
+        try {
+            ResignRequest request = ResignRequest.parseFrom(message.asByteBuffer());
+            if (!request.hasLeader()) {
+                call.finish(Candidacy.unknown(NO_LEADER_FIELD));
+                return;
+            }
+            LeaderKey leader = request.getLeader();
+            Candidacy own = candidacy(call, leader.getName());
+            own.withLease(leader.getLease(), lease -> own.txn(resignation(leader), done ->
+                    call.reply(Bytes.of(ResignResponse.newBuilder().setHeader(done.getHeader()).build().toByteArray()))));
+        } catch (InvalidProtocolBufferException malformed) {
+            call.finish(Services.unreadable(malformed.getMessage()));
+        }
+    }
+
+    /** Deletes a key that is still the one that was created for the candidate. */
+    static TxnRequest resignation(LeaderKey leader) {
+        return TxnRequest.newBuilder()
+                .addCompare(Candidacy.created(leader.getKey(), leader.getRev()))
+                .addSuccess(RequestOp.newBuilder()
+                        .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(leader.getKey())))
+                .build();
+    }
+}

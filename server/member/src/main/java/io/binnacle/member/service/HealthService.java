@@ -1,0 +1,108 @@
+package io.binnacle.member.service;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.binnacle.api.health.HealthCheckRequest;
+import io.binnacle.api.health.HealthCheckResponse;
+import io.binnacle.api.health.HealthCheckResponse.ServingStatus;
+import io.binnacle.api.health.HealthListRequest;
+import io.binnacle.api.health.HealthListResponse;
+import io.binnacle.api.wire.StrictWalk;
+import io.binnacle.base.Bytes;
+import io.binnacle.rpc.Call;
+import io.binnacle.rpc.CallKind;
+import io.binnacle.rpc.CallReceiver;
+import io.binnacle.rpc.Code;
+import io.binnacle.rpc.RpcMethod;
+import io.binnacle.rpc.Status;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * gRPC's standard health service: the member as a whole, named by the empty name, serves for as long as it answers, but for the time
+ * that it is paused. Any thread may pause it; each call is answered on its own loop.
+ */
+public final class HealthService {
+
+    private static final String NAME = "grpc.health.v1.Health";
+    private static final StrictWalk CHECK = Services.walk(HealthCheckRequest.getDescriptor());
+    private static final StrictWalk LIST = Services.walk(HealthListRequest.getDescriptor());
+
+    private static final Logger LOG = LoggerFactory.getLogger(HealthService.class);
+
+    private final Services services;
+    /** Those who watch and wait for the next change; bounded by the streams of the connections. */
+    private final Set<WatchCall> watching = ConcurrentHashMap.newKeySet();
+    private volatile boolean paused;
+
+    /** The service of one member. */
+    public HealthService(Services services) {
+        this.services = services;
+    }
+
+    /** Says from now on that the member does not serve, or serves again; those who watch are told. */
+    public void pause(boolean pauses) {
+        paused = pauses;
+        LOG.atInfo().addKeyValue("service", "").addKeyValue("status", now().name()).log("grpc service status changed");
+        for (WatchCall each : watching) each.call().loop().execute(() -> each.call().send(status(now())));
+    }
+
+    private ServingStatus now() {
+        return paused ? ServingStatus.NOT_SERVING : ServingStatus.SERVING;
+    }
+
+    /** Its methods. */
+    public List<RpcMethod> methods() {
+        return List.of(
+                new RpcMethod(NAME, "Check", CallKind.UNARY, call -> services.unary(call, CHECK, this::check)),
+                new RpcMethod(NAME, "List", CallKind.UNARY, call -> services.unary(call, LIST, this::list)),
+                new RpcMethod(NAME, "Watch", CallKind.SERVER_STREAM,
+                        call -> new WatchCall(this, call)));
+    }
+
+    private void check(Call call, Bytes message) {
+        try {
+            if (HealthCheckRequest.parseFrom(message.asByteBuffer()).getService().isEmpty()) {
+                call.reply(status(now()));
+            } else {
+                call.finish(new Status(Code.NOT_FOUND, "unknown service"));
+            }
+        } catch (InvalidProtocolBufferException malformed) {
+            call.finish(Services.unreadable(malformed.getMessage()));
+        }
+    }
+
+    private void list(Call call, Bytes message) {
+        HealthListResponse response = HealthListResponse.newBuilder()
+                .putStatuses("", HealthCheckResponse.newBuilder().setStatus(now()).build())
+                .build();
+        call.reply(Bytes.of(response.toByteArray()));
+    }
+
+    private static Bytes status(ServingStatus status) {
+        return Bytes.of(HealthCheckResponse.newBuilder().setStatus(status).build().toByteArray());
+    }
+
+    /** The status now, and each one that it changes to. */
+    private record WatchCall(HealthService health, Call call) implements CallReceiver {
+
+        @Override
+        public void message(Bytes message) {
+            if (!health.services.admits(call)) return;
+            try {
+                boolean known = HealthCheckRequest.parseFrom(message.asByteBuffer()).getService().isEmpty();
+                if (known) health.watching.add(this);
+                call.send(status(known ? health.now() : ServingStatus.SERVICE_UNKNOWN));
+            } catch (InvalidProtocolBufferException malformed) {
+                call.finish(Services.unreadableOnStream(malformed.getMessage()));
+            }
+        }
+
+        @Override
+        public void cancelled(Status why) {
+            health.watching.remove(this);
+        }
+    }
+}

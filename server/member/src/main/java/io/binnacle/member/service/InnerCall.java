@@ -1,0 +1,102 @@
+package io.binnacle.member.service;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.rpc.Call;
+import io.binnacle.rpc.ForwardingCall;
+import io.binnacle.rpc.MessageBody;
+import io.binnacle.rpc.Metadata;
+import io.binnacle.rpc.Status;
+
+/** A call without a connection, in the name of another call and on its loop; what is sent goes to a listener. */
+final class InnerCall implements ForwardingCall {
+
+    /** Who made the call. */
+    interface Listener {
+        /** A message. */
+        void message(Bytes message);
+
+        /** The end, after all messages; not called for who cancelled. */
+        void ended(Status status);
+    }
+
+    private static final int PIECE_BYTES = 1 << 16;
+
+    private final Call outer;
+    private final String method;
+    private final Listener listener;
+    private boolean ended;
+
+    InnerCall(Call outer, String method, Listener listener) {
+        this.outer = outer;
+        this.method = method;
+        this.listener = listener;
+    }
+
+    /** Ends the call without a word; false if it had ended. */
+    boolean cancel() {
+        if (ended) return false;
+        ended = true;
+        trace().ends();
+        return true;
+    }
+
+    @Override
+    public Call delegate() {
+        return outer;
+    }
+
+    @Override
+    public String path() {
+        return "/" + method;
+    }
+
+    @Override
+    public void responseHeaders(Metadata headers) {
+        // nobody reads them
+    }
+
+    @Override
+    public void sendHeaders() {
+        // as above
+    }
+
+    @Override
+    public void send(Bytes message) {
+        if (!ended) listener.message(message);
+    }
+
+    @Override
+    public void send(long length, MessageBody body) {
+        try (body) {
+            if (ended) return;
+            byte[] whole = new byte[Math.toIntExact(length)]; // a key or two: that is all that services ask of each other
+            int at = 0;
+            while (at < whole.length) {
+                Bytes piece = body.next(Math.min(PIECE_BYTES, whole.length - at));
+                System.arraycopy(piece.toByteArray(), 0, whole, at, piece.length());
+                at += piece.length();
+            }
+            listener.message(Bytes.of(whole));
+        }
+    }
+
+    @Override
+    public boolean writable() {
+        return true; // the listener takes whatever comes
+    }
+
+    @Override
+    public void request(int messages) {
+        // there is only the one that was given
+    }
+
+    @Override
+    public void finish(Status status, Metadata trailers) {
+        if (cancel()) listener.ended(status);
+    }
+
+    @Override
+    public boolean ended() {
+        return ended;
+    }
+}

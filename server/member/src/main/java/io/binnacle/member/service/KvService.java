@@ -1,0 +1,226 @@
+package io.binnacle.member.service;
+
+import io.binnacle.api.etcdserverpb.CompactionRequest;
+import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
+import io.binnacle.api.etcdserverpb.PutRequest;
+import io.binnacle.api.etcdserverpb.RangeRequest;
+import io.binnacle.api.etcdserverpb.TxnRequest;
+import io.binnacle.api.kv.Compaction;
+import io.binnacle.api.kv.DeleteRange;
+import io.binnacle.api.kv.Put;
+import io.binnacle.api.kv.RaftRequest.Kind;
+import io.binnacle.api.kv.Range;
+import io.binnacle.api.kv.ResponseWriter;
+import io.binnacle.api.kv.Txn;
+import io.binnacle.api.wire.StrictWalk;
+import io.binnacle.base.Bytes;
+import io.binnacle.io.Offload;
+import io.binnacle.member.apply.Identity;
+import io.binnacle.member.apply.KvRefusals;
+import io.binnacle.member.apply.Permissions;
+import io.binnacle.member.apply.Quota;
+import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.consensus.Published;
+import io.binnacle.mvcc.KvExecutor;
+import io.binnacle.mvcc.KvRefusal;
+import io.binnacle.mvcc.Outcome;
+import io.binnacle.mvcc.RangeBody;
+import io.binnacle.mvcc.RequestCheck;
+import io.binnacle.mvcc.ResponseBody;
+import io.binnacle.rpc.Call;
+import io.binnacle.rpc.CallKind;
+import io.binnacle.rpc.CallReceiver;
+import io.binnacle.rpc.Code;
+import io.binnacle.rpc.RpcMethod;
+import io.binnacle.rpc.Status;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * etcd's KV service. The order of checks is that of etcd: quota, arguments, who asks, size; everything that depends on
+ * replicated state is judged again where the entry is applied.
+ */
+public final class KvService {
+
+    private static final String NAME = "etcdserverpb.KV";
+    private static final StrictWalk RANGE = Services.walk(RangeRequest.getDescriptor());
+    private static final StrictWalk PUT = Services.walk(PutRequest.getDescriptor());
+    private static final StrictWalk DELETE_RANGE = Services.walk(DeleteRangeRequest.getDescriptor());
+    private static final StrictWalk TXN = Services.walk(TxnRequest.getDescriptor());
+    private static final StrictWalk COMPACTION = Services.walk(CompactionRequest.getDescriptor());
+
+    /** The longest message that clients take, as etcd has it. */
+    private static final int MESSAGE_BYTES_MAX = Integer.MAX_VALUE;
+
+    private final Services services;
+    private final LongReads longReads;
+
+    /** The service of one member; long reads are worked out off the loops. */
+    public KvService(Services services, Offload offload) {
+        this(services, offload, LongReads.LOOP_KEYS_MAX);
+    }
+
+    /** The same; reads of up to a number of keys stay on the loops. */
+    public KvService(Services services, Offload offload, int loopKeysMax) {
+        this.services = services;
+        this.longReads = new LongReads(offload, loopKeysMax);
+    }
+
+    /** Its methods. */
+    public List<RpcMethod> methods() {
+        return List.of(
+                new RpcMethod(NAME, "Range", CallKind.UNARY, call -> services.unary(call, RANGE,
+                        message -> Range.decode(message).serializable(), this::range)),
+                new RpcMethod(NAME, "RangeStream", CallKind.SERVER_STREAM, this::rangeStream),
+                new RpcMethod(NAME, "Put", CallKind.UNARY, call -> services.unary(call, PUT, this::put)),
+                new RpcMethod(NAME, "DeleteRange", CallKind.UNARY,
+                        call -> services.unary(call, DELETE_RANGE, this::deleteRange)),
+                new RpcMethod(NAME, "Txn", CallKind.UNARY, call -> services.unary(call, TXN, this::txn)),
+                new RpcMethod(NAME, "Compact", CallKind.UNARY, call -> services.unary(call, COMPACTION, this::compact)));
+    }
+
+    private void range(UnaryCall call, Bytes message) {
+        Range request = Range.decode(message);
+        if (refused(call, RequestCheck.range(request))) return;
+        call.reads(UnaryCall.Reading.RANGE);
+        call.trace().begins("RANGE", message);
+        if (request.serializable()) readRange(call, request);
+        else services.afterBarrier(call, () -> readRange(call, request));
+    }
+
+    private void readRange(UnaryCall call, Range request) {
+        if (call.ended()) return;
+        Identity who = services.identify(call);
+        if (who == null) return;
+        Published now = services.member().hold();
+        try {
+            Refusal denied = now.auth().mayRead(who, request.key(), request.rangeEnd());
+            if (denied != null) {
+                Services.refuse(call, denied);
+                return;
+            }
+            long began = call.loop().nanoTime();
+            if (longReads.onLoop(KvExecutor.keysToVisit(now.kv(), request))) {
+                replyRange(call, KvExecutor.range(now.kv(), request), began);
+            } else {
+                longReads.read(call, now.kv(), call::wanted, wanted -> KvExecutor.range(now.kv(), request, wanted),
+                        outcome -> replyRange(call, outcome, began));
+            }
+        } finally {
+            now.kv().release();
+        }
+    }
+
+    private void replyRange(Call call, Outcome outcome, long began) {
+        services.counted(outcome instanceof Outcome.Done, call.loop().nanoTime() - began);
+        replyRead(call, outcome);
+    }
+
+    private void replyRead(Call call, Outcome outcome) {
+        switch (outcome) {
+            case Outcome.Done done -> replyRead(call, done.headerRevision(), done.body());
+            case Outcome.Refused(KvRefusal why) -> Services.refuse(call, KvRefusals.of(why));
+        }
+    }
+
+    private void replyRead(Call call, long revision, ResponseBody body) {
+        if (!(body instanceof RangeBody ranges)) {
+            services.reply(call, revision, body);
+            return;
+        }
+        long length = ResponseWriter.headerLength(services.header(revision)) + ranges.lengthBytes();
+        if (length > MESSAGE_BYTES_MAX) {
+            ranges.close();
+            call.finish(new Status(Code.RESOURCE_EXHAUSTED,
+                    "grpc: trying to send message larger than max (" + length + " vs. " + MESSAGE_BYTES_MAX + ")"));
+            return;
+        }
+        services.reply(call, revision, ranges);
+        LongAnswer.attend(services.member(), call, ranges);
+    }
+
+    private CallReceiver rangeStream(Call call) {
+        return new RangeStreamCall(services, call, RANGE, longReads);
+    }
+
+    private void put(Call call, Bytes message) {
+        Put request = Put.decode(message);
+        if (!services.hasRoom(call, Quota.costOf(request)) || refused(call, RequestCheck.put(request))) return;
+        log(call, Kind.PUT, PUT, message, request::encoded);
+    }
+
+    private void deleteRange(Call call, Bytes message) {
+        DeleteRange request = DeleteRange.decode(message);
+        if (refused(call, RequestCheck.deleteRange(request))) return;
+        log(call, Kind.DELETE_RANGE, DELETE_RANGE, message, request::encoded);
+    }
+
+    private void txn(UnaryCall call, Bytes message) {
+        Txn request = Txn.decode(message);
+        if (!services.hasRoom(call, Quota.costOf(request)) || refused(call, RequestCheck.txn(request, services.maxTxnOps()))) return;
+        if (!RequestCheck.readOnly(request)) {
+            boolean guarded = TxnGuard.isNeeded(services.member().membership().clusterVersion(), request);
+            if (guarded) logGuarded(call, message, request);
+            else log(call, Kind.TXN, TXN, message, request::encoded);
+            return;
+        }
+        call.reads(UnaryCall.Reading.TXN);
+        call.trace().begins("TXN", message);
+        services.member().counts().store.ended(request.compares().size() + request.success().size(), 0, 0, 0);
+        if (RequestCheck.serializable(request)) {
+            readTxn(call, request);
+        } else {
+            services.afterBarrier(call, () -> readTxn(call, request));
+        }
+    }
+
+    private void readTxn(UnaryCall call, Txn request) {
+        if (call.ended()) return;
+        Identity who = services.identify(call);
+        if (who == null) return;
+        Published now = services.member().hold();
+        try {
+            Refusal denied = new Permissions(now.auth(), services.member().leases()).txn(who, request);
+            if (denied == null && now.auth().isOutdated(who)) denied = Refusal.AUTH_OLD_REVISION; // even if it names no key
+            if (denied != null) {
+                Services.refuse(call, denied);
+            } else if (longReads.onLoop(KvExecutor.keysToVisit(now.kv(), request))) {
+                replyRead(call, KvExecutor.readTxn(now.kv(), request));
+            } else {
+                longReads.read(call, now.kv(), call::wanted, wanted -> KvExecutor.readTxn(now.kv(), request, wanted),
+                        outcome -> replyRead(call, outcome));
+            }
+        } finally {
+            now.kv().release();
+        }
+    }
+
+    private void compact(Call call, Bytes message) {
+        Compaction request = Compaction.decode(message);
+        if (services.administers(call)) log(call, Kind.COMPACTION, COMPACTION, message, request::encoded);
+    }
+
+    private static boolean refused(Call call, @Nullable KvRefusal why) {
+        if (why == null) return false;
+        Services.refuse(call, KvRefusals.of(why));
+        return true;
+    }
+
+    /** Puts the request into the log: its own bytes, or, if some member would read those differently, encoded anew. */
+    private void log(Call call, Kind kind, StrictWalk walk, Bytes message, Supplier<Bytes> anew) {
+        Identity who = services.identify(call);
+        if (who != null) services.propose(call, kind, alike(walk, message, anew), who);
+    }
+
+    private void logGuarded(Call call, Bytes message, Txn request) {
+        Identity who = services.identify(call);
+        if (who == null) return;
+        Bytes guarded = TxnGuard.guarded(alike(TXN, message, request::encoded), request);
+        services.propose(call, Kind.TXN, guarded, who, outcome -> TxnGuard.unguarded(outcome, request));
+    }
+
+    private static Bytes alike(StrictWalk walk, Bytes message, Supplier<Bytes> anew) {
+        return walk.judge(message) instanceof StrictWalk.Reencode ? anew.get() : message;
+    }
+}

@@ -1,0 +1,45 @@
+package io.binnacle.member.service;
+
+import io.binnacle.member.apply.Refusal;
+import io.binnacle.rpc.Call;
+
+/**
+ * Ends a stream whose client wants a leader ({@code hasleader}) when there has been none for three election timeouts:
+ * less would make every election cost all streams. On the call's loop.
+ */
+final class LeaderGuard {
+
+    private static final int LEADERLESS_CHECKS_MAX = 3;
+
+    private final Services services;
+    private final Call call;
+    private final Runnable release;
+    private int leaderless;
+
+    private LeaderGuard(Services services, Call call, Runnable release) {
+        this.services = services;
+        this.call = call;
+        this.release = release;
+    }
+
+    /** Guards an admitted stream, if its client asks for it; {@code release} runs before the guard ends the call. */
+    static void watch(Services services, Call call, Runnable release) {
+        if ("true".equals(call.headers().get("hasleader"))) new LeaderGuard(services, call, release).schedule();
+    }
+
+    private void schedule() {
+        call.loop().schedule(this::check, services.member().setup().electionNanos());
+    }
+
+    private void check() {
+        if (call.ended()) return;
+        boolean led = services.member().consensus().leadership().leader() != 0;
+        leaderless = led ? 0 : leaderless + 1;
+        if (leaderless < LEADERLESS_CHECKS_MAX) {
+            schedule();
+            return;
+        }
+        release.run();
+        Services.refuse(call, Refusal.NO_LEADER);
+    }
+}

@@ -1,0 +1,146 @@
+package io.binnacle.member.service;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
+import io.binnacle.api.etcdserverpb.LeaseLeasesRequest;
+import io.binnacle.api.etcdserverpb.LeaseLeasesResponse;
+import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
+import io.binnacle.api.etcdserverpb.LeaseStatus;
+import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
+import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
+import io.binnacle.api.kv.RaftRequest.Kind;
+import io.binnacle.api.wire.StrictWalk;
+import io.binnacle.base.Bytes;
+import io.binnacle.member.apply.AuthView;
+import io.binnacle.member.apply.Identity;
+import io.binnacle.member.apply.Lease;
+import io.binnacle.member.apply.Permissions;
+import io.binnacle.member.apply.Quota;
+import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.cluster.LeaderLeases;
+import io.binnacle.member.cluster.OtherMembers.LeaseTimes;
+import io.binnacle.member.cluster.Reply;
+import io.binnacle.rpc.Call;
+import io.binnacle.rpc.CallKind;
+import io.binnacle.rpc.RpcMethod;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** etcd's Lease service, but for the keep-alive stream ({@link KeepAliveCall}). */
+public final class LeaseService {
+
+    private static final String NAME = "etcdserverpb.Lease";
+    private static final StrictWalk GRANT = Services.walk(LeaseGrantRequest.getDescriptor());
+    private static final StrictWalk REVOKE = Services.walk(LeaseRevokeRequest.getDescriptor());
+    private static final StrictWalk TIME_TO_LIVE = Services.walk(LeaseTimeToLiveRequest.getDescriptor());
+    private static final StrictWalk LEASES = Services.walk(LeaseLeasesRequest.getDescriptor());
+
+    private final Services services;
+    private final LeaderLeases leases;
+
+    /** The service of one member; {@code leases} as the leader knows them. */
+    public LeaseService(Services services, LeaderLeases leases) {
+        this.services = services;
+        this.leases = leases;
+    }
+
+    /** Its methods. */
+    public List<RpcMethod> methods() {
+        return List.of(
+                new RpcMethod(NAME, "LeaseGrant", CallKind.UNARY, call -> services.unary(call, GRANT, this::grant)),
+                new RpcMethod(NAME, "LeaseRevoke", CallKind.UNARY, call -> services.unary(call, REVOKE, this::revoke)),
+                new RpcMethod(NAME, "LeaseKeepAlive", CallKind.BIDI, call -> new KeepAliveCall(services, leases, call)),
+                new RpcMethod(NAME, "LeaseTimeToLive", CallKind.UNARY,
+                        call -> services.unary(call, TIME_TO_LIVE, this::timeToLive)),
+                new RpcMethod(NAME, "LeaseLeases", CallKind.UNARY, call -> services.unary(call, LEASES, this::leases)));
+    }
+
+    private void grant(Call call, Bytes message) {
+        if (!services.hasRoom(call, Quota.LEASE_BYTES)) return;
+        Identity who = services.isSomebody(call) ? services.identify(call) : null;
+        if (who == null) return;
+        try {
+            LeaseGrantRequest request = LeaseGrantRequest.parseFrom(message.asByteBuffer());
+            LeaseGrantRequest.Builder complete = request.toBuilder();
+            while (complete.getID() == 0) complete.setID(services.member().proposals().nextId() & Long.MAX_VALUE);
+            services.propose(call, Kind.LEASE_GRANT, Bytes.of(complete.build().toByteArray()), who);
+        } catch (InvalidProtocolBufferException malformed) {
+            call.finish(Services.unreadable(malformed.getMessage()));
+        }
+    }
+
+    private void revoke(Call call, Bytes message) {
+        Identity who = services.isSomebody(call) ? services.identify(call) : null;
+        if (who == null) return;
+        try {
+            Bytes request = Bytes.of(LeaseRevokeRequest.parseFrom(message.asByteBuffer()).toByteArray());
+            services.propose(call, Kind.LEASE_REVOKE, request, who);
+        } catch (InvalidProtocolBufferException malformed) {
+            call.finish(Services.unreadable(malformed.getMessage()));
+        }
+    }
+
+    private void timeToLive(Call call, Bytes message) {
+        LeaseTimeToLiveRequest request;
+        try {
+            request = LeaseTimeToLiveRequest.parseFrom(message.asByteBuffer());
+        } catch (InvalidProtocolBufferException malformed) {
+            call.finish(Services.unreadable(malformed.getMessage()));
+            return;
+        }
+        Identity who = services.isSomebody(call) ? services.identify(call) : null;
+        if (who == null) return;
+        AuthView auth = services.member().published().auth();
+        leases.times(call.loop(), request.getID(), request.getKeys(), reply -> answer(call, request, who, auth, reply));
+    }
+
+    /** The keys are those that the leader names, so it is they that are judged: this member may not know them yet. */
+    private void answer(Call call, LeaseTimeToLiveRequest request, Identity who, AuthView asked, Reply<LeaseTimes> reply) {
+        LeaseTimeToLiveResponse.Builder response = LeaseTimeToLiveResponse.newBuilder().setID(request.getID());
+        switch (reply) {
+            case Reply.Got(LeaseTimes(long ttl, long granted, List<Bytes> keys)) -> {
+                AuthView now = services.member().published().auth();
+                if (request.getKeys() && now.enabled() && now.revision() != asked.revision()) {
+                    Services.refuse(call, Refusal.AUTH_OLD_REVISION);
+                    return;
+                }
+                Refusal hidden = new Permissions(now, services.member().leases()).leaseKeysVisible(who, keys);
+                if (hidden != null) {
+                    Services.refuse(call, hidden);
+                    return;
+                }
+                response.setTTL(ttl).setGrantedTTL(granted);
+                for (Bytes key : keys) response.addKeys(ByteString.copyFrom(key.asByteBuffer()));
+            }
+            case Reply.Refused(Refusal why) when why == Refusal.LEASE_NOT_FOUND -> response.setTTL(-1);
+            case Reply.Refused(Refusal why) -> {
+                Services.refuse(call, why);
+                return;
+            }
+            case Reply.Unreachable(String _) -> {
+                Services.refuse(call, Refusal.TIMEOUT);
+                return;
+            }
+        }
+        services.reply(call, 0, Bytes.of(response.build().toByteArray()));
+    }
+
+    private void leases(Call call, Bytes message) {
+        Identity who = services.isSomebody(call) ? services.identify(call) : null;
+        if (who == null) return;
+        List<Lease> all = new ArrayList<>(services.member().leases().all());
+        Permissions permissions = new Permissions(services.member().published().auth(), services.member().leases());
+        for (Lease lease : all) {
+            Refusal hidden = permissions.leaseKeysVisible(who, lease.keys());
+            if (hidden == null) continue;
+            Services.refuse(call, hidden);
+            return;
+        }
+        all.sort(Comparator.comparingLong(Lease::expiryNanos).thenComparingLong(Lease::id));
+        LeaseLeasesResponse.Builder response = LeaseLeasesResponse.newBuilder();
+        for (Lease lease : all) response.addLeases(LeaseStatus.newBuilder().setID(lease.id()));
+        services.reply(call, 0, Bytes.of(response.build().toByteArray()));
+    }
+}

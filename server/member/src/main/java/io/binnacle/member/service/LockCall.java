@@ -1,0 +1,113 @@
+package io.binnacle.member.service;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
+import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
+import io.binnacle.api.etcdserverpb.PutRequest;
+import io.binnacle.api.etcdserverpb.RangeRequest;
+import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.api.etcdserverpb.RequestOp;
+import io.binnacle.api.etcdserverpb.ResponseHeader;
+import io.binnacle.api.etcdserverpb.TxnRequest;
+import io.binnacle.api.etcdserverpb.TxnResponse;
+import io.binnacle.api.v3lockpb.LockRequest;
+import io.binnacle.api.v3lockpb.LockResponse;
+import io.binnacle.api.wire.StrictWalk;
+import io.binnacle.base.Bytes;
+import io.binnacle.rpc.Call;
+import io.binnacle.rpc.CallReceiver;
+import io.binnacle.rpc.Status;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One call of Lock: a key in the queue, then the wait until it is the oldest. Who leaves while waiting, or whose wait
+ * fails, leaves the queue too.
+ */
+final class LockCall implements CallReceiver {
+
+    private final Services services;
+    private final InnerCalls calls;
+    private final Call call;
+    private final StrictWalk walk;
+    private @Nullable Candidacy candidacy;
+    /** The own key while it waits for its turn; null before and after. */
+    private @Nullable ByteString waiting;
+
+    LockCall(Services services, InnerCalls calls, Call call, StrictWalk walk) {
+        this.services = services;
+        this.calls = calls;
+        this.call = call;
+        this.walk = walk;
+    }
+
+    @Override
+    public void message(Bytes message) {
+        services.unary(call, walk, (same, request) -> begin(request)).message(message);
+    }
+
+    private void begin(Bytes message) {
+        try {
+            LockRequest request = LockRequest.parseFrom(message.asByteBuffer());
+            Candidacy entered = new Candidacy(calls, call, request.getName(), this::fail);
+            candidacy = entered;
+            entered.withLease(request.getLease(), lease -> enter(entered, lease));
+        } catch (InvalidProtocolBufferException malformed) {
+            call.finish(Services.unreadable(malformed.getMessage()));
+        }
+    }
+
+    private void enter(Candidacy queue, long lease) {
+        ByteString key = queue.key(lease);
+        RequestOp put = RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder().setKey(key).setLease(lease)).build();
+        RequestOp get = RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(key)).build();
+        RequestOp owner = RequestOp.newBuilder().setRequestRange(queue.first()).build();
+        TxnRequest request = TxnRequest.newBuilder()
+                .addCompare(Candidacy.created(key, 0))
+                .addSuccess(put).addSuccess(owner)
+                .addFailure(get).addFailure(owner)
+                .build();
+        queue.txn(request, entered -> entered(queue, key, entered));
+    }
+
+    private void entered(Candidacy queue, ByteString key, TxnResponse entered) {
+        long mine = entered.getSucceeded()
+                ? entered.getHeader().getRevision()
+                : entered.getResponses(0).getResponseRange().getKvs(0).getCreateRevision();
+        RangeResponse owner = entered.getResponses(1).getResponseRange();
+        if (owner.getKvsCount() == 0 || owner.getKvs(0).getCreateRevision() == mine) {
+            reply(entered.getHeader(), key);
+            return;
+        }
+        waiting = key;
+        queue.awaitTurn(key, mine, header -> {
+            waiting = null;
+            reply(header, key);
+        }, () -> {
+            waiting = null;
+            call.finish(Candidacy.unknown("mutex: session is expired"));
+        });
+    }
+
+    private void reply(ResponseHeader header, ByteString key) {
+        call.reply(Bytes.of(LockResponse.newBuilder().setHeader(header).setKey(key).build().toByteArray()));
+    }
+
+    private void fail(String text) {
+        leave();
+        call.finish(Candidacy.unknown(text));
+    }
+
+    @Override
+    public void cancelled(Status why) {
+        if (candidacy != null) candidacy.leaveWatch();
+        leave();
+    }
+
+    private void leave() {
+        if (waiting == null) return;
+        DeleteRangeRequest delete = DeleteRangeRequest.newBuilder().setKey(waiting).build();
+        waiting = null;
+        calls.unary(call, "etcdserverpb.KV/DeleteRange", delete, DeleteRangeResponse.parser(), InnerCalls.unheard());
+    }
+}

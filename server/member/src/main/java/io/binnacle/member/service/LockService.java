@@ -1,0 +1,60 @@
+package io.binnacle.member.service;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
+import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
+import io.binnacle.api.v3lockpb.LockRequest;
+import io.binnacle.api.v3lockpb.UnlockRequest;
+import io.binnacle.api.v3lockpb.UnlockResponse;
+import io.binnacle.api.wire.StrictWalk;
+import io.binnacle.base.Bytes;
+import io.binnacle.rpc.Call;
+import io.binnacle.rpc.CallKind;
+import io.binnacle.rpc.RpcMethod;
+import io.binnacle.rpc.Status;
+import java.util.List;
+
+/** etcd's Lock service, on keys and leases of the same member. */
+public final class LockService {
+
+    private static final String NAME = "v3lockpb.Lock";
+    private static final StrictWalk LOCK = Services.walk(LockRequest.getDescriptor());
+    private static final StrictWalk UNLOCK = Services.walk(UnlockRequest.getDescriptor());
+
+    private final Services services;
+    private final InnerCalls calls;
+
+    /** The service of a member whose keys, leases and watches {@code inner} serve. */
+    public LockService(Services services, List<RpcMethod> inner) {
+        this.services = services;
+        this.calls = new InnerCalls(inner);
+    }
+
+    /** Its methods. */
+    public List<RpcMethod> methods() {
+        return List.of(
+                new RpcMethod(NAME, "Lock", CallKind.UNARY, call -> new LockCall(services, calls, call, LOCK)),
+                new RpcMethod(NAME, "Unlock", CallKind.UNARY, call -> services.unary(call, UNLOCK, this::unlock)));
+    }
+
+    private void unlock(Call call, Bytes message) {
+        try {
+            UnlockRequest request = UnlockRequest.parseFrom(message.asByteBuffer());
+            DeleteRangeRequest delete = DeleteRangeRequest.newBuilder().setKey(request.getKey()).build();
+            calls.unary(call, "etcdserverpb.KV/DeleteRange", delete, DeleteRangeResponse.parser(),
+                    new InnerCalls.Answered<>() {
+                        @Override
+                        public void answered(DeleteRangeResponse response) {
+                            call.reply(Bytes.of(UnlockResponse.newBuilder().setHeader(response.getHeader()).build().toByteArray()));
+                        }
+
+                        @Override
+                        public void refused(Status why) {
+                            call.finish(Candidacy.unknown(why.message()));
+                        }
+                    });
+        } catch (InvalidProtocolBufferException malformed) {
+            call.finish(Services.unreadable(malformed.getMessage()));
+        }
+    }
+}

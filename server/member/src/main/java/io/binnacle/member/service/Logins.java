@@ -1,0 +1,113 @@
+package io.binnacle.member.service;
+
+import io.binnacle.api.authpb.User;
+import io.binnacle.api.etcdserverpb.AuthenticateRequest;
+import io.binnacle.api.etcdserverpb.AuthenticateResponse;
+import io.binnacle.api.etcdserverpb.InternalAuthenticateRequest;
+import io.binnacle.api.kv.RaftRequest.Kind;
+import io.binnacle.base.Bytes;
+import io.binnacle.io.Offload;
+import io.binnacle.member.apply.AuthView;
+import io.binnacle.member.apply.Identity;
+import io.binnacle.member.apply.MessageText;
+import io.binnacle.member.apply.Outcome;
+import io.binnacle.member.apply.Refusal;
+import io.binnacle.rpc.Call;
+import io.binnacle.rpc.Code;
+import io.binnacle.rpc.Status;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The calls of Authenticate: the password is checked by this member, against users and roles as of a revision; then the
+ * login goes through the log, without the password. If users or roles changed between, the whole is done again.
+ */
+public final class Logins {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Logins.class);
+    /** Changes of users and roles during one login after which it is given up. */
+    private static final int ATTEMPTS_MAX = 16;
+
+    private final Services services;
+    private final Passwords passwords;
+    private final Offload offload;
+
+    /** Logins of a member; {@code offload} makes signatures. */
+    public Logins(Services services, Passwords passwords, Offload offload) {
+        this.services = services;
+        this.passwords = passwords;
+        this.offload = offload;
+    }
+
+    void begin(UnaryCall call, AuthenticateRequest request) {
+        services.afterBarrier(call, () -> attempt(call, request, 1));
+    }
+
+    private void attempt(UnaryCall call, AuthenticateRequest request, int number) {
+        if (call.ended()) return;
+        AuthView auth = services.member().published().auth();
+        User user = auth.users().get(request.getName());
+        PasswordAsker asker = PasswordAsker.of(call);
+        if (!auth.enabled()) {
+            Services.refuse(call, Refusal.AUTH_NOT_ENABLED);
+        } else if (user == null) {
+            passwords.checkNobodys(asker, request.getPassword(),
+                    () -> call.loop().execute(() -> deny(call, request, Refusal.AUTHENTICATION_FAILED)));
+        } else if (user.getOptions().getNoPassword()) {
+            deny(call, request, Refusal.NO_PASSWORD_USER);
+        } else {
+            Bytes hash = Bytes.of(user.getPassword().toByteArray());
+            passwords.check(asker, request.getPassword(), hash, matches -> call.loop().execute(() -> {
+                if (!matches) deny(call, request, Refusal.AUTHENTICATION_FAILED);
+                else propose(call, request, auth.revision(), number);
+            }));
+        }
+    }
+
+    private static void deny(Call call, AuthenticateRequest request, Refusal why) {
+        Status status = RefusalStatus.of(why);
+        LOG.atWarn().addKeyValue("user", MessageText.of(request.getName())).addKeyValue("error", status.message())
+                .log("invalid authentication was requested");
+        call.finish(status);
+    }
+
+    private void propose(UnaryCall call, AuthenticateRequest request, long checkedRevision, int number) {
+        if (call.ended()) return;
+        InternalAuthenticateRequest.Builder login = InternalAuthenticateRequest.newBuilder().setName(request.getName());
+        switch (services.identities().scheme()) {
+            case TokenScheme.Simple simple -> login.setSimpleToken(simple.prefix());
+            case TokenScheme.Jwt _ -> {} // signed here when the entry is applied
+            case TokenScheme.None _ -> {
+                deny(call, request, Refusal.AUTHENTICATION_FAILED);
+                return;
+            }
+        }
+        services.member().proposals().propose(Kind.AUTHENTICATE, Bytes.of(login.build().toByteArray()), Identity.NONE,
+                services.maxRequestBytes(), outcome -> call.loop().execute(() -> {
+                    AuthView now = services.member().published().auth();
+                    if (outcome instanceof Outcome.Refused || now.revision() == checkedRevision) {
+                        finish(call, request.getName(), now, outcome);
+                    } else if (number < ATTEMPTS_MAX) {
+                        LOG.info("revision when password checked became stale; retrying");
+                        attempt(call, request, number + 1);
+                    } else {
+                        Services.refuse(call, Refusal.AUTH_OLD_REVISION);
+                    }
+                }));
+    }
+
+    private void finish(Call call, String user, AuthView auth, Outcome outcome) {
+        if (!(services.identities().scheme() instanceof TokenScheme.Jwt(JwtTokens tokens)) || outcome instanceof Outcome.Refused) {
+            services.replyOutcome(call, outcome);
+        } else if (tokens.verifiesOnly()) {
+            call.finish(new Status(Code.UNKNOWN, "auth: token signing attempted with verify-only key"));
+        } else {
+            Identity who = new Identity(user, auth.revision());
+            long now = services.member().clock().wallMillis();
+            offload.run(call.loop().elsewhere(() -> {
+                Bytes answer = Bytes.of(AuthenticateResponse.newBuilder().setToken(tokens.sign(who, now)).build().toByteArray());
+                services.replyOutcome(call, new Outcome.Done(0, answer));
+            }));
+        }
+    }
+}

@@ -1,0 +1,284 @@
+package io.binnacle.member.service;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
+import io.binnacle.api.etcdserverpb.AlarmMember;
+import io.binnacle.api.etcdserverpb.AlarmRequest;
+import io.binnacle.api.etcdserverpb.DefragmentRequest;
+import io.binnacle.api.etcdserverpb.DefragmentResponse;
+import io.binnacle.api.etcdserverpb.DowngradeInfo;
+import io.binnacle.api.etcdserverpb.DowngradeRequest;
+import io.binnacle.api.etcdserverpb.HashKVRequest;
+import io.binnacle.api.etcdserverpb.HashKVResponse;
+import io.binnacle.api.etcdserverpb.HashRequest;
+import io.binnacle.api.etcdserverpb.HashResponse;
+import io.binnacle.api.etcdserverpb.MoveLeaderRequest;
+import io.binnacle.api.etcdserverpb.SnapshotRequest;
+import io.binnacle.api.etcdserverpb.StatusRequest;
+import io.binnacle.api.etcdserverpb.StatusResponse;
+import io.binnacle.api.kv.RaftRequest.Kind;
+import io.binnacle.api.wire.StrictWalk;
+import io.binnacle.backend.Checkpoint;
+import io.binnacle.backend.DefragmentJob;
+import io.binnacle.backend.StoreHash;
+import io.binnacle.base.Bytes;
+import io.binnacle.io.Offload;
+import io.binnacle.io.Turns;
+import io.binnacle.member.apply.Identity;
+import io.binnacle.member.apply.KvRefusals;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.apply.Membership;
+import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.consensus.ClientCheckpoint;
+import io.binnacle.member.consensus.Leadership;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.consensus.Published;
+import io.binnacle.mvcc.HashAnswer;
+import io.binnacle.mvcc.KvRefusal;
+import io.binnacle.rpc.Call;
+import io.binnacle.rpc.CallKind;
+import io.binnacle.rpc.Code;
+import io.binnacle.rpc.RpcMethod;
+import io.binnacle.rpc.Status;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** etcd's Maintenance service. Hashes read much, so they run off the event loops. */
+public final class MaintenanceService {
+
+    private static final String NAME = "etcdserverpb.Maintenance";
+    private static final Logger LOG = LoggerFactory.getLogger(MaintenanceService.class);
+    private static final int HASH_PAIRS_PER_STEP = 4096;
+    private static final int HASHES_WAITING_MAX = 64;
+    /** How long a transfer is waited for whose client names no deadline. */
+    private static final long TRANSFER_NANOS_MAX = TimeUnit.MINUTES.toNanos(10);
+
+    private final Services services;
+    private final Offload offload;
+    private final DowngradeCalls downgrades;
+    private final Consumer<Boolean> defragmenting;
+    private final Turns hashes = new Turns(1, HASHES_WAITING_MAX);
+
+    /** The service of one member; {@code offload} runs what reads the whole database. */
+    public MaintenanceService(Services services, Offload offload) {
+        this(services, offload, _ -> {});
+    }
+
+    /** As {@link #MaintenanceService(Services, Offload)}; {@code defragmenting} is told when a defragmentation begins and when it ends. */
+    public MaintenanceService(Services services, Offload offload, Consumer<Boolean> defragmenting) {
+        this.services = services;
+        this.offload = offload;
+        this.defragmenting = defragmenting;
+        this.downgrades = new DowngradeCalls(services);
+    }
+
+    /** Its methods. */
+    public List<RpcMethod> methods() {
+        return List.of(
+                unary("Alarm", AlarmRequest.parser(), AlarmRequest.getDefaultInstance(), this::alarm),
+                unary("Status", StatusRequest.parser(), StatusRequest.getDefaultInstance(), this::status),
+                unary("Defragment", DefragmentRequest.parser(), DefragmentRequest.getDefaultInstance(), this::defragment),
+                unary("Hash", HashRequest.parser(), HashRequest.getDefaultInstance(), this::hash),
+                unary("HashKV", HashKVRequest.parser(), HashKVRequest.getDefaultInstance(), this::hashKv),
+                unary("MoveLeader", MoveLeaderRequest.parser(), MoveLeaderRequest.getDefaultInstance(), this::moveLeader),
+                unary("Downgrade", DowngradeRequest.parser(), DowngradeRequest.getDefaultInstance(), downgrades::handle),
+                new RpcMethod(NAME, "Snapshot", CallKind.SERVER_STREAM, call -> new SnapshotCall(services, call, offload,
+                        Services.walk(SnapshotRequest.getDescriptor()))));
+    }
+
+    @FunctionalInterface
+    private interface Handler<T> {
+        void handle(UnaryCall call, T request);
+    }
+
+    private <T extends Message> RpcMethod unary(String method, Parser<T> parser, T prototype, Handler<T> handler) {
+        StrictWalk walk = Services.walk(prototype.getDescriptorForType());
+        boolean onLearner = method.equals("Status");
+        return new RpcMethod(NAME, method, CallKind.UNARY, call -> services.unary(call, walk, message -> onLearner, (same, message) -> {
+            try {
+                handler.handle(same, parser.parseFrom(message.asByteBuffer()));
+            } catch (InvalidProtocolBufferException malformed) {
+                same.finish(Services.unreadable(malformed.getMessage()));
+            }
+        }));
+    }
+
+    private void alarm(Call call, AlarmRequest request) {
+        boolean onlyShown = request.getAction() == AlarmRequest.AlarmAction.GET;
+        boolean allowed = onlyShown ? services.isSomebody(call) : services.administers(call);
+        if (!allowed) return;
+        if (request.getAction() == AlarmRequest.AlarmAction.UNRECOGNIZED) {
+            Services.refuse(call, Refusal.UNKNOWN_METHOD);
+            return;
+        }
+        Identity who = services.identify(call);
+        if (who == null) return;
+        services.propose(call, Kind.ALARM, Bytes.of(request.toByteArray()), who);
+    }
+
+    private void status(Call call, StatusRequest request) {
+        if (!services.isSomebody(call)) return;
+        LocalMember member = services.member();
+        Published now = member.published();
+        Leadership leadership = member.consensus().leadership();
+        Membership.State cluster = member.membership();
+        StatusResponse.Builder response = StatusResponse.newBuilder()
+                .setVersion(SemVer.SERVER.toString())
+                .setDbSize(member.backend().sizeBytes())
+                .setDbSizeInUse(member.backend().sizeInUseBytes())
+                .setLeader(leadership.leader())
+                .setRaftIndex(member.consensus().committed())
+                .setRaftTerm(now.appliedTerm())
+                .setRaftAppliedIndex(now.appliedIndex())
+                .setIsLearner(services.isLearner())
+                .setStorageVersion(member.storageVersion().toString())
+                .setDbSizeQuota(member.setup().quotaBytes())
+                .setDowngradeInfo(DowngradeInfo.newBuilder()
+                        .setEnabled(cluster.downgrade().enabled())
+                        .setTargetVersion(cluster.downgrade().target()));
+        if (leadership.leader() == 0) response.addErrors("etcdserver: no leader");
+        for (AlarmMember alarm : member.alarms().active().raised()) {
+            response.addErrors("memberID:" + Long.toUnsignedString(alarm.getMemberID()) + " alarm:"
+                    + (alarm.getAlarm() == io.binnacle.api.etcdserverpb.AlarmType.UNRECOGNIZED
+                            ? Integer.toString(alarm.getAlarmValue())
+                            : alarm.getAlarm().name()));
+        }
+        services.reply(call, 0, Bytes.of(response.build().toByteArray()));
+    }
+
+    private void defragment(Call call, DefragmentRequest request) {
+        if (!services.administers(call)) return;
+        boolean taken = services.member().checkpoint(held -> { // what was written before is committed before: its space counts
+            held.close();
+            defragment(call);
+        });
+        if (!taken) Services.refuse(call, Refusal.TOO_MANY_REQUESTS);
+    }
+
+    private void defragment(Call call) {
+        defragmenting.accept(true);
+        LOG.info("starting defragment");
+        DefragmentJob job = services.member().defragment();
+        job.onSettled(() -> call.loop().execute(() -> {
+            LOG.info("finished defragment");
+            defragmenting.accept(false);
+            switch (job.state()) {
+                case DONE -> call.reply(Bytes.of(DefragmentResponse.getDefaultInstance().toByteArray()));
+                case CANCELLED, FAILED, RUNNING ->
+                        call.finish(new Status(Code.UNKNOWN, "defragmentation ended early: " + job.state()));
+            }
+        }));
+    }
+
+    private void hash(UnaryCall call, HashRequest request) {
+        if (!services.administers(call)) return;
+        inTurn(call, end -> {
+            boolean taken = services.member().checkpoint(held -> offload.run(call.loop().elsewhere(() -> {
+                try {
+                    answerHash(call, held);
+                } finally {
+                    end.run();
+                }
+            })));
+            if (taken) return;
+            call.loop().execute(() -> Services.refuse(call, Refusal.TOO_MANY_REQUESTS));
+            end.run();
+        });
+    }
+
+    /** A hash reads the whole database, so there is one at a time, and none for a client that has left. */
+    private void inTurn(UnaryCall call, Consumer<Runnable> begin) {
+        boolean taken = hashes.take(end -> {
+            if (call.wanted()) begin.accept(end);
+            else end.run();
+        });
+        if (!taken) Services.refuse(call, Refusal.TOO_MANY_REQUESTS);
+    }
+
+    private void answerHash(UnaryCall call, ClientCheckpoint held) {
+        try (held) {
+            Checkpoint checkpoint = held.database();
+            if (checkpoint.state() != Checkpoint.State.READY) {
+                call.loop().execute(() -> Services.refuse(call, Refusal.STOPPED));
+                return;
+            }
+            long began = call.loop().nanoTime();
+            StoreHash walk = StoreHash.ofMember(checkpoint);
+            while (walk.step(HASH_PAIRS_PER_STEP)) {
+                Offload.pause();
+                if (!call.wanted()) return;
+            }
+            services.member().counts().hashes.observeNanos(call.loop().nanoTime() - began);
+            int hash = walk.value();
+            call.loop().execute(() ->
+                    services.reply(call, held.revision(), Bytes.of(HashResponse.newBuilder().setHash(hash).build().toByteArray())));
+        }
+    }
+
+    private void hashKv(UnaryCall call, HashKVRequest request) {
+        if (!services.administers(call)) return;
+        inTurn(call, end -> offload.run(call.loop().elsewhere(() -> {
+            try {
+                HashAnswer answer = services.member().hash(request.getRevision(), call::wanted);
+                if (answer != null) call.loop().execute(() -> answerHashKv(call, answer));
+            } finally {
+                end.run();
+            }
+        })));
+    }
+
+    private void answerHashKv(Call call, HashAnswer answer) {
+        switch (answer) {
+            case HashAnswer.Refused(KvRefusal why) -> Services.refuse(call, KvRefusals.of(why));
+            case HashAnswer.Hash(int hash, long revision, long compacted, long current) ->
+                    services.reply(call, current, Bytes.of(HashKVResponse.newBuilder()
+                            .setHash(hash)
+                            .setHashRevision(revision)
+                            .setCompactRevision(compacted)
+                            .build()
+                            .toByteArray()));
+        }
+    }
+
+    private void moveLeader(Call call, MoveLeaderRequest request) {
+        if (!services.administers(call)) return;
+        LocalMember member = services.member();
+        long target = request.getTargetID();
+        Member transferee = member.membership().member(target);
+        Leadership leadership = member.consensus().leadership();
+        if (!leadership.local()) {
+            Services.refuse(call, Refusal.NOT_LEADER);
+        } else if (transferee == null || transferee.learner()) {
+            Services.refuse(call, Refusal.BAD_LEADER_TRANSFEREE);
+        } else {
+            logTransfer("leadership transfer starting", "current-leader-member-id", leadership.leader(), "transferee-member-id", target);
+            long started = member.clock().nanoTime();
+            if (target != member.id()) member.transferLeadership(target);
+            awaitLeader(call, target, leadership.leader(), started);
+        }
+    }
+
+    /** Looks once a tick whether the target leads, for as long as the client waits. */
+    private void awaitLeader(Call call, long target, long before, long startedNanos) {
+        LocalMember member = services.member();
+        if (call.ended()) return;
+        if (member.consensus().leadership().leader() == target) {
+            logTransfer("leadership transfer finished", "old-leader-member-id", before, "new-leader-member-id", target);
+            call.reply(Bytes.EMPTY);
+        } else if (member.clock().nanoTime() - startedNanos > TRANSFER_NANOS_MAX) {
+            Services.refuse(call, Refusal.TIMEOUT_LEADER_TRANSFER);
+        } else {
+            call.loop().schedule(() -> awaitLeader(call, target, before, startedNanos), member.setup().tickNanos());
+        }
+    }
+
+    private void logTransfer(String what, String fromKey, long from, String toKey, long to) {
+        LOG.atInfo().addKeyValue("local-member-id", Member.hex(services.member().id())).addKeyValue(fromKey, Member.hex(from))
+                .addKeyValue(toKey, Member.hex(to)).log(what);
+    }
+}

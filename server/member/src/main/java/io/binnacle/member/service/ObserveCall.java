@@ -1,0 +1,155 @@
+package io.binnacle.member.service;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.api.etcdserverpb.ResponseHeader;
+import io.binnacle.api.etcdserverpb.WatchCreateRequest;
+import io.binnacle.api.etcdserverpb.WatchResponse;
+import io.binnacle.api.mvccpb.Event;
+import io.binnacle.api.mvccpb.KeyValue;
+import io.binnacle.api.v3electionpb.LeaderRequest;
+import io.binnacle.api.v3electionpb.LeaderResponse;
+import io.binnacle.api.wire.StrictWalk;
+import io.binnacle.base.Bytes;
+import io.binnacle.rpc.Call;
+import io.binnacle.rpc.CallReceiver;
+import io.binnacle.rpc.Status;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One call of Observe: the present leader's key, its changes, then the next leader's. What goes wrong inside ends the
+ * stream as if all were well, as with etcd. A client that reads slowly makes the watch wait: while a certain number of
+ * messages has not been taken the watch is left and begun again where it stood, or with the latest if that is compacted.
+ */
+final class ObserveCall implements CallReceiver {
+
+    /** Messages kept for a client that does not read. */
+    private static final int WAITING_MAX = 64;
+
+    private final Services services;
+    private final InnerCalls calls;
+    private final Call call;
+    private final StrictWalk walk;
+    private final Queue<LeaderResponse> waiting = new ArrayDeque<>();
+    private @Nullable Candidacy queue;
+    /** The leader's key that is followed, and the revision from which on; empty while there is no leader. */
+    private ByteString followed = ByteString.EMPTY;
+    private long from;
+    /** Whether the watch was left because the client does not read. */
+    private boolean paused;
+
+    ObserveCall(Services services, InnerCalls calls, Call call, StrictWalk walk) {
+        this.services = services;
+        this.calls = calls;
+        this.call = call;
+        this.walk = walk;
+    }
+
+    @Override
+    public void message(Bytes message) {
+        if (walk.judge(message) instanceof StrictWalk.Malformed(String reason)) {
+            call.finish(Services.unreadableOnStream(reason));
+            return;
+        }
+        if (!services.admits(call)) return;
+        try {
+            ByteString name = LeaderRequest.parseFrom(message.asByteBuffer()).getName();
+            queue = new Candidacy(calls, call, name, text -> call.finish(Status.OK));
+            look(queue);
+        } catch (InvalidProtocolBufferException malformed) {
+            call.finish(Services.unreadableOnStream(malformed.getMessage()));
+        }
+    }
+
+    private void look(Candidacy at) {
+        at.range(at.first(), found -> {
+            if (found.getKvsCount() > 0) lead(at, found);
+            else awaitFirst(at, found.getHeader().getRevision());
+        });
+    }
+
+    private void lead(Candidacy at, RangeResponse found) {
+        KeyValue leader = found.getKvs(0);
+        boolean told = leader.getKey().equals(followed) && leader.getModRevision() < from;
+        if (!told) tell(found.getHeader(), leader);
+        follow(at, leader.getKey(), found.getHeader().getRevision() + 1);
+    }
+
+    /** Nobody leads: the first key that is put under the prefix is the next leader's. */
+    private void awaitFirst(Candidacy at, long revision) {
+        WatchCreateRequest create = WatchCreateRequest.newBuilder()
+                .setKey(at.prefix())
+                .setRangeEnd(at.first().getRangeEnd())
+                .setStartRevision(revision)
+                .build();
+        at.watch(create, response -> {
+            for (Event event : response.getEventsList()) {
+                if (event.getType() != Event.EventType.PUT) continue;
+                at.leaveWatch();
+                KeyValue leader = event.getKv();
+                tell(atRevision(response, leader), leader);
+                follow(at, leader.getKey(), leader.getModRevision() + 1);
+                return;
+            }
+        }, () -> look(at), lost -> call.finish(Status.OK));
+    }
+
+    private void follow(Candidacy at, ByteString key, long revision) {
+        followed = key;
+        from = revision;
+        if (waiting.size() > WAITING_MAX / 2) {
+            paused = true; // goes on when the client reads
+            return;
+        }
+        WatchCreateRequest create = WatchCreateRequest.newBuilder().setKey(key).setStartRevision(revision).build();
+        at.watch(create, response -> changed(at, response), () -> look(at), lost -> call.finish(Status.OK));
+    }
+
+    private void changed(Candidacy at, WatchResponse response) {
+        for (Event event : response.getEventsList()) {
+            if (event.getType() == Event.EventType.DELETE) {
+                at.leaveWatch();
+                followed = ByteString.EMPTY;
+                look(at);
+                return;
+            }
+            tell(atRevision(response, event.getKv()), event.getKv());
+            from = event.getKv().getModRevision() + 1;
+            if (waiting.size() >= WAITING_MAX) {
+                at.leaveWatch();
+                paused = true;
+                return;
+            }
+        }
+    }
+
+    /** The header of the response that brought an event, as of that event. */
+    private static ResponseHeader atRevision(WatchResponse response, KeyValue pair) {
+        return response.getHeader().toBuilder().setRevision(pair.getModRevision()).build();
+    }
+
+    private void tell(ResponseHeader header, KeyValue pair) {
+        waiting.add(LeaderResponse.newBuilder().setHeader(header).setKv(pair).build());
+        writable();
+    }
+
+    @Override
+    public void writable() {
+        while (!waiting.isEmpty() && !call.ended() && call.writable()) {
+            call.send(Bytes.of(waiting.remove().toByteArray()));
+        }
+        if (paused && waiting.isEmpty() && queue != null && !call.ended()) {
+            paused = false;
+            follow(queue, followed, from);
+        }
+    }
+
+    @Override
+    public void cancelled(Status why) {
+        if (queue != null) queue.leaveWatch();
+        waiting.clear();
+    }
+}

@@ -1,0 +1,186 @@
+package io.binnacle.member.service;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import io.binnacle.api.etcdserverpb.SnapshotResponse;
+import io.binnacle.api.wire.StrictWalk;
+import io.binnacle.backend.Checkpoint;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
+import io.binnacle.base.command.GoDuration;
+import io.binnacle.base.command.HumanBytes;
+import io.binnacle.io.Offload;
+import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.consensus.ClientCheckpoint;
+import io.binnacle.rpc.Call;
+import io.binnacle.rpc.CallReceiver;
+import io.binnacle.rpc.Code;
+import io.binnacle.rpc.Status;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
+
+/**
+ * One call of Maintenance.Snapshot: the database as of one entry, in messages of 32 KiB, then its SHA-256. Pieces are
+ * read off the loop, some at a time and only while the client takes them; the pages are held until the call ends.
+ */
+final class SnapshotCall implements CallReceiver {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotCall.class);
+    private static final int PIECE_BYTES = 32 * 1024;
+    /** Messages that are read in one go. */
+    private static final int PIECES_PER_TURN = 16;
+
+    private final Services services;
+    private final Call call;
+    private final Offload offload;
+    private final StrictWalk walk;
+    /** Used by one read at a time, off the loop. */
+    private final MessageDigest digest = sha256();
+    private String version = "";
+    private @Nullable ClientCheckpoint checkpoint;
+    private long heldNanos;
+    private long offset;
+    private boolean reading;
+    private boolean over;
+
+    SnapshotCall(Services services, Call call, Offload offload, StrictWalk walk) {
+        this.services = services;
+        this.call = call;
+        this.offload = offload;
+        this.walk = walk;
+    }
+
+    @Override
+    public void message(Bytes message) {
+        if (walk.judge(message) instanceof StrictWalk.Malformed(String reason)) {
+            call.finish(Services.unreadableOnStream(reason));
+            return;
+        }
+        if (services.admits(call, true, true)) services.identities().whenKnown(call, this::hold);
+    }
+
+    private void hold() {
+        if (!services.administers(call)) return;
+        version = services.member().storageVersion().toString();
+        boolean taken = services.member().checkpoint(held -> call.loop().execute(() -> begin(held)));
+        if (!taken) Services.refuse(call, Refusal.TOO_MANY_REQUESTS);
+    }
+
+    private void begin(ClientCheckpoint taken) {
+        if (over || call.ended()) {
+            taken.close();
+        } else if (taken.database().state() != Checkpoint.State.READY) {
+            taken.close();
+            Services.refuse(call, Refusal.STOPPED);
+        } else {
+            checkpoint = taken;
+            heldNanos = call.loop().nanoTime();
+            told(taken).addKeyValue("storage-version", version).log("sending database snapshot to client");
+            readOn();
+        }
+    }
+
+    @Override
+    public void writable() {
+        readOn();
+    }
+
+    private void readOn() {
+        ClientCheckpoint held = checkpoint;
+        if (held == null || reading || over || call.ended() || !call.writable()) return;
+        reading = true;
+        Checkpoint from = held.database();
+        long at = offset;
+        offload.run(call.loop().elsewhere(() -> {
+            try {
+                byte[] bytes = new byte[PIECE_BYTES * PIECES_PER_TURN];
+                ByteBuffer pieces = ByteBuffer.wrap(bytes);
+                while (pieces.hasRemaining() && from.copyTo(at + pieces.position(), pieces) > 0) {}
+                int read = pieces.position();
+                List<Bytes> messages = messages(bytes, read, from.lengthBytes() - at);
+                call.loop().execute(() -> send(messages, at + read, from.lengthBytes()));
+            } catch (IOException failed) {
+                call.loop().execute(() -> fail(failed));
+            }
+        }));
+    }
+
+    /** What was read as messages, and the digest after the last; off the loop, since hashing takes longer than reading. */
+    private List<Bytes> messages(byte[] bytes, int read, long left) {
+        digest.update(bytes, 0, read);
+        List<Bytes> messages = new ArrayList<>(PIECES_PER_TURN + 1);
+        for (int at = 0; at < read; at += PIECE_BYTES) {
+            int length = Math.min(PIECE_BYTES, read - at);
+            messages.add(message(UnsafeByteOperations.unsafeWrap(bytes, at, length), left - at - length));
+        }
+        if (read == left) messages.add(message(ByteString.copyFrom(digest.digest()), 0));
+        return messages;
+    }
+
+    private Bytes message(ByteString blob, long remaining) {
+        return Bytes.of(SnapshotResponse.newBuilder().setBlob(blob).setRemainingBytes(remaining).setVersion(version).build().toByteArray());
+    }
+
+    private void send(List<Bytes> messages, long end, long total) {
+        reading = false;
+        if (over || call.ended()) {
+            end();
+            return;
+        }
+        offset = end;
+        for (Bytes message : messages) call.send(message);
+        if (offset < total) {
+            readOn();
+            return;
+        }
+        ClientCheckpoint held = Check.present(checkpoint);
+        LOG.atInfo().addKeyValue("total-bytes", total).addKeyValue("checksum-size", digest.getDigestLength())
+                .log("sending database sha256 checksum to client");
+        told(held).addKeyValue("took", GoDuration.format(call.loop().nanoTime() - heldNanos)).addKeyValue("storage-version", version)
+                .log("successfully sent database snapshot to client");
+        end();
+        call.finish(Status.OK);
+    }
+
+    private static LoggingEventBuilder told(ClientCheckpoint sent) {
+        long bytes = sent.database().lengthBytes();
+        return LOG.atInfo().addKeyValue("total-bytes", bytes).addKeyValue("size", HumanBytes.format(bytes));
+    }
+
+    private void fail(IOException failed) {
+        reading = false;
+        boolean tell = !over && !call.ended();
+        end();
+        if (tell) call.finish(new Status(Code.UNKNOWN, "reading the database: " + failed.getMessage()));
+    }
+
+    @Override
+    public void cancelled(Status why) {
+        if (reading) over = true; // the pages are let go when the read that is under way has ended
+        else end();
+    }
+
+    private void end() {
+        over = true;
+        if (checkpoint == null) return;
+        checkpoint.close();
+        checkpoint = null;
+        services.member().counts().snapshots.observeNanos(call.loop().nanoTime() - heldNanos);
+    }
+
+    private static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException missing) {
+            throw new IllegalStateException("this JDK has no SHA-256", missing);
+        }
+    }
+}

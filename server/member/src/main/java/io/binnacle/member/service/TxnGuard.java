@@ -1,0 +1,70 @@
+package io.binnacle.member.service;
+
+import io.binnacle.api.kv.Op;
+import io.binnacle.api.kv.Range;
+import io.binnacle.api.kv.Txn;
+import io.binnacle.api.wire.ProtoReader;
+import io.binnacle.api.wire.ProtoWriter;
+import io.binnacle.api.wire.Wire;
+import io.binnacle.base.Bytes;
+import io.binnacle.member.apply.Outcome;
+import io.binnacle.member.apply.SemVer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps transactions that write and read at a revision of their own alike on all members. Where nobody waits for the answer, etcd before 3.7
+ * leaves such reads out, even if the revision is compacted or still to come, for which the member that was asked refuses the whole: from then
+ * on their data differ. Reads of nested transactions it leaves in. So while such members may be there, each such read stands in the log a
+ * second time, in a nested transaction at the end, of which the client hears nothing.
+ */
+final class TxnGuard {
+
+    private static final SemVer ALIKE_FROM = new SemVer(3, 7, 0);
+    private static final int SUCCEEDED = 2 << 3 | Wire.VARINT;
+
+    private TxnGuard() {}
+
+    /** Whether the transaction needs one in a cluster of this version. */
+    static boolean isNeeded(@Nullable SemVer clusterVersion, Txn request) {
+        boolean alike = clusterVersion != null && !clusterVersion.isBelow(ALIKE_FROM);
+        return !alike && !(guard(request.success()).isEmpty() && guard(request.failure()).isEmpty());
+    }
+
+    /** The encoded request with its guards. */
+    static Bytes guarded(Bytes message, Txn request) {
+        Bytes guards = new Txn(List.of(), guard(request.success()), guard(request.failure())).encoded();
+        ProtoWriter guarded = new ProtoWriter(message.length() + guards.length());
+        guarded.raw(message);
+        guarded.raw(guards); // messages in a row are one with the lists of both
+        return guarded.take();
+    }
+
+    private static List<Op> guard(List<Op> branch) {
+        List<Op> reads = branch.stream().filter(op -> op instanceof Range range && range.revision() != 0).map(op -> look((Range) op)).toList();
+        return reads.isEmpty() ? List.of() : List.of(new Txn(List.of(), reads, List.of()));
+    }
+
+    /** The cheapest read that is refused for the same revision. */
+    private static Op look(Range range) {
+        return new Range(range.key(), Bytes.EMPTY, 0, range.revision(), 0, 0, false, false, true, 0, 0, 0, 0);
+    }
+
+    /** What the client is answered: the outcome without that of the guard. */
+    static Outcome unguarded(Outcome outcome, Txn request) {
+        if (!(outcome instanceof Outcome.Done(long revision, Bytes body))) return outcome;
+        ProtoReader reader = new ProtoReader(body);
+        boolean succeeded = false;
+        int last = reader.position();
+        for (int from = last, tag; (tag = reader.next()) != 0; from = reader.position()) {
+            if (tag == SUCCEEDED) {
+                succeeded = reader.varint() != 0;
+            } else {
+                last = from;
+                reader.skip(tag);
+            }
+        }
+        if (guard(succeeded ? request.success() : request.failure()).isEmpty()) return outcome;
+        return new Outcome.Done(revision, body.slice(0, last - body.offset()));
+    }
+}

@@ -1,0 +1,144 @@
+package io.binnacle.member.service;
+
+import io.binnacle.api.etcdserverpb.WatchRequest;
+import io.binnacle.api.wire.ProtoFormatException;
+import io.binnacle.api.wire.StrictWalk;
+import io.binnacle.base.Bytes;
+import io.binnacle.mvcc.watch.LongAnswer;
+import io.binnacle.mvcc.watch.WatchShard;
+import io.binnacle.mvcc.watch.WatchSink;
+import io.binnacle.mvcc.watch.WatchStream;
+import io.binnacle.rpc.Call;
+import io.binnacle.rpc.CallReceiver;
+import io.binnacle.rpc.Code;
+import io.binnacle.rpc.Loop;
+import io.binnacle.rpc.MessageBody;
+import io.binnacle.rpc.Status;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One call of Watch.Watch: requests in, one at a time; answers out through the stream of its loop's shard; the timers of
+ * progress reports and of the watch over the leader. A half-closed call goes on until the client leaves.
+ */
+final class WatchCall implements CallReceiver {
+
+    private static final StrictWalk WALK = Services.walk(WatchRequest.getDescriptor());
+    private static final long PROGRESS_NANOS_MIN = 100_000_000;
+    /** Clients begin anew elsewhere, and go on from what they have heard. */
+    private static final Status BROKEN = new Status(Code.UNAVAILABLE, "the member can't go on with this stream");
+
+    private final Services services;
+    private final Call call;
+    private final WatchStream stream;
+    private final long progressNanos;
+    private Loop.@Nullable Timer progressTimer;
+    /** Whether a message was asked for that has not come yet. */
+    private boolean asked;
+
+    WatchCall(Services services, Call call, WatchShard shard, long progressNanos, RandomGenerator random) {
+        this.services = services;
+        this.call = call;
+        this.stream = shard.open(new CallSink(call, this::writable), new WatchRights(services, call));
+        long interval = Math.max(progressNanos, PROGRESS_NANOS_MIN);
+        this.progressNanos = interval + random.nextLong(interval / 10); // so that streams do not report in step
+        if (!services.admits(call)) {
+            stream.close();
+            return;
+        }
+        progressTimer = call.loop().schedule(this::progress, this.progressNanos);
+        LeaderGuard.watch(services, call, this::release);
+        ask();
+    }
+
+    @Override
+    public void message(Bytes message) {
+        asked = false;
+        if (WALK.judge(message) instanceof StrictWalk.Malformed(String reason)) {
+            end(Services.unreadableOnStream(reason));
+            return;
+        }
+        services.identities().whenKnown(call, () -> request(message)); // the next message is not asked for before
+    }
+
+    private void request(Bytes message) {
+        call.trace().begins("WATCH", message);
+        try {
+            stream.request(io.binnacle.api.kv.WatchRequest.decode(message));
+        } catch (ProtoFormatException malformed) {
+            end(Services.unreadableOnStream(malformed.getMessage()));
+            return;
+        }
+        ask();
+    }
+
+    private void ask() {
+        if (asked || call.ended() || !stream.takesRequests()) return;
+        asked = true;
+        call.request(1);
+    }
+
+    @Override
+    public void writable() {
+        if (call.ended()) return;
+        stream.writable();
+        ask();
+    }
+
+    @Override
+    public void cancelled(Status why) {
+        release();
+    }
+
+    private void end(Status status) {
+        services.member().counts().watchReceiveFailures.increment();
+        release();
+        call.finish(status);
+    }
+
+    private void release() {
+        stream.close();
+        if (progressTimer != null) progressTimer.cancel();
+        progressTimer = null;
+    }
+
+    private void progress() {
+        if (call.ended()) return;
+        progressTimer = call.loop().schedule(this::progress, progressNanos);
+        stream.tick();
+    }
+
+    /** {@code resumed} is told once the client takes more after a long answer. */
+    private record CallSink(Call call, Runnable resumed) implements WatchSink {
+
+        @Override
+        public boolean writable() {
+            return call.writable();
+        }
+
+        @Override
+        public void send(Bytes watchResponse) {
+            call.send(watchResponse);
+        }
+
+        @Override
+        public void send(LongAnswer answer) {
+            call.send(answer.lengthBytes(), new MessageBody() {
+                @Override
+                public Bytes next(int maxBytes) {
+                    return answer.next(maxBytes);
+                }
+
+                @Override
+                public void close() {
+                    call.loop().execute(resumed);
+                }
+            });
+        }
+
+        @Override
+        public void breakOff() {
+            call.finish(BROKEN);
+        }
+    }
+}

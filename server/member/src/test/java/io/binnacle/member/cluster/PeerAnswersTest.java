@@ -1,0 +1,240 @@
+package io.binnacle.member.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
+import io.binnacle.api.kv.Put;
+import io.binnacle.api.kv.RaftRequest.Kind;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
+import io.binnacle.base.SharedFolder;
+import io.binnacle.io.sim.SimDisk;
+import io.binnacle.io.sim.SimTime;
+import io.binnacle.member.apply.Identity;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.consensus.SimMember;
+import io.binnacle.member.peer.PeerAnswer;
+import io.binnacle.member.service.RefusalStatus;
+import io.binnacle.rpc.FakeExchange;
+import io.binnacle.rpc.HttpHandler;
+import io.binnacle.rpc.Metadata;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** A peer port answers as etcd's does, and what it answers is understood by the other side. */
+class PeerAnswersTest {
+
+    /** Whose bodies are facts of the recorded cluster. */
+    private static final Set<String> OTHER_FACTS = Set.of("members", "hashkv", "hashkv-0", "hashkv-no-cluster");
+    private static final Pattern TTL_LEFT = Pattern.compile("\u0018.\u0004"); // of 600 s, some seconds later
+    private static final int REVISION_ASKED = 20;
+    private static final long LEASE = 119;
+    private static final Bytes LEASED = Bytes.utf8("leased");
+
+    private final SimMember sim = new SimMember(new Random(1), new SimTime());
+    private final LocalMember member;
+    private final HttpHandler port;
+    private final OtherMembers others;
+    private final Member self;
+    private @Nullable Refusal denied;
+
+    PeerAnswersTest() throws Exception {
+        SimDisk disk = new SimDisk(new Random(2));
+        disk.createDirectories(Path.of("/d"));
+        member = sim.start(disk, SimMember.setup(10_000));
+        others = new HttpMembers(this::call, member.clusterId());
+        sim.add(new VersionMonitor(member, others, TimeUnit.SECONDS.toNanos(5)));
+        Reconfiguration changes = new Reconfiguration(member, new LeaderCalls(member, others), true);
+        port = new PeerHttp(member, changes, why -> RefusalStatus.of(why).message(), token -> denied, Runnable::run)
+                .routes(exchange -> PeerHttp.error(exchange, 404, "404 page not found"));
+        propose(Kind.LEASE_GRANT, Bytes.of(LeaseGrantRequest.newBuilder().setID(LEASE).setTTL(600).build().toByteArray()));
+        for (int put = 0; put < REVISION_ASKED; put++) {
+            propose(Kind.PUT, new Put(LEASED, Bytes.utf8("v"), LEASE, false, false, false).encoded());
+        }
+        sim.run(() -> member.storageVersion().minor() == 7 && member.leases().primary());
+        self = member.membership().members().getFirst();
+    }
+
+    private void propose(Kind kind, Bytes request) throws Exception {
+        boolean[] done = new boolean[1];
+        member.proposals().propose(kind, request, Identity.NONE, outcome -> done[0] = true);
+        sim.run(() -> done[0]);
+    }
+
+    /** The way to this member's own port. */
+    private void call(List<String> urls, String method, String path, Metadata headers, Bytes body, long timeoutNanos,
+            Consumer<PeerAnswer> then) {
+        FakeExchange exchange = new FakeExchange(method, path, headers, body);
+        port.handle(exchange);
+        try {
+            sim.run(exchange::ended);
+        } catch (SimMember.Failed failed) {
+            throw new AssertionError(failed);
+        }
+        then.accept(new PeerAnswer.Answered(exchange.status, exchange.answered, exchange.body));
+    }
+
+    @Test
+    void everyRecordedAnswerIsGivenAlike() throws Exception {
+        List<String> differing = new ArrayList<>();
+        int compared = 0;
+        for (String cluster : new String[] {"cluster-3.7.1", "cluster-3.6.14", "cluster-mixed"}) {
+            Path file = SharedFolder.file("golden/etcd/peer/" + cluster + "/direct-requests.json");
+            for (JsonNode row : SharedFolder.json(file)) {
+                if (!isHere(row)) continue;
+                Http asked = Http.parse(row.get("request").asText());
+                Http told = Http.parse(row.get("response").asText());
+                FakeExchange exchange = new FakeExchange(asked.word(0), asked.word(1), asked.headers(member.clusterId()), asked.body());
+                port.handle(exchange);
+                sim.run(exchange::ended);
+                compare(cluster + " " + row.get("name").asText(), exchange, told, differing);
+                compared++;
+            }
+        }
+        System.out.println("peer port: " + compared + " recorded answers compared");
+        assertThat(differing).isEmpty();
+        assertThat(compared).isGreaterThan(60);
+    }
+
+    /** What the room of raft's messages answers is its own affair; a voter's promotion is asked of another member there. */
+    private static boolean isHere(JsonNode row) {
+        String target = row.get("request").asText().split(" ", 3)[1];
+        return !target.startsWith("/raft") && !row.get("name").asText().startsWith("promote-voter");
+    }
+
+    private void compare(String name, FakeExchange exchange, Http told, List<String> differing) {
+        Set<String> ours = new TreeSet<>();
+        for (int at = 0; at < exchange.answered.size(); at++) {
+            ours.add(exchange.answered.name(at) + ": " + exchange.answered.value(at));
+        }
+        String id = Member.hex(member.clusterId());
+        Set<String> theirs = new TreeSet<>();
+        for (String line : told.fields()) {
+            boolean transport = line.startsWith("Date:") || line.startsWith("Content-Length:") || line.startsWith("Connection:");
+            if (!transport) theirs.add(line.replaceFirst("X-Etcd-Cluster-Id: .*", "X-Etcd-Cluster-Id: " + id));
+        }
+        if (exchange.status != Integer.parseInt(told.word(1)) || !ours.equals(theirs)) {
+            differing.add(name + "\n ours " + exchange.status + " " + ours + "\n etcd " + told.word(1) + " " + theirs);
+        }
+        if (OTHER_FACTS.contains(name.substring(name.indexOf(' ') + 1))) return;
+        String text = new String(exchange.body.toByteArray(), StandardCharsets.ISO_8859_1);
+        String expected = new String(told.body().toByteArray(), StandardCharsets.ISO_8859_1)
+                .replaceAll("3\\.7\\.1|3\\.6\\.14", SemVer.SERVER.toString()).replace("3.6.0", "3.7.0");
+        Matcher left = TTL_LEFT.matcher(expected);
+        if (name.contains("leases-internal") && left.find()) text = TTL_LEFT.matcher(text).replaceFirst(left.group());
+        if (!text.equals(expected)) differing.add(name + "\n ours " + text + "\n etcd " + expected);
+    }
+
+    /** A message of HTTP/1.1 as recorded, each byte a character. */
+    private record Http(String first, List<String> fields, Bytes body) {
+        static Http parse(String text) {
+            int head = text.indexOf("\r\n\r\n");
+            List<String> lines = new ArrayList<>(List.of(text.substring(0, head).split("\r\n")));
+            return new Http(lines.removeFirst(), lines, Bytes.of(text.substring(head + 4).getBytes(StandardCharsets.ISO_8859_1)));
+        }
+
+        String word(int at) {
+            return first.split(" ", 3)[at];
+        }
+
+        /** The fields; the recorded cluster's id becomes this one's, and any other stays wrong. */
+        Metadata headers(long clusterId) {
+            Metadata.Builder headers = Metadata.builder();
+            for (String field : fields) {
+                int colon = field.indexOf(": ");
+                String value = field.substring(colon + 2);
+                boolean cluster = field.startsWith("X-Etcd-Cluster-Id") && value.length() > 4;
+                headers.add(field.substring(0, colon), cluster ? Member.hex(clusterId) : value);
+            }
+            return headers.build();
+        }
+    }
+
+    private <T> Reply<T> told(Consumer<Consumer<Reply<T>>> question) {
+        AtomicReference<Reply<T>> told = new AtomicReference<>();
+        question.accept(told::set);
+        return Check.present(told.get());
+    }
+
+    @Test
+    void versionsAndHashesAreUnderstood() {
+        assertThat(this.<OtherMembers.Versions>told(then -> others.versions(self, 1, then)))
+                .isEqualTo(new Reply.Got<>(new OtherMembers.Versions(SemVer.SERVER.toString(), "3.7.0")));
+        assertThat(this.<OtherMembers.KeysHash>told(then -> others.hashKv(self, 0, 1, then)))
+                .isEqualTo(new Reply.Got<>(HashMonitor.ownHash(member)));
+        assertThat(this.<OtherMembers.KeysHash>told(then -> others.hashKv(self, 99, 1, then)))
+                .isEqualTo(new Reply.Refused<>(Refusal.FUTURE_REVISION));
+    }
+
+    @Test
+    void leasesAreRenewedAndTold() {
+        assertThat(this.<Long>told(then -> others.renewLease(self, LEASE, 1, then))).isEqualTo(new Reply.Got<>(600L));
+        assertThat(this.<Long>told(then -> others.renewLease(self, 5, 1, then))).isEqualTo(new Reply.Refused<>(Refusal.LEASE_NOT_FOUND));
+        Reply<OtherMembers.LeaseTimes> times = told(then -> others.leaseTimes(self, LEASE, true, 1, then));
+        assertThat(times).isInstanceOfSatisfying(Reply.Got.class, got -> {
+            OtherMembers.LeaseTimes lease = (OtherMembers.LeaseTimes) got.value();
+            assertThat(lease.ttlSeconds()).isBetween(590L, 600L);
+            assertThat(lease.grantedSeconds()).isEqualTo(600);
+            assertThat(lease.keys()).containsExactly(LEASED);
+        });
+        assertThat(this.<OtherMembers.LeaseTimes>told(then -> others.leaseTimes(self, 5, false, 1, then)))
+                .isEqualTo(new Reply.Refused<>(Refusal.LEASE_NOT_FOUND));
+    }
+
+    @Test
+    void aQuestionAboutLeasesHasABound() throws Exception {
+        for (String path : new String[] {"/leases", "/leases/internal"}) {
+            FakeExchange longest = new FakeExchange("POST", path, Metadata.EMPTY, Bytes.of(new byte[64 * 1024]));
+            port.handle(longest);
+            sim.run(longest::ended);
+            assertThat(longest.status).as(path).isEqualTo(400);
+            FakeExchange longer = new FakeExchange("POST", path, Metadata.EMPTY, Bytes.of(new byte[64 * 1024 + 1]));
+            port.handle(longer);
+            assertThat(longer.status + " " + longer.body.toUtf8()).as(path).isEqualTo("413 request body too large\n");
+        }
+    }
+
+    @Test
+    void promotionsAreRefusedInWordsThatAreUnderstood() {
+        assertThat(this.<List<Member>>told(then -> others.promote(self, 1234, null, 1, then)))
+                .isEqualTo(new Reply.Refused<>(Refusal.MEMBER_NOT_FOUND));
+        assertThat(this.<List<Member>>told(then -> others.promote(self, self.id(), null, 1, then)))
+                .isEqualTo(new Reply.Refused<>(Refusal.MEMBER_NOT_LEARNER));
+    }
+
+    @Test
+    void whoeverTheLeaderDoesNotKnowIsSentToIt() {
+        denied = Refusal.USER_EMPTY; // known by a certificate at the member that was asked
+        assertThat(this.<List<Member>>told(then -> others.promote(self, 1234, null, 1, then))).isEqualTo(new Reply.Refused<>(Refusal.NOT_LEADER));
+        denied = Refusal.INVALID_AUTH_TOKEN;
+        assertThat(this.<List<Member>>told(then -> others.promote(self, 1234, "old", 1, then)))
+                .isEqualTo(new Reply.Refused<>(Refusal.INVALID_AUTH_TOKEN));
+    }
+
+    @Test
+    void anAnswerThatIsNoneIsTriedAgain() {
+        OtherMembers broken = new HttpMembers((urls, method, path, headers, body, timeout, then) ->
+                then.accept(new PeerAnswer.Answered(200, Metadata.EMPTY, Bytes.utf8("<html>"))), member.clusterId());
+
+        assertThat(this.<OtherMembers.Versions>told(then -> broken.versions(self, 1, then))).isInstanceOf(Reply.Unreachable.class);
+        assertThat(this.<OtherMembers.KeysHash>told(then -> broken.hashKv(self, 0, 1, then))).isInstanceOf(Reply.Unreachable.class);
+        assertThat(this.<List<Member>>told(then -> broken.promote(self, 1, null, 1, then))).isInstanceOf(Reply.Unreachable.class);
+        assertThat(this.<Long>told(then -> broken.renewLease(self, 1, 1, then))).isInstanceOf(Reply.Unreachable.class);
+    }
+}

@@ -1,0 +1,183 @@
+package io.binnacle.member.consensus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.binnacle.api.etcdserverpb.AlarmRequest;
+import io.binnacle.api.etcdserverpb.AlarmType;
+import io.binnacle.api.kv.RaftRequest.Kind;
+import io.binnacle.io.Agent;
+import io.binnacle.member.cluster.AutoCompactor;
+import io.binnacle.member.cluster.CompactionPolicy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+/** Members compact by themselves at etcd's times, on virtual time. */
+class AutoCompactorTest {
+
+    private static final long SEED = Long.getLong("test.seed", 20_261_121L);
+    private static final long STEP_MILLIS = TimeUnit.MINUTES.toMillis(6);
+
+    private final SimGroup group = new SimGroup(SEED);
+    private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
+
+    @BeforeEach
+    void listen() {
+        lines.start();
+        logger().setLevel(Level.INFO);
+        logger().addAppender(lines);
+    }
+
+    @AfterEach
+    void leave() {
+        logger().detachAppender(lines);
+        logger().setLevel(null);
+    }
+
+    private static Logger logger() {
+        return (Logger) LoggerFactory.getLogger(AutoCompactor.class);
+    }
+
+    private void found(CompactionPolicy policy, String... names) throws Exception {
+        group.duties = made -> List.<Agent>of(new AutoCompactor(made, policy, why -> why.name()));
+        group.found(names);
+        group.awaitReady();
+    }
+
+    private void pass(long millis) {
+        for (long left = millis; left > 0; left -= 100_000) group.pass(Math.min(left, 100_000));
+    }
+
+    /** Puts a key, and what the store's revision is then. */
+    private long put() {
+        SimGroup.Put put = group.awaitLeader().put("k", "v");
+        group.until("a put", put::succeeded);
+        return group.awaitLeader().member().published().kv().revision();
+    }
+
+    private long compacted() {
+        return group.awaitLeader().member().published().kv().compactRevision();
+    }
+
+    private List<String> said() {
+        return lines.list.stream().map(line -> {
+            StringBuilder text = new StringBuilder(line.getLevel() + " " + line.getFormattedMessage());
+            if (line.getKeyValuePairs() == null) return text.toString();
+            line.getKeyValuePairs().forEach(pair -> text.append(' ').append(pair.key).append('=')
+                    .append(pair.key.equals("took") ? "…" : pair.value));
+            return text.toString();
+        }).toList();
+    }
+
+    @Test
+    void twoHoursAreKeptFirstAfterTwoHoursAndThenEveryHour() throws Exception {
+        found(new CompactionPolicy.Periodic(TimeUnit.HOURS.toNanos(2)), "m1");
+        List<Long> noted = new ArrayList<>(List.of(1L)); // at the start, then every six minutes
+        for (int step = 1; step < 20; step++) {
+            pass(STEP_MILLIS - 10_000);
+            put();
+            pass(10_000);
+            noted.add(put());
+        }
+        assertThat(said()).isEmpty();
+        pass(STEP_MILLIS + 1_000);
+
+        assertThat(said()).containsExactly(
+                "INFO starting auto periodic compaction revision=1 compact-period=2h0m0s",
+                "INFO completed auto periodic compaction revision=1 compact-period=2h0m0s took=…");
+        pass(STEP_MILLIS * 9);
+        assertThat(said()).hasSize(2);
+        pass(STEP_MILLIS);
+        assertThat(said()).hasSize(4);
+        assertThat(compacted()).isBetween(noted.get(8), noted.get(10));
+        pass(STEP_MILLIS * 10);
+        assertThat(said()).hasSize(6);
+        assertThat(compacted()).isBetween(noted.get(18), noted.get(19));
+        pass(STEP_MILLIS * 10);
+        long last = compacted();
+        int count = said().size();
+        pass(STEP_MILLIS * 20);
+        assertThat(said()).as("nothing new to compact").hasSize(count);
+        assertThat(compacted()).isEqualTo(last);
+    }
+
+    @Test
+    void aShortPeriodIsItsOwnInterval() throws Exception {
+        found(new CompactionPolicy.Periodic(TimeUnit.SECONDS.toNanos(5)), "m1");
+        put();
+        pass(4_000);
+        assertThat(said()).isEmpty();
+        long before = put();
+        pass(6_000);
+        assertThat(compacted()).isBetween(1L, before);
+        pass(11_000);
+        assertThat(compacted()).isEqualTo(before);
+    }
+
+    @Test
+    void onlyTheLeaderCompactsAndItsSuccessorGoesOn() throws Exception {
+        found(new CompactionPolicy.Periodic(TimeUnit.SECONDS.toNanos(10)), "m1", "m2", "m3");
+        put();
+        put();
+        pass(25_000);
+        long compactions = said().stream().filter(line -> line.contains("starting")).count();
+        assertThat(compactions).as("of three members in two periods").isBetween(1L, 2L);
+        group.awaitLeader().crash(false);
+        group.awaitLeader();
+        long after = put();
+        pass(40_000);
+
+        assertThat(compacted()).isEqualTo(after);
+    }
+
+    @Test
+    void thousandsOfRevisionsAreLookedAtEveryFiveMinutes() throws Exception {
+        found(new CompactionPolicy.Revisions(10), "m1");
+        long now = 0;
+        for (int count = 0; count < 30; count++) now = put();
+        pass(TimeUnit.MINUTES.toMillis(5) - 20_000);
+        assertThat(said()).isEmpty();
+        pass(30_000);
+
+        String retention = " revision=" + (now - 10) + " revision-compaction-retention=10";
+        assertThat(said()).containsExactly("INFO starting auto revision compaction" + retention,
+                "INFO completed auto revision compaction" + retention + " took=…");
+        pass(TimeUnit.MINUTES.toMillis(11));
+        assertThat(said()).hasSize(2);
+        assertThat(compacted()).isEqualTo(now - 10);
+    }
+
+    @Test
+    void fewerRevisionsThanAreKeptAreLeftAlone() throws Exception {
+        found(new CompactionPolicy.Revisions(1_000), "m1");
+        put();
+        pass(TimeUnit.MINUTES.toMillis(11));
+
+        assertThat(said()).isEmpty();
+    }
+
+    @Test
+    void whatIsRefusedIsTriedAgainAfterAStep() throws Exception {
+        found(new CompactionPolicy.Periodic(TimeUnit.SECONDS.toNanos(10)), "m1");
+        put();
+        pass(8_000);
+        SimGroup.Put corrupt = group.awaitLeader().propose(Kind.ALARM, AlarmRequest.newBuilder()
+                .setAction(AlarmRequest.AlarmAction.ACTIVATE).setMemberID(1).setAlarm(AlarmType.CORRUPT).build());
+        group.until("the alarm", corrupt::done);
+        pass(4_500);
+
+        assertThat(said()).startsWith(
+                "INFO starting auto periodic compaction revision=1 compact-period=10s",
+                "WARN failed auto periodic compaction revision=1 compact-period=10s retry-interval=1s error=CORRUPT",
+                "INFO starting auto periodic compaction revision=1 compact-period=10s",
+                "WARN failed auto periodic compaction revision=1 compact-period=10s retry-interval=1s error=CORRUPT");
+    }
+}

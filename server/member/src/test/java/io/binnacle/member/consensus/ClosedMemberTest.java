@@ -1,0 +1,33 @@
+package io.binnacle.member.consensus;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+
+import io.binnacle.io.sim.SimDisk;
+import io.binnacle.io.sim.SimTime;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/** Who still reads while a member ends must not hold up its end. */
+class ClosedMemberTest {
+
+    @Test
+    void aReadThatComesAfterTheEndIsRefusedInsteadOfWaitingForANewerState() throws Exception {
+        SimDisk disk = new SimDisk(new Random(1));
+        disk.createDirectories(Path.of("/d"));
+        SimMember life = new SimMember(new Random(1), new SimTime());
+        LocalMember member = life.start(disk, SimMember.setup(10_000));
+
+        life.endAgents(); // whose last turns may take long
+        assertRefused(member);
+        member.close();
+        assertRefused(member);
+    }
+
+    private static void assertRefused(LocalMember member) {
+        assertTimeoutPreemptively(Duration.ofSeconds(20), () ->
+                assertThatThrownBy(() -> member.hash(0)).isInstanceOf(MemberClosed.class).hasMessage("the member is closed"));
+    }
+}

@@ -1,0 +1,290 @@
+package io.binnacle.member.consensus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.binnacle.api.kv.RaftRequest.Kind;
+import io.binnacle.api.membershippb.DowngradeInfoSetRequest;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.MemberIds;
+import io.binnacle.io.Agent;
+import io.binnacle.member.apply.Identity;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.apply.Outcome;
+import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.cluster.HashMonitor;
+import io.binnacle.member.cluster.OtherMembers;
+import io.binnacle.member.cluster.Reply;
+import io.binnacle.member.cluster.VersionMonitor;
+import io.binnacle.mvcc.HashAnswer;
+import io.binnacle.wal.WalReading;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+/** Three members agree on a version and find the one among them whose keys are damaged. */
+class ClusterDutiesTest {
+
+    private static final long SEED = Long.getLong("test.seed", 20_261_121L);
+    private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    private final SimGroup group = new SimGroup(SEED);
+    private final Direct others = new Direct();
+
+    /** The members ask each other in the process; what they say can be bent. */
+    private final class Direct implements OtherMembers {
+        final Map<Long, String> versions = new HashMap<>();
+        final Set<Long> silent = new HashSet<>();
+        final Set<Long> damaged = new HashSet<>();
+
+        private @Nullable LocalMember at(long id) {
+            if (silent.contains(id)) return null;
+            return group.running().stream().map(SimGroup.Node::member).filter(each -> each.id() == id).findFirst().orElse(null);
+        }
+
+        @Override
+        public void versions(Member of, long timeoutNanos, Consumer<Reply<Versions>> then) {
+            LocalMember there = at(of.id());
+            if (there == null) then.accept(new Reply.Unreachable<>("silent"));
+            else then.accept(new Reply.Got<>(new Versions(versions.getOrDefault(of.id(), SemVer.SERVER.toString()), "3.7.0")));
+        }
+
+        @Override
+        public void hashKv(Member of, long revision, long timeoutNanos, Consumer<Reply<KeysHash>> then) {
+            LocalMember there = at(of.id());
+            if (there == null) {
+                then.accept(new Reply.Unreachable<>("silent"));
+                return;
+            }
+            Published now = there.hold();
+            HashAnswer answer = there.store().hash(now.kv(), revision);
+            now.kv().release();
+            int flip = damaged.contains(of.id()) ? 1 : 0;
+            then.accept(switch (answer) {
+                case HashAnswer.Hash(int hash, long at, long compacted, long current) ->
+                        new Reply.Got<>(new KeysHash(current, hash ^ flip, compacted, at));
+                case HashAnswer.Refused _ -> new Reply.Refused<>(Refusal.FUTURE_REVISION);
+            });
+        }
+
+        @Override
+        public void promote(Member leader, long id, @Nullable String token, long timeoutNanos, Consumer<Reply<List<Member>>> then) {
+            throw new UnsupportedOperationException("nobody is promoted here");
+        }
+
+        @Override
+        public void renewLease(Member leader, long id, long timeoutNanos, Consumer<Reply<Long>> then) {
+            throw new UnsupportedOperationException("no leases here");
+        }
+
+        @Override
+        public void leaseTimes(Member leader, long id, boolean keys, long timeoutNanos, Consumer<Reply<LeaseTimes>> then) {
+            throw new UnsupportedOperationException("no leases here");
+        }
+    }
+
+    private void found(long keysNanos, long compactionsNanos) throws Exception {
+        group.duties = made -> List.<Agent>of(new VersionMonitor(made, others, CHECK_NANOS),
+                new HashMonitor(made, others, group.scheduler.offload(TimeUnit.MILLISECONDS.toNanos(5)), keysNanos, compactionsNanos));
+        group.found("m1", "m2", "m3");
+        group.awaitReady();
+    }
+
+    private static @Nullable String version(SimGroup.Node node) {
+        SemVer version = node.member().membership().clusterVersion();
+        return version == null ? null : version.toString();
+    }
+
+    private void awaitVersion(String version) {
+        group.until("version " + version, () -> group.running().stream().allMatch(node -> version.equals(version(node))));
+    }
+
+    private void awaitStorage(String version) {
+        group.until("storage " + version,
+                () -> group.running().stream().allMatch(node -> node.member().storageVersion().toString().equals(version)));
+    }
+
+    private SimGroup.Node follower() {
+        SimGroup.Node leader = group.awaitLeader();
+        return group.running().stream().filter(node -> node != leader).findFirst().orElseThrow();
+    }
+
+    private void put(int keys) {
+        List<SimGroup.Put> puts = new ArrayList<>();
+        SimGroup.Node leader = group.awaitLeader();
+        for (int key = 0; key < keys; key++) puts.add(leader.put("k" + key, "v"));
+        group.until("puts", () -> puts.stream().allMatch(SimGroup.Put::done));
+        group.settle();
+    }
+
+    private Outcome propose(Kind kind, Bytes request) {
+        List<Outcome> outcomes = new ArrayList<>();
+        group.awaitLeader().member().proposals().propose(kind, request, Identity.NONE, outcomes::add);
+        group.until(kind.toString(), () -> !outcomes.isEmpty());
+        return outcomes.getFirst();
+    }
+
+    private boolean corrupt() {
+        return group.running().stream().allMatch(node -> node.member().alarms().active().corrupt());
+    }
+
+    private long accused() {
+        return group.running().getFirst().member().alarms().active().raised().getFirst().getMemberID();
+    }
+
+    @Test
+    void theClusterGetsTheVersionOfItsMembersAndStorageFollowsEverywhere() throws Exception {
+        found(0, 0);
+
+        awaitVersion("3.7.0");
+        awaitStorage("3.7.0");
+    }
+
+    @Test
+    void oldMembersHoldTheVersionDownUntilTheyAreNew() throws Exception {
+        for (String name : List.of("m1", "m2", "m3")) { // whoever leads knows better of itself
+            others.versions.put(MemberIds.member(List.of(SimGroup.url(name)), "etcd-cluster"), "3.6.16");
+        }
+        found(0, 0);
+
+        awaitVersion("3.6.0");
+        awaitStorage("3.6.0");
+        others.versions.clear();
+        awaitVersion("3.7.0");
+        awaitStorage("3.7.0");
+    }
+
+    @Test
+    void eachMemberWarnsOnceOfAMemberWhosePatchReleaseIsTooOld() throws Exception {
+        long old = MemberIds.member(List.of(SimGroup.url("m1")), "etcd-cluster");
+        others.versions.put(old, "3.6.13");
+        others.versions.put(MemberIds.member(List.of(SimGroup.url("m2")), "etcd-cluster"), "3.6.16");
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        lines.start();
+        Logger logger = (Logger) LoggerFactory.getLogger("io.binnacle.member.cluster.VersionSurvey");
+        logger.setLevel(Level.WARN);
+        logger.addAppender(lines);
+        try {
+            found(0, 0);
+            group.pass(TimeUnit.MINUTES.toMillis(1));
+        } finally {
+            logger.detachAppender(lines);
+            logger.setLevel(null);
+        }
+
+        assertThat(lines.list).hasSize(2).allSatisfy(line -> assertThat(String.valueOf(line.getKeyValuePairs()))
+                .contains(Member.hex(old)).contains("3.6.13").contains("3.6.14"));
+    }
+
+    @Test
+    void aClusterWhoseMembersCannotAllBeAskedBeginsLowAndRises() throws Exception {
+        for (String name : List.of("m1", "m2", "m3")) others.silent.add(MemberIds.member(List.of(SimGroup.url(name)), "etcd-cluster"));
+        found(0, 0);
+
+        awaitVersion("3.0.0");
+        others.silent.clear();
+        awaitVersion("3.7.0");
+    }
+
+    @Test
+    void aDowngradeLowersClusterAndStorageAndLastsWhileAMemberIsNew() throws Exception {
+        found(0, 0);
+        awaitStorage("3.7.0");
+        propose(Kind.DOWNGRADE_INFO_SET,
+                Bytes.of(DowngradeInfoSetRequest.newBuilder().setEnabled(true).setVer("3.6.0").build().toByteArray()));
+
+        awaitVersion("3.6.0");
+        awaitStorage("3.6.0");
+        group.pass(10_000);
+
+        assertThat(group.running()).allSatisfy(node -> assertThat(node.member().membership().downgrade().enabled()).isTrue());
+        propose(Kind.DOWNGRADE_INFO_SET, Bytes.of(DowngradeInfoSetRequest.getDefaultInstance().toByteArray()));
+        awaitVersion("3.7.0");
+    }
+
+    @Test
+    void theStorageVersionFallsOnlyAfterTheSnapshotThatAnOlderReleaseNeeds() throws Exception {
+        found(0, 0);
+        awaitStorage("3.7.0");
+        SimGroup.Node slow = follower();
+        slow.stallCommits(true); // a snapshot is written after the database
+
+        propose(Kind.DOWNGRADE_INFO_SET,
+                Bytes.of(DowngradeInfoSetRequest.newBuilder().setEnabled(true).setVer("3.6.0").build().toByteArray()));
+        awaitVersion("3.6.0");
+        group.pass(10_000);
+
+        assertThat(slow.member().storageVersion()).hasToString("3.7.0");
+        slow.stallCommits(false);
+        awaitStorage("3.6.0");
+    }
+
+    @Test
+    void theStorageVersionWaitsForThatSnapshotThoughTheMemberEndsBeforeItIsWritten() throws Exception {
+        found(0, 0);
+        awaitStorage("3.7.0");
+        SimGroup.Node ends = follower();
+        propose(Kind.DOWNGRADE_INFO_SET,
+                Bytes.of(DowngradeInfoSetRequest.newBuilder().setEnabled(true).setVer("3.6.0").build().toByteArray()));
+        group.until("the lower version", () -> "3.6.0".equals(version(ends)));
+        long lowered = ends.applied();
+        group.until("it is in the database", () -> ends.member().backend().consistentIndex() >= lowered);
+
+        ends.crash(false);
+        ends.start();
+        group.until("the storage version falls", () -> ends.member().storageVersion().toString().equals("3.6.0"));
+
+        assertThat(WalReading.validSnapshots(ends.disk, ends.setup.walDir()).getLast().index()).isGreaterThanOrEqualTo(lowered);
+    }
+
+    @Test
+    void membersWithTheSameKeysRaiseNoAlarm() throws Exception {
+        found(CHECK_NANOS, CHECK_NANOS);
+        put(20);
+        group.pass(10_000);
+
+        assertThat(corrupt()).isFalse();
+    }
+
+    @Test
+    void theMemberWithOtherKeysIsNamedInAnAlarmThatStopsAllWrites() throws Exception {
+        found(CHECK_NANOS, 0);
+        put(20);
+        SimGroup.Node damaged = follower();
+        others.damaged.add(damaged.member().id());
+
+        group.until("the alarm", this::corrupt);
+
+        assertThat(accused()).isEqualTo(damaged.member().id());
+        SimGroup.Put put = group.awaitLeader().put("k", "v");
+        group.until("an answer", put::done);
+        assertThat(put.outcome).isEqualTo(new Outcome.Refused(Refusal.CORRUPT));
+    }
+
+    @Test
+    void aCompactionHashedOtherwiseNamesTheMember() throws Exception {
+        found(0, CHECK_NANOS);
+        put(20);
+        propose(Kind.COMPACTION, new io.binnacle.api.kv.Compaction(10, false).encoded());
+        group.until("compacted", () -> group.running().stream()
+                .allMatch(node -> !node.member().store().compactionHashes().all().isEmpty()));
+        SimGroup.Node damaged = follower();
+        others.damaged.add(damaged.member().id());
+
+        group.until("the alarm", this::corrupt);
+
+        assertThat(accused()).isEqualTo(damaged.member().id());
+    }
+}

@@ -1,0 +1,156 @@
+package io.binnacle.member.consensus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import io.binnacle.api.etcdserverpb.PutRequest;
+import io.binnacle.api.kv.RaftRequest.Kind;
+import io.binnacle.base.Bytes;
+import io.binnacle.io.Disk;
+import io.binnacle.io.DiskFile;
+import io.binnacle.io.sim.SimDisk;
+import io.binnacle.io.sim.SimTime;
+import io.binnacle.member.apply.Identity;
+import io.binnacle.wal.WalContents;
+import io.binnacle.wal.WalException;
+import io.binnacle.wal.WalReading;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A member whose log was damaged after it had been synced: it says so, and whoever mends the damage finds everything as it was. */
+class DamagedLogTest {
+
+    private static final Path LOG = SimMember.DATA.resolve("member/wal");
+    private static final int PUTS = 40;
+
+    private final SimTime time = new SimTime();
+    private final SimDisk disk = new SimDisk(new Random(1));
+
+    @BeforeEach
+    void aMemberThatHasEndedWithAllInItsDatabase() throws Exception {
+        disk.createDirectories(Path.of("/d"));
+        disk.syncDirectory(Path.of("/"));
+        SimMember life = new SimMember(new Random(2), time);
+        LocalMember member = life.start(disk, SimMember.setup(10_000));
+        for (int put = 0; put < PUTS; put++) {
+            PutRequest request = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k" + put)).setValue(ByteString.copyFromUtf8("v")).build();
+            member.proposals().propose(Kind.PUT, Bytes.of(request.toByteArray()), Identity.NONE, _ -> {});
+            life.run(() -> member.consensus().pendingProposals() == 0);
+        }
+        life.run(() -> member.published().kv().revision() == PUTS + 1);
+        life.stop();
+        disk.processCrash();
+    }
+
+    private Path segment() throws IOException {
+        return LOG.resolve(disk.list(LOG).stream().filter(name -> name.endsWith(".wal")).findFirst().orElseThrow());
+    }
+
+    private Map<String, Bytes> log() throws IOException {
+        TreeMap<String, Bytes> files = new TreeMap<>();
+        for (String name : disk.list(LOG)) {
+            if (!name.endsWith(".tmp")) files.put(name, Bytes.of(content(LOG.resolve(name))));
+        }
+        return files;
+    }
+
+    private byte[] content(Path path) throws IOException {
+        try (DiskFile file = disk.open(path, Disk.Open.READ)) {
+            byte[] bytes = new byte[(int) Math.min(file.size(), 1 << 20)];
+            file.read(0, ByteBuffer.wrap(bytes));
+            return bytes;
+        }
+    }
+
+    private LocalMember start() throws Exception {
+        SimMember life = new SimMember(new Random(3), time);
+        return life.start(disk, SimMember.setup(10_000));
+    }
+
+    private void startsWithEverything() throws Exception {
+        disk.processCrash();
+        assertThat(start().published().kv().revision()).isEqualTo(PUTS + 1);
+    }
+
+    @Test
+    void aLogCutBelowTheDatabaseIsNamedBeforeItIsRepaired() throws Exception {
+        byte[] whole = content(segment());
+        int used = whole.length;
+        while (whole[used - 1] == 0) used--;
+        try (DiskFile file = disk.open(segment(), Disk.Open.WRITE)) {
+            file.truncate(used / 2);
+            file.sync();
+        }
+        Map<String, Bytes> before = log();
+
+        assertThatThrownBy(this::start).isInstanceOf(StartError.class).hasMessageContaining("a part of the log is missing")
+                .hasMessageContaining("unexpected EOF")
+                .hasMessageContaining("etcdutl snapshot restore --skip-hash-check --data-dir NEW_DIRECTORY " + SimMember.DATA.resolve("member/snap/db"));
+
+        assertThat(log().equals(before)).isTrue();
+        try (DiskFile file = disk.open(segment(), Disk.Open.WRITE)) {
+            file.write(0, ByteBuffer.wrap(whole));
+            file.sync();
+        }
+        startsWithEverything();
+    }
+
+    @Test
+    void aLogThatEndsInZerosBelowTheDatabaseIsNamedBeforeItIsCleared() throws Exception {
+        byte[] whole = content(segment());
+        int end = whole.length;
+        while (whole[end - 1] == 0) end--;
+        int from = end / 2 / 512 * 512;
+        try (DiskFile file = disk.open(segment(), Disk.Open.WRITE)) {
+            file.write(from, ByteBuffer.wrap(new byte[end - from]));
+            file.sync();
+        }
+        Map<String, Bytes> before = log();
+
+        assertThatThrownBy(this::start).isInstanceOfAny(StartError.class, WalException.class);
+
+        assertThat(log().equals(before)).isTrue();
+        try (DiskFile file = disk.open(segment(), Disk.Open.WRITE)) {
+            file.write(0, ByteBuffer.wrap(whole));
+            file.sync();
+        }
+        startsWithEverything();
+    }
+
+    @Test
+    void aBitOfTheLogThatFlippedIsNamedAndNothingIsLostOnceItIsTurnedBack() throws Exception {
+        WalContents whole = WalReading.readOnly(disk, LOG, WalReading.validSnapshots(disk, LOG).getLast());
+        byte[] content = content(segment());
+        int end = content.length;
+        while (content[end - 1] == 0) end--;
+        long seed = Long.getLong("test.seed", System.nanoTime() & 0xFFFFFF);
+        System.out.println("bits of a log: -Dtest.seed=" + seed);
+        Random random = new Random(seed);
+        int named = 0;
+        for (int round = 0; round < 60; round++) {
+            long position = random.nextInt(end);
+            int bit = random.nextInt(8);
+            disk.flipBit(segment(), position, bit);
+            Map<String, Bytes> before = log();
+            try {
+                start();
+                assertThat(WalReading.readOnly(disk, LOG, WalReading.validSnapshots(disk, LOG).getFirst()).entries())
+                        .as("seed %d, byte %d, bit %d", seed, position, bit).startsWith(whole.entries().toArray(new io.binnacle.api.raftpb.Entry[0]));
+            } catch (StartError | IOException refused) {
+                named++;
+                assertThat(log().equals(before)).as("seed %d, byte %d, bit %d", seed, position, bit).isTrue();
+            }
+            disk.processCrash();
+            disk.flipBit(segment(), position, bit);
+        }
+        assertThat(named).isGreaterThan(30);
+        startsWithEverything();
+    }
+}

@@ -1,0 +1,140 @@
+package io.binnacle.member.consensus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.MessageLite;
+import io.binnacle.api.etcdserverpb.AlarmRequest;
+import io.binnacle.api.etcdserverpb.AlarmType;
+import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
+import io.binnacle.api.kv.RaftRequest.Kind;
+import io.binnacle.base.Bytes;
+import io.binnacle.io.sim.SimDisk;
+import io.binnacle.io.sim.SimTime;
+import io.binnacle.member.apply.Identity;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.apply.Outcome;
+import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.cluster.LeaderCalls;
+import io.binnacle.member.cluster.LeaderLeases;
+import io.binnacle.member.cluster.OtherMembers;
+import io.binnacle.member.cluster.Reply;
+import io.binnacle.rpc.Loop;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** A lease that has expired can't be revoked while a damaged database forbids writes. */
+class ExpiredLeaseTest {
+
+    private final SimTime time = new SimTime();
+    private final SimMember life = new SimMember(new Random(1), time);
+    private final TurnLoop loop = new TurnLoop();
+
+    /** A loop whose tasks and timers run in its turns. */
+    private final class TurnLoop implements Loop {
+        private record Due(Runnable task, long nanos) {}
+
+        private final List<Due> due = new ArrayList<>();
+
+        void turn() {
+            for (Due next : List.copyOf(due)) if (next.nanos() <= time.nanos() && due.remove(next)) next.task().run();
+        }
+
+        @Override
+        public void execute(Runnable task) {
+            due.add(new Due(task, 0));
+        }
+
+        @Override
+        public boolean inLoop() {
+            return true;
+        }
+
+        @Override
+        public Timer schedule(Runnable task, long delayNanos) {
+            Due later = new Due(task, time.nanos() + delayNanos);
+            due.add(later);
+            return () -> due.remove(later);
+        }
+
+        @Override
+        public int index() {
+            return 0;
+        }
+
+        @Override
+        public int count() {
+            return 1;
+        }
+
+        @Override
+        public long nanoTime() {
+            return time.nanos();
+        }
+    }
+
+    /** The other members of a cluster of one. */
+    private static final class Nobody implements OtherMembers {
+
+        @Override
+        public void versions(Member of, long timeoutNanos, Consumer<Reply<Versions>> then) {
+            throw new AssertionError("there is nobody");
+        }
+
+        @Override
+        public void hashKv(Member of, long revision, long timeoutNanos, Consumer<Reply<KeysHash>> then) {
+            throw new AssertionError("there is nobody");
+        }
+
+        @Override
+        public void promote(Member leader, long id, @Nullable String token, long timeoutNanos, Consumer<Reply<List<Member>>> then) {
+            throw new AssertionError("there is nobody");
+        }
+
+        @Override
+        public void renewLease(Member leader, long id, long timeoutNanos, Consumer<Reply<Long>> then) {
+            throw new AssertionError("there is nobody");
+        }
+
+        @Override
+        public void leaseTimes(Member leader, long id, boolean keys, long timeoutNanos, Consumer<Reply<LeaseTimes>> then) {
+            throw new AssertionError("there is nobody");
+        }
+    }
+
+    @Test
+    void whoKeepsItAliveIsToldAfterTheRequestTimeout() throws Exception {
+        SimDisk disk = new SimDisk(new Random(1));
+        disk.createDirectories(Path.of("/d"));
+        LocalMember member = life.start(disk, SimMember.setup(10_000));
+        propose(member, Kind.LEASE_GRANT, LeaseGrantRequest.newBuilder().setID(7).setTTL(2).build());
+        propose(member, Kind.ALARM, AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.ACTIVATE).setMemberID(1)
+                .setAlarm(AlarmType.CORRUPT).build());
+        long expiredNanos = time.nanos() + TimeUnit.SECONDS.toNanos(3);
+        life.run(() -> time.nanos() >= expiredNanos);
+
+        List<Reply<Long>> replies = new ArrayList<>();
+        LeaderLeases leases = new LeaderLeases(member, new LeaderCalls(member, new Nobody()));
+        leases.renew(loop, 7, replies::add);
+        life.run(() -> {
+            loop.turn();
+            return !replies.isEmpty();
+        });
+
+        assertThat(replies).containsExactly(new Reply.Refused<>(Refusal.TIMEOUT));
+        assertThat(time.nanos() - expiredNanos).isGreaterThanOrEqualTo(member.setup().requestTimeoutNanos());
+        life.stop();
+    }
+
+    private void propose(LocalMember member, Kind kind, MessageLite request) throws Exception {
+        List<Outcome> outcomes = new ArrayList<>();
+        member.proposals().propose(kind, Bytes.of(request.toByteArray()), Identity.NONE, outcomes::add);
+        life.run(() -> !outcomes.isEmpty());
+        assertThat(outcomes.getFirst()).isInstanceOf(Outcome.Done.class);
+    }
+}

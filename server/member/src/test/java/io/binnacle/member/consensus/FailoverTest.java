@@ -1,0 +1,45 @@
+package io.binnacle.member.consensus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/** How long a cluster is without a leader after it died. */
+class FailoverTest {
+
+    private static final long SEED = Long.getLong("test.seed", 20_261_220L);
+    private static final int KILLS = Integer.getInteger("test.count", 500);
+    /** One and a half election timeouts of a second. */
+    private static final long MOST_NANOS = TimeUnit.MILLISECONDS.toNanos(1500);
+
+    @Test
+    void theTwoThatAreLeftNeverSplitTheirVotes() throws Exception {
+        kill("m1", "m2", "m3");
+    }
+
+    @Test
+    void norDoTheFourThatAreLeftOfFive() throws Exception {
+        kill("m1", "m2", "m3", "m4", "m5");
+    }
+
+    private static void kill(String... members) throws Exception {
+        SimGroup group = new SimGroup(SEED);
+        group.network.inOrder();
+        group.found(members);
+        group.awaitReady();
+        for (int kill = 1; kill <= KILLS; kill++) {
+            SimGroup.Node leader = group.awaitLeader();
+            group.settle();
+            long diedNanos = group.time.nanos();
+            leader.crash(false);
+
+            SimGroup.Node next = group.awaitLeader();
+
+            assertThat(group.time.nanos() - diedNanos).as("-Dtest.seed=%d, kill %d", SEED, kill).isLessThan(MOST_NANOS);
+            long term = next.member().consensus().leadership().term();
+            leader.start();
+            group.until("all follow", () -> group.running().stream().allMatch(node -> node.member().consensus().leadership().term() == term));
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package io.binnacle.member.consensus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.wal.WalConfig;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/** A member that is sent a snapshot finds what came after it in the leader's log. */
+class KeptLogTest {
+
+    private final long seed = Long.getLong("test.seed", System.nanoTime() & 0xFFFFFF);
+    private final SimGroup group = new SimGroup(seed);
+
+    KeptLogTest() {
+        System.out.println("kept log: -Dtest.seed=" + seed);
+    }
+
+    @Test
+    void oneSnapshotIsEnoughHoweverMuchIsWrittenWhileItIsOnItsWay() throws Exception {
+        group.log = new WalConfig(8192, 1024);
+        group.found(setup -> GroupTest.limited(setup, 50, 20, 40_000), "m1", "m2", "m3");
+        group.awaitReady();
+        SimGroup.Node leader = group.awaitLeader();
+        SimGroup.Node away = group.running().stream().filter(node -> node != leader).findFirst().orElseThrow();
+        away.crash(false);
+        write(leader, 30);
+
+        group.network.snapshotsTake(TimeUnit.SECONDS.toNanos(20));
+        away.start();
+        for (int second = 0; second < 60 && away.applied() < leader.applied(); second++) {
+            write(leader, 10);
+            group.pass(900);
+        }
+        group.settle();
+
+        assertThat(away.replaced).as("snapshots taken").isEqualTo(1);
+        assertThat(group.network.snapshots()).isEqualTo(1);
+        assertThat(away.hash()).isEqualTo(leader.hash());
+    }
+
+    private void write(SimGroup.Node through, int batches) {
+        for (int batch = 0; batch < batches; batch++) {
+            List<SimGroup.Put> puts = new ArrayList<>();
+            for (int at = 0; at < 10; at++) puts.add(through.put("k" + at, "-".repeat(200)));
+            group.until("all puts answered", () -> puts.stream().allMatch(SimGroup.Put::done));
+            assertThat(puts).allMatch(SimGroup.Put::succeeded);
+        }
+    }
+}

@@ -1,0 +1,124 @@
+package io.binnacle.member.consensus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.backend.Bucket;
+import io.binnacle.base.Bytes;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.apply.Outcome;
+import io.binnacle.raft.confchange.ConfChangeType;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A learner gets a vote by its promotion and by nothing else, and keeps it. */
+class LearnersTest {
+
+    private static final long ID = 0x4444;
+    private static final Bytes PROMOTION = Bytes.utf8("{\"id\":" + ID + ",\"peerURLs\":null,\"isPromote\":true}");
+
+    private final long seed = Long.getLong("test.seed", System.nanoTime() & 0xFFFFFF);
+    private final SimGroup group = new SimGroup(seed);
+
+    LearnersTest() {
+        System.out.println("learners: -Dtest.seed=" + seed);
+    }
+
+    private static Member learner(String url) {
+        return new Member(ID, List.of(url), true, "", List.of());
+    }
+
+    private SimGroup.Node join(String... founders) throws Exception {
+        group.found(founders);
+        group.awaitReady();
+        assertThat(group.change(group.awaitLeader(), ConfChangeType.ADD_LEARNER_NODE, ID, learner(SimGroup.url("m9")).toJson()))
+                .isInstanceOf(Outcome.Done.class);
+        group.settle();
+        List<String> all = new ArrayList<>(List.of(founders));
+        all.add("m9");
+        SimGroup.Node joined = group.newcomer("m9", all);
+        joined.start(SimGroup.remote(group.awaitLeader()));
+        group.awaitReady();
+        group.settle();
+        return joined;
+    }
+
+    /** etcd 21736. */
+    @Test
+    void oneThatMovesStaysALearner() throws Exception {
+        SimGroup.Node joined = join("m1", "m2", "m3");
+
+        Member moved = new Member(ID, List.of("http://127.0.0.1:9999"), false, "", List.of()); // as a request to move it is written
+        assertThat(group.change(group.awaitLeader(), ConfChangeType.UPDATE_NODE, ID, moved.toJson())).isInstanceOf(Outcome.Done.class);
+        group.settle();
+
+        for (SimGroup.Node node : group.running()) {
+            Member known = node.member().membership().member(ID);
+            assertThat(known).isEqualTo(group.describe(joined));
+            assertThat(node.member().consensus().raft().confState().learners()).containsExactly(ID);
+        }
+        assertThat(group.describe(joined).learner()).isTrue();
+        assertThat(group.describe(joined).peerUrls()).containsExactly("http://127.0.0.1:9999");
+        assertThat(group.describe(joined).name()).isEqualTo("m9");
+    }
+
+    /** etcd 20896 and 12288. */
+    @Test
+    void aMemberThatIsForcedToBeAloneDropsThemToo() throws Exception {
+        join("m1", "m2", "m3");
+        SimGroup.Node alone = group.node("m1");
+        for (SimGroup.Node node : group.running()) node.crash(false);
+
+        alone.setup = forced(alone.setup);
+        alone.start();
+        group.awaitReady();
+
+        assertThat(alone.member().membership().members()).extracting(Member::name).containsExactly("m1");
+        assertThat(alone.member().membership().removed()).hasSize(3).contains(ID);
+        assertThat(alone.member().consensus().raft().confState().learners()).isEmpty();
+        SimGroup.Put put = alone.put("k", "v");
+        group.until("it writes alone", put::done);
+        assertThat(put.succeeded()).isTrue();
+    }
+
+    /** Releases of etcd 3.5 did not always store a promotion in the database. */
+    @Test
+    void whoseDatabaseNeverLearntOfThePromotionCountsItsVoteByTheLog() throws Exception {
+        for (long snapshotCount : new long[] {1, 10_000}) {
+            SimGroup old = new SimGroup(seed);
+            old.found(setup -> GroupTest.limited(setup, snapshotCount, 5, 1 << 20), "m1");
+            old.awaitReady();
+            SimGroup.Node node = old.node("m1");
+            Bytes record = learner(SimGroup.url("m9")).toJson();
+            assertThat(old.change(node, ConfChangeType.ADD_LEARNER_NODE, ID, record)).isInstanceOf(Outcome.Done.class);
+            SimGroup.Node joined = old.newcomer("m9", List.of("m1", "m9"));
+            joined.start(SimGroup.remote(node));
+            old.awaitReady();
+            assertThat(old.change(node, ConfChangeType.ADD_NODE, ID, PROMOTION)).isInstanceOf(Outcome.Done.class);
+            SimGroup.Put put = node.put("k", "v");
+            old.until("it is written", put::done);
+            old.pass(1000); // snapshots are taken
+            node.member().onApply(() -> {
+                node.member().backend().put(Bucket.MEMBERS, Bytes.utf8(Member.hex(ID)), record);
+                node.member().backend().maintained();
+            });
+            old.pass(1000);
+            node.stop();
+
+            node.start();
+
+            assertThat(node.member().consensus().raft().confState().voters()).as("snapshots after %d", snapshotCount)
+                    .containsExactlyInAnyOrder(node.member().id(), ID);
+            assertThat(node.member().membership().voters()).isEqualTo(2);
+            old.awaitReady();
+        }
+    }
+
+    private static MemberSetup forced(MemberSetup from) {
+        return new MemberSetup(from.name(), from.dataDir(), from.walDir(), from.initialCluster(), from.initialClusterToken(),
+                from.joinsExisting(), from.advertisePeerUrls(), from.advertiseClientUrls(), from.tickNanos(), from.electionTicks(),
+                from.preVote(), from.tickAdvance(), from.requestTimeoutNanos(), from.snapshotCount(), from.catchupEntries(),
+                from.snapshotsMax(), from.walsMax(), from.quotaBytes(), from.compactionBatch(), from.compactionPauseNanos(),
+                from.learnersMax(), true, from.logBytesMax());
+    }
+}

@@ -1,0 +1,172 @@
+package io.binnacle.member.consensus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.ByteString;
+import io.binnacle.api.etcdserverpb.PutRequest;
+import io.binnacle.api.kv.RaftRequest.Kind;
+import io.binnacle.api.raftpb.Entry;
+import io.binnacle.api.raftpb.WalSnapshot;
+import io.binnacle.backend.BackendConfig;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.SharedFolder;
+import io.binnacle.io.Agent;
+import io.binnacle.io.AgentGroup;
+import io.binnacle.io.ReadAhead;
+import io.binnacle.io.SystemDisk;
+import io.binnacle.io.sim.SimClock;
+import io.binnacle.io.sim.SimScheduler;
+import io.binnacle.io.sim.SimTime;
+import io.binnacle.member.apply.Identity;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.apply.Outcome;
+import io.binnacle.mvcc.HashAnswer;
+import io.binnacle.raft.RaftLogger;
+import io.binnacle.wal.WalConfig;
+import io.binnacle.wal.WalReading;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Directories of real etcd's members, without their peers. */
+class RecordedGroupTest {
+
+    @TempDir
+    private @Nullable Path folder;
+
+    private final SimTime time = new SimTime();
+    private final List<Exception> failures = new ArrayList<>();
+    private final SimScheduler scheduler = new SimScheduler(new Random(1), time, (agent, why) -> failures.add(why));
+    private final List<Agent> agents = new ArrayList<>();
+    private final List<SimScheduler.Handle> running = new ArrayList<>();
+
+    @Test
+    void everyMemberOfARecordedClusterStartsFromItsDirectory() throws Exception {
+        int started = 0;
+        for (Path recorded : SharedFolder.dataDirectories()) {
+            String name = recorded.getFileName().toString();
+            if (!name.startsWith("cluster-") && !name.startsWith("snapshot-")) continue;
+            JsonNode manifest = SharedFolder.json(recorded.resolve("manifest.json"));
+            LocalMember member = start(restored(recorded), false);
+            assertThat(Member.hex(member.id())).as(name).isEqualTo(manifest.get("memberId").asText());
+            assertThat(Member.hex(member.clusterId())).as(name).isEqualTo(manifest.get("clusterId").asText());
+            assertThat(member.membership().members()).as(name).hasSameSizeAs(manifest.get("members"));
+            assertHash(member, manifest, name);
+            scheduler.runFor(TimeUnit.SECONDS.toNanos(3), 1_000_000);
+            assertThat(failures).as(name).isEmpty();
+            assertThat(member.consensus().leadership().local()).as(name).isFalse();
+            stop(member);
+            started++;
+        }
+        System.out.println("recorded members started: " + started);
+        assertThat(started).isGreaterThanOrEqualTo(18);
+    }
+
+    @Test
+    void aMemberThatIsForcedToBeAloneDropsTheOthersAsEtcdDoes() throws Exception {
+        Path data = restored(SharedFolder.file("golden/etcd/data/cluster-3.7.1-a"));
+        LocalMember member = start(data, true);
+        scheduler.runUntil(member::isReady, 1_000_000);
+        List<Outcome> outcomes = new ArrayList<>();
+        PutRequest put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("alone"))
+                .setValue(ByteString.copyFromUtf8("again")).build();
+        member.proposals().propose(Kind.PUT, Bytes.of(put.toByteArray()), Identity.NONE, outcomes::add);
+        scheduler.runUntil(() -> !outcomes.isEmpty(), 1_000_000);
+
+        assertThat(failures).isEmpty();
+        JsonNode manifest = SharedFolder.json(SharedFolder.file("golden/etcd/data/force-new-cluster-3.7.1").resolve("manifest.json"));
+        assertThat(outcomes.getFirst()).isInstanceOf(Outcome.Done.class);
+        assertThat(member.membership().members()).extracting(one -> Member.hex(one.id()))
+                .containsExactly(manifest.get("memberId").asText());
+        assertThat(member.membership().removed()).extracting(Member::hex)
+                .containsExactlyInAnyOrderElementsOf(texts(manifest.get("removedMembers")));
+        stop(member);
+        assertSameRemovals(data);
+        LocalMember again = start(data, false);
+        scheduler.runUntil(again::isReady, 1_000_000);
+        assertThat(again.membership().members()).hasSize(1);
+        stop(again);
+    }
+
+    private static void assertSameRemovals(Path data) throws Exception {
+        List<String> theirs = new ArrayList<>();
+        for (JsonNode segment : SharedFolder.json(SharedFolder.file("golden/etcd/data/force-new-cluster-3.7.1").resolve("wal.json"))) {
+            for (JsonNode record : segment.get("records")) {
+                long index = record.path("entry").path("index").asLong(0);
+                if (index == 96 || index == 97) theirs.add(record.get("entry").get("data").asText());
+            }
+        }
+        List<String> ours = new ArrayList<>();
+        SystemDisk disk = new SystemDisk();
+        List<WalSnapshot> snapshots = WalReading.validSnapshots(disk, data.resolve("member/wal"));
+        for (Entry entry : WalReading.readOnly(disk, data.resolve("member/wal"), snapshots.getFirst()).entries()) {
+            if (entry.index() != 96 && entry.index() != 97) continue;
+            assertThat(entry.term()).isEqualTo(3);
+            ours.add(HexFormat.of().formatHex(java.util.Objects.requireNonNull(entry.data()).toByteArray()));
+        }
+        assertThat(ours).hasSize(2).isEqualTo(theirs);
+    }
+
+    private static List<String> texts(JsonNode list) {
+        List<String> texts = new ArrayList<>();
+        list.forEach(text -> texts.add(text.asText()));
+        return texts;
+    }
+
+    private static void assertHash(LocalMember member, JsonNode manifest, String name) {
+        Published now = member.hold();
+        try {
+            assertThat(now.kv().revision()).as(name).isEqualTo(manifest.get("currentRevision").asLong());
+            JsonNode recorded = manifest.get("hashKVLatest");
+            if (recorded == null) return;
+            HashAnswer answer = member.store().hash(now.kv(), recorded.get("rev").asLong());
+            assertThat(answer).as(name).isInstanceOf(HashAnswer.Hash.class);
+            if (answer instanceof HashAnswer.Hash hash) assertThat(hash.hash()).as(name).isEqualTo((int) recorded.get("hash").asLong());
+        } finally {
+            now.kv().release();
+        }
+    }
+
+    private Path restored(Path recorded) throws Exception {
+        Path copy = java.util.Objects.requireNonNull(folder).resolve(recorded.getFileName());
+        SharedFolder.restore(recorded, "", copy);
+        return copy;
+    }
+
+    private LocalMember start(Path data, boolean forced) throws Exception {
+        SimClock clock = new SimClock(time, 1_700_000_000_000L + time.nanos() / 1_000_000);
+        MemberSetup setup = new MemberSetup("a", data, data.resolve("member/wal"), Map.of(), "etcd-cluster", false, List.of(),
+                List.of("http://127.0.0.1:12001"), TimeUnit.MILLISECONDS.toNanos(100), 10, true, true, TimeUnit.SECONDS.toNanos(7),
+                10_000, 5_000, 5, 5, -1, 1000, 0, 1, forced, 256L << 20);
+        List<SimScheduler.Handle> handles = new ArrayList<>();
+        BackendConfig backend = BackendConfig.defaults(() -> handles.forEach(SimScheduler.Handle::wake),
+                () -> handles.forEach(SimScheduler.Handle::wake), why -> failures.add(new IllegalStateException(why)))
+                .withFile(0, false);
+        LocalMember member = new MemberStart(setup, new MemberWorld(new SystemDisk(), clock, new Random(2), RaftLogger.SILENT,
+                () -> handles.forEach(SimScheduler.Handle::wake), backend, WalConfig.DEFAULT, Runnable::run, ReadAhead.BY_TURNS,
+                TransportFactory.NONE, RemoteCluster.NONE))
+                .start();
+        agents.clear();
+        agents.addAll(List.of(new AgentGroup("core", member.coreAgents()), member.backend().committer(), member.compactor()));
+        for (Agent agent : agents) handles.add(scheduler.add(agent, clock));
+        running.addAll(handles);
+        member.publish();
+        return member;
+    }
+
+    private void stop(LocalMember member) throws Exception {
+        running.forEach(SimScheduler.Handle::remove);
+        running.clear();
+        for (Agent agent : agents) agent.onClose();
+        member.segmentPipeline().onClose();
+        member.close();
+    }
+}

@@ -1,0 +1,180 @@
+package io.binnacle.member.consensus;
+
+import io.binnacle.io.sim.SimScheduler;
+import io.binnacle.raft.Message;
+import io.binnacle.raft.MessageType;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/** Carries messages between the members of a simulated group: late, twice, in another order, or not at all. */
+final class SimNetwork {
+
+    /** Where a member's messages arrive; it may be gone. */
+    interface Port {
+        TransportInbox inbox();
+
+        /** Puts a received database where the member looks for it; false if its disk refuses. */
+        boolean store(long index, byte[] database);
+    }
+
+    private static final long DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
+    private final SimScheduler scheduler;
+    private final RandomGenerator random;
+    private final Map<Long, Port> ports = new HashMap<>();
+    private final Map<Long, Map<Long, Long>> since = new HashMap<>();
+    /** Whether messages from the first to the second are lost. */
+    private BiPredicate<Long, Long> cut = (from, to) -> false;
+    private boolean inOrder;
+    private long snapshotNanos;
+    private double loss;
+    private double twice;
+    private long snapshots;
+    private long voteRequests;
+
+    SimNetwork(SimScheduler scheduler, RandomGenerator random) {
+        this.scheduler = scheduler;
+        this.random = random;
+    }
+
+    /** How many of all messages are lost, and how many come twice. */
+    void faults(double lost, double doubled) {
+        this.loss = lost;
+        this.twice = doubled;
+    }
+
+    /** From now on nothing overtakes anything, as on one connection. */
+    void inOrder() {
+        inOrder = true;
+    }
+
+    /** So long a snapshot is on its way from now on. */
+    void snapshotsTake(long nanos) {
+        snapshotNanos = nanos;
+    }
+
+    /** Loses what this says, until told otherwise. */
+    void cut(BiPredicate<Long, Long> lost) {
+        this.cut = lost;
+        since.clear();
+    }
+
+    void heal() {
+        cut((from, to) -> false);
+    }
+
+    void up(long id, Port port) {
+        ports.put(id, port);
+        since.clear();
+    }
+
+    void down(long id) {
+        ports.remove(id);
+        since.clear();
+    }
+
+    /** Snapshots that arrived. */
+    long snapshots() {
+        return snapshots;
+    }
+
+    /** Requests for votes that have left a member. */
+    long voteRequests() {
+        return voteRequests;
+    }
+
+    private boolean loses(long from, long to) {
+        return cut.test(from, to) || random.nextDouble() < loss;
+    }
+
+    private void deliver(long from, Message message) {
+        long to = message.to();
+        if (message.type() == MessageType.VOTE) voteRequests++;
+        if (loses(from, to)) return;
+        int copies = random.nextDouble() < twice ? 2 : 1;
+        for (int copy = 0; copy < copies; copy++) {
+            scheduler.after(inOrder ? DELAY_NANOS : random.nextLong(DELAY_NANOS), () -> {
+                Port port = ports.get(to);
+                if (port != null && !cut.test(from, to)) port.inbox().received(message);
+            });
+        }
+    }
+
+    private void deliverSnapshot(long from, Message message, byte[] database) {
+        scheduler.after(snapshotNanos + DELAY_NANOS + random.nextLong(10 * DELAY_NANOS), () -> {
+            Port sender = ports.get(from);
+            Port port = ports.get(message.to());
+            boolean arrives = port != null && !loses(from, message.to())
+                    && port.store(java.util.Objects.requireNonNull(message.snapshot()).index(), database);
+            if (arrives && port != null) {
+                port.inbox().received(message);
+                snapshots++;
+            }
+            if (sender != null) sender.inbox().snapshotSent(message.to(), arrives);
+        });
+    }
+
+    /** The transport of one member. */
+    Transport transport(long self, List<Long> reached, java.util.function.LongSupplier nanos, java.util.function.Consumer<TransportInbox> inbox) {
+        return new Transport() {
+            @Override
+            public void connect(TransportInbox to) {
+                inbox.accept(to);
+            }
+
+            @Override
+            public void send(List<Message> messages) {
+                for (Message message : messages) {
+                    if (reached.contains(message.to())) deliver(self, message);
+                }
+            }
+
+            @Override
+            public void sendSnapshot(Message message, SnapshotSource database) {
+                try (database) {
+                    java.nio.ByteBuffer bytes = java.nio.ByteBuffer.allocate(Math.toIntExact(database.length()));
+                    while (bytes.hasRemaining()) database.read(bytes.position(), bytes);
+                    deliverSnapshot(self, message, bytes.array());
+                } catch (java.io.IOException failed) {
+                    throw new java.io.UncheckedIOException(failed);
+                }
+            }
+
+            @Override
+            public void addPeer(long id, List<String> peerUrls) {
+                reached.add(id);
+            }
+
+            @Override
+            public void updatePeer(long id, List<String> peerUrls) {
+                // members are reached by their ids
+            }
+
+            @Override
+            public void removePeer(long id) {
+                reached.remove(id);
+            }
+
+            @Override
+            public void removeAll() {
+                reached.clear();
+            }
+
+            @Override
+            public long activeSince(long id) {
+                if (!ports.containsKey(id) || !reached.contains(id) || cut.test(self, id) || cut.test(id, self)) return INACTIVE;
+                return since.computeIfAbsent(self, _ -> new HashMap<>()).computeIfAbsent(id, _ -> nanos.getAsLong());
+            }
+        };
+    }
+
+    /** Who is there, or null. */
+    @Nullable Port port(long id) {
+        return ports.get(id);
+    }
+}

@@ -1,0 +1,115 @@
+package io.binnacle.member.consensus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.binnacle.api.etcdserverpb.PutRequest;
+import io.binnacle.api.kv.RaftRequest.Kind;
+import io.binnacle.base.Bytes;
+import io.binnacle.io.sim.SimDisk;
+import io.binnacle.io.sim.SimTime;
+import io.binnacle.member.apply.Identity;
+import io.binnacle.member.apply.Outcome;
+import io.binnacle.member.apply.Refusal;
+import io.binnacle.mvcc.KvExecutor;
+import java.nio.file.Path;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/** A database disk that hangs in a sync holds up writers, in bounded memory, and nobody else. */
+class SlowDatabaseTest {
+
+    private static final long HANG_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final int VALUE_BYTES = 4000;
+    private static final int UNCOMMITTED_BYTES_MAX = 1 << 20; // as SimMember configures it
+    private static final int WRITERS = 16;
+
+    private final Random random = new Random(Long.getLong("test.seed", 7));
+    private final SimTime time = new SimTime();
+    private final SimMember life = new SimMember(random, time);
+    private int waiting;
+    private long acknowledged;
+    private long refused;
+
+    @Test
+    void aSyncOfFiveSecondsSlowsWritersButStopsNeitherHeartbeatsNorReads() throws Exception {
+        SimDisk disk = new SimDisk(new Random(1));
+        disk.createDirectories(Path.of("/d"));
+        LocalMember member = life.start(disk, SimMember.setup(10_000));
+        write(member, 50);
+        long term = member.consensus().leadership().term();
+
+        life.stall(member.backend().committer());
+        long before = acknowledged;
+        long reads = 0;
+        for (long end = time.nanos() + HANG_NANOS; time.nanos() < end; reads++) {
+            offer(member);
+            life.turn();
+            read(member); // answered on the spot, whatever writers wait for
+            assertThat(member.consensus().readsLocally()).isTrue();
+            assertThat(member.backend().uncommittedBytes()).isLessThan(2 * UNCOMMITTED_BYTES_MAX);
+        }
+
+        assertThat(member.backend().full()).as("the buffers are full").isTrue();
+        assertThat(waiting).as("writers wait").isPositive();
+        assertThat(acknowledged - before).as("until then they were served").isGreaterThan(50);
+        assertThat(reads).isGreaterThan(1000);
+        assertThat(member.consensus().leadership().term()).as("no election").isEqualTo(term);
+
+        life.stall(null);
+        life.run(() -> waiting == 0);
+        long after = acknowledged;
+        write(member, 50);
+        assertThat(acknowledged - after).as("all is as before").isEqualTo(50);
+        assertThat(refused).isZero();
+        life.stop();
+    }
+
+    private void write(LocalMember member, int count) throws Exception {
+        for (long wanted = acknowledged + count; acknowledged < wanted;) {
+            if (waiting == 0) put(member);
+            life.turn();
+        }
+    }
+
+    private void offer(LocalMember member) {
+        if (waiting < WRITERS) put(member);
+    }
+
+    private void put(LocalMember member) {
+        waiting++;
+        PutRequest put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k" + random.nextInt(20)))
+                .setValue(ByteString.copyFrom(new byte[VALUE_BYTES])).build();
+        // No deadline of a client's: what is proposed waits for apply.
+        member.proposals().propose(Kind.PUT, Bytes.of(put.toByteArray()), Identity.NONE, outcome -> {
+            waiting--;
+            switch (outcome) {
+                case Outcome.Done _ -> acknowledged++;
+                case Outcome.Refused _ -> refused++;
+            }
+        });
+    }
+
+    private static void read(LocalMember member) {
+        boolean[] answered = new boolean[1];
+        member.readBarrier(new LinearizableRead() {
+            @Override
+            public void ready() {
+                answered[0] = true;
+            }
+
+            @Override
+            public void refused(Refusal why) {
+                throw new AssertionError("refused: " + why);
+            }
+        });
+        assertThat(answered[0]).as("answered at once").isTrue();
+        Published now = member.hold();
+        try {
+            assertThat(KvExecutor.pair(now.kv(), Bytes.utf8("none"), now.kv().revision())).isNull();
+        } finally {
+            now.kv().release();
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package io.binnacle.member.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.api.kv.Put;
+import io.binnacle.api.kv.Range;
+import io.binnacle.api.kv.ResponseHeader;
+import io.binnacle.api.kv.Txn;
+import io.binnacle.api.wire.DeepMessages;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
+import io.binnacle.io.sim.SimDisk;
+import io.binnacle.io.sim.SimTime;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.consensus.SimMember;
+import io.binnacle.rpc.Metadata;
+import io.binnacle.rpc.RpcMethod;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/** Requests nested as deeply as etcd takes them are answered as etcd does, also where a line in the log is due. */
+class OddRequestsTest {
+
+    private static final Range RANGE = Range.decode(new Put(Bytes.utf8("k"), Bytes.EMPTY, 0, false, false, false).encoded());
+
+    private final SimMember sim = new SimMember(new Random(1), new SimTime());
+    private final List<RpcMethod> methods;
+
+    OddRequestsTest() throws Exception {
+        SimDisk disk = new SimDisk(new Random(1));
+        disk.createDirectories(Path.of("/d"));
+        LocalMember member = sim.start(disk, SimMember.setup(10_000));
+        Services services = new Services(member, new Identities(member, new TokenScheme.Simple(new SecureRandom()), false), 4 << 20, 128);
+        member.slow().configure(-1, why -> RefusalStatus.of(why).message(), () -> new ResponseHeader(1, 1, 1, 1)); // every request is slow
+        services.ends().limitNanos(-1);
+        methods = new KvService(services, Runnable::run).methods();
+    }
+
+    private String told(String method, Bytes message) throws Exception {
+        FakeCall call = FakeCall.of(methods, "/etcdserverpb.KV/" + method, Metadata.EMPTY, message);
+        sim.run(call::ended);
+        return Check.present(call.status).message();
+    }
+
+    @Test
+    void unknownGroupsAreNoObstacle() throws Exception {
+        assertThat(told("Range", DeepMessages.withGroups(RANGE.encoded(), 9_000))).isEmpty();
+        assertThat(told("Txn", DeepMessages.withGroups(new Txn(List.of(), List.of(RANGE), List.of()).encoded(), 9_000))).isEmpty();
+        assertThat(told("Put", DeepMessages.withGroups(RANGE.encoded(), 9_000))).isEmpty();
+        assertThat(told("DeleteRange", DeepMessages.withGroups(RANGE.encoded(), 9_000))).isEmpty();
+    }
+
+    @Test
+    void transactionsNestAsDeeplyAsTheirOperationsAllow() throws Exception {
+        assertThat(told("Txn", DeepMessages.transactions(128, Bytes.EMPTY))).isEmpty();
+        assertThat(told("Txn", DeepMessages.transactions(129, Bytes.EMPTY))).isEqualTo("etcdserver: too many operations in txn request");
+        assertThat(told("Txn", DeepMessages.transactions(4_900, Bytes.EMPTY))).isEqualTo("etcdserver: too many operations in txn request");
+    }
+}

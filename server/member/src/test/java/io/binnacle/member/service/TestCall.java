@@ -1,0 +1,69 @@
+package io.binnacle.member.service;
+
+import io.binnacle.rpc.Call;
+import io.binnacle.rpc.Metadata;
+import io.binnacle.rpc.Status;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What is the same in all calls that tests make. */
+abstract class TestCall implements Call {
+
+    /** How the call ended; null before. */
+    @Nullable Status status;
+
+    @Override
+    public String path() {
+        return "";
+    }
+
+    @Override
+    public Metadata headers() {
+        return Metadata.EMPTY;
+    }
+
+    @Override
+    public long deadlineNanos() {
+        return Long.MAX_VALUE;
+    }
+
+    @Override
+    public String remoteAddress() {
+        return "127.0.0.1:1";
+    }
+
+    @Override
+    public boolean secure() {
+        return false;
+    }
+
+    @Override
+    public List<X509Certificate> peerCertificates() {
+        return List.of();
+    }
+
+    @Override
+    public void responseHeaders(Metadata headers) {}
+
+    @Override
+    public void sendHeaders() {}
+
+    @Override
+    public boolean writable() {
+        return true;
+    }
+
+    @Override
+    public void request(int messages) {}
+
+    @Override
+    public void finish(Status last, Metadata trailers) {
+        if (status == null) status = last;
+    }
+
+    @Override
+    public boolean ended() {
+        return status != null;
+    }
+}

@@ -1,0 +1,179 @@
+package io.binnacle.proxy.grpc;
+
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.Descriptors.MethodDescriptor;
+import com.google.protobuf.Descriptors.ServiceDescriptor;
+import io.binnacle.api.etcdserverpb.RpcProto;
+import io.binnacle.api.v3electionpb.V3electionpbProto;
+import io.binnacle.api.v3lockpb.V3lockpbProto;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
+import io.binnacle.rpc.CallHandler;
+import io.binnacle.rpc.CallKind;
+import io.binnacle.rpc.Code;
+import io.binnacle.rpc.RpcMethod;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Semaphore;
+
+/**
+ * The gRPC methods of the proxy: all of a member's. What is not said to be otherwise goes on as it came, to any member. Made by one thread;
+ * the methods are safe for all loops.
+ */
+public final class GrpcProxy implements AutoCloseable {
+
+    private static final List<FileDescriptor> SERVICES =
+            List.of(RpcProto.getDescriptor(), V3lockpbProto.getDescriptor(), V3electionpbProto.getDescriptor());
+    /** Streams that are open at once besides those of watchers. */
+    private static final int STREAMS_MAX = 1 << 14;
+    /** The part of the heap that messages of single calls may take. */
+    private static final int HEAP_PART = 2;
+    private static final long HEALTH_SECONDS_MAX = 1;
+
+    private final Upstream upstream;
+    private final ProxySettings settings;
+    private final Keyspace keys;
+    private final RangeCache cache = new RangeCache(System::nanoTime);
+    private final Watches watches;
+    private final Registration registration;
+    private final LeasingKv leasing;
+    private final Budget budget = new Budget(Runtime.getRuntime().maxMemory() / HEAP_PART);
+    private final Semaphore slots = new Semaphore(STREAMS_MAX);
+
+    /** Passes calls on to {@code upstream}, which is closed with the proxy. */
+    public GrpcProxy(Upstream upstream, ProxySettings settings) {
+        this.upstream = upstream;
+        this.settings = settings;
+        this.keys = new Keyspace(Bytes.utf8(settings.namespace()));
+        this.watches = new Watches(upstream, keys);
+        this.registration = new Registration(upstream, keys, settings.hostName(), settings.advertised(), settings.resolverPrefix(),
+                settings.resolverSeconds());
+        this.leasing = new LeasingKv(upstream, keys, Bytes.utf8(settings.leasingPrefix()));
+    }
+
+    /** Begins with what the proxy does of itself. */
+    public void start() {
+        if (!settings.resolverPrefix().isEmpty()) LastingTask.start("registration", registration);
+        if (!settings.leasingPrefix().isEmpty()) LastingTask.start("leasing", leasing);
+        if (settings.syncNanos() > 0) LastingTask.start("sync", new EndpointSync(upstream, settings.syncNanos()));
+    }
+
+    /** What is offered to clients. */
+    public List<RpcMethod> methods() {
+        Map<String, CallHandler> special = special();
+        List<RpcMethod> methods = new ArrayList<>();
+        for (FileDescriptor file : SERVICES) {
+            for (ServiceDescriptor service : file.getServices()) {
+                for (MethodDescriptor method : service.getMethods()) {
+                    String path = "/" + service.getFullName() + "/" + method.getName();
+                    CallHandler handler = special.get(path);
+                    methods.add(new RpcMethod(service.getFullName(), method.getName(), kindOf(method),
+                            handler != null ? handler : plain(method, path)));
+                }
+            }
+        }
+        return methods;
+    }
+
+    /** The types of a method's messages. */
+    public static MethodDescriptor described(RpcMethod method) {
+        for (FileDescriptor file : SERVICES) {
+            for (ServiceDescriptor service : file.getServices()) {
+                if (service.getFullName().equals(method.service())) return Check.present(service.findMethodByName(method.method()));
+            }
+        }
+        throw new IllegalArgumentException(method.path());
+    }
+
+    private static CallKind kindOf(MethodDescriptor method) {
+        if (method.isClientStreaming()) return method.isServerStreaming() ? CallKind.BIDI : CallKind.CLIENT_STREAM;
+        return method.isServerStreaming() ? CallKind.SERVER_STREAM : CallKind.UNARY;
+    }
+
+    private CallHandler plain(MethodDescriptor method, String path) {
+        if (kindOf(method) != CallKind.UNARY) return StreamRelay.of(upstream, slots, method.isClientStreaming());
+        return relay((request, caller) -> upstream.ask(path, false, request, caller));
+    }
+
+    private Relay relay(Relay.Answering answering) {
+        return new Relay(budget, answering);
+    }
+
+    private Map<String, CallHandler> special() {
+        KvRelay kv = new KvRelay(upstream, keys, cache, new NewestRevision(settings.ordered()), leasing);
+        Map<String, CallHandler> special = new HashMap<>();
+        special.put("/etcdserverpb.KV/Range", relay(kv::range));
+        special.put("/etcdserverpb.KV/Put", relay(kv::put));
+        special.put("/etcdserverpb.KV/DeleteRange", relay(kv::deleteRange));
+        special.put("/etcdserverpb.KV/Txn", relay(kv::txn));
+        special.put("/etcdserverpb.KV/Compact", relay(kv::compact));
+        special.put("/etcdserverpb.Lease/LeaseTimeToLive", relay(kv::timeToLive));
+        special.put("/etcdserverpb.Watch/Watch", watches);
+        special.put("/etcdserverpb.KV/RangeStream", relay((request, caller) -> {
+            throw new Refused(Code.UNIMPLEMENTED, "RangeStream is not supported by the gRPC proxy");
+        }));
+        special.put("/etcdserverpb.Auth/AuthEnable", relay((request, caller) -> {
+            try {
+                return upstream.ask("/etcdserverpb.Auth/AuthEnable", false, request, caller);
+            } finally {
+                cache.clear(); // those without a user may read nothing now
+                leasing.forget();
+            }
+        }));
+        if (!settings.advertised().isEmpty()) {
+            special.put("/etcdserverpb.Cluster/MemberList", relay((request, caller) -> registration.members()));
+        }
+        return special;
+    }
+
+    /**
+     * Asks the cluster for a key, which needs a quorum, and says what is wrong; empty if nothing is.
+     *
+     * @param through what the question goes through: the way to the cluster, or one to the proxy itself
+     */
+    public static String trouble(Upstream through) throws InterruptedException {
+        Caller self = Caller.self(HEALTH_SECONDS_MAX);
+        try {
+            var _ = through.ask("/etcdserverpb.KV/Range", true, Bytes.of(new byte[] {0x0a, 1, 'a'}), self);
+            return "";
+        } catch (Refused refused) {
+            boolean overdue = refused.status().code() == Code.DEADLINE_EXCEEDED;
+            boolean reached = refused.status().message().equals("etcdserver: permission denied");
+            return reached ? "" : "GET ERROR:" + (overdue ? "context deadline exceeded" : refused.getMessage());
+        }
+    }
+
+    /** Reads that were answered from what was kept. */
+    public long cacheHits() {
+        return cache.hits();
+    }
+
+    /** Reads that were not. */
+    public long cacheMisses() {
+        return cache.misses();
+    }
+
+    /** Linearizable reads that were answered without the cluster. */
+    long heldReads() {
+        return leasing.answered();
+    }
+
+    /** Replies that are kept. */
+    public int cacheSize() {
+        return cache.size();
+    }
+
+    /** Watchers of clients that need none of their own at a member. */
+    public int sharedWatchers() {
+        return watches.shared();
+    }
+
+    @Override
+    public void close() {
+        registration.close();
+        leasing.close();
+        upstream.close();
+    }
+}

@@ -1,0 +1,163 @@
+package io.binnacle.proxy.grpc;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
+import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
+import io.binnacle.api.etcdserverpb.PutResponse;
+import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.api.etcdserverpb.ResponseOp;
+import io.binnacle.api.etcdserverpb.TxnResponse;
+import io.binnacle.api.etcdserverpb.WatchCreateRequest;
+import io.binnacle.api.etcdserverpb.WatchResponse;
+import io.binnacle.api.kv.Compare;
+import io.binnacle.api.kv.DeleteRange;
+import io.binnacle.api.kv.Op;
+import io.binnacle.api.kv.Put;
+import io.binnacle.api.kv.Range;
+import io.binnacle.api.kv.Txn;
+import io.binnacle.api.mvccpb.Event;
+import io.binnacle.api.mvccpb.KeyValue;
+import io.binnacle.base.Bytes;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The part of the cluster's keys that clients see as all there are: those with a prefix, which is put on and taken off. Pure functions. */
+final class Keyspace {
+
+    /** The answer is parsed with 100 levels at most, two for each transaction and two for what is read in the innermost. */
+    private static final int TXN_NESTING_MAX = 48;
+
+    private final Bytes prefix;
+    /** The first key behind all that begin with the prefix. */
+    private final Bytes end;
+
+    /** Of the keys with this prefix; with an empty one nothing is changed. */
+    Keyspace(Bytes prefix) {
+        this.prefix = prefix;
+        this.end = Range.prefixEnd(prefix);
+    }
+
+    /** Whether clients see the keys as they are. */
+    boolean isWhole() {
+        return prefix.isEmpty();
+    }
+
+    Bytes outer(Bytes key) {
+        byte[] joined = new byte[prefix.length() + key.length()];
+        prefix.copyTo(joined, 0);
+        key.copyTo(joined, prefix.length());
+        return Bytes.of(joined);
+    }
+
+    /** The end of a range as members know it, exclusive. */
+    Bytes outerEnd(Bytes rangeEnd) {
+        if (rangeEnd.isEmpty()) return rangeEnd;
+        return rangeEnd.equals(Range.OPEN_END) ? end : outer(rangeEnd);
+    }
+
+    /** A request, or an operation of one, as members are sent it. */
+    Op outer(Op op) {
+        return switch (op) {
+            case Range(Bytes key, Bytes to, long limit, long revision, int order, int target, boolean serializable, boolean keysOnly,
+                    boolean countOnly, long minMod, long maxMod, long minCreate, long maxCreate) ->
+                new Range(outer(key), outerEnd(to), limit, revision, order, target, serializable, keysOnly, countOnly, minMod, maxMod,
+                        minCreate, maxCreate);
+            case Put(Bytes key, Bytes value, long lease, boolean prevKv, boolean ignoreValue, boolean ignoreLease) ->
+                new Put(outer(key), value, lease, prevKv, ignoreValue, ignoreLease);
+            case DeleteRange(Bytes key, Bytes to, boolean prevKv) -> new DeleteRange(outer(key), outerEnd(to), prevKv);
+            case Txn(var compares, var success, var failure) -> new Txn(compares.stream().map(this::outer).toList(),
+                    success.stream().map(this::outer).toList(), failure.stream().map(this::outer).toList());
+            case Op.None none -> none;
+        };
+    }
+
+    /** Whether transactions are nested too deeply to be changed. */
+    static boolean isDeep(Txn txn) {
+        List<Txn> level = List.of(txn);
+        for (int depth = 0; !level.isEmpty(); depth++) {
+            if (depth > TXN_NESTING_MAX) return true;
+            List<Txn> next = new ArrayList<>();
+            for (Txn outer : level) {
+                for (Op op : outer.success()) if (op instanceof Txn inner) next.add(inner);
+                for (Op op : outer.failure()) if (op instanceof Txn inner) next.add(inner);
+            }
+            level = next;
+        }
+        return false;
+    }
+
+    private Compare outer(Compare compare) {
+        return new Compare(compare.result(), compare.target(), outer(compare.key()), compare.operandField(), compare.number(),
+                compare.value(), outerEnd(compare.rangeEnd()));
+    }
+
+    WatchCreateRequest outer(WatchCreateRequest request) {
+        return request.toBuilder().setKey(string(outer(bytes(request.getKey()))))
+                .setRangeEnd(string(outerEnd(bytes(request.getRangeEnd())))).build();
+    }
+
+    RangeResponse inner(RangeResponse response) {
+        RangeResponse.Builder inner = response.toBuilder();
+        for (int at = 0; at < response.getKvsCount(); at++) inner.setKvs(at, inner(response.getKvs(at)));
+        return inner.build();
+    }
+
+    PutResponse inner(PutResponse response) {
+        return response.hasPrevKv() ? response.toBuilder().setPrevKv(inner(response.getPrevKv())).build() : response;
+    }
+
+    DeleteRangeResponse inner(DeleteRangeResponse response) {
+        DeleteRangeResponse.Builder inner = response.toBuilder();
+        for (int at = 0; at < response.getPrevKvsCount(); at++) inner.setPrevKvs(at, inner(response.getPrevKvs(at)));
+        return inner.build();
+    }
+
+    TxnResponse inner(TxnResponse response) {
+        TxnResponse.Builder inner = response.toBuilder();
+        for (int at = 0; at < response.getResponsesCount(); at++) inner.setResponses(at, inner(response.getResponses(at)));
+        return inner.build();
+    }
+
+    private ResponseOp inner(ResponseOp op) {
+        return switch (op.getResponseCase()) {
+            case RESPONSE_RANGE -> op.toBuilder().setResponseRange(inner(op.getResponseRange())).build();
+            case RESPONSE_PUT -> op.toBuilder().setResponsePut(inner(op.getResponsePut())).build();
+            case RESPONSE_DELETE_RANGE -> op.toBuilder().setResponseDeleteRange(inner(op.getResponseDeleteRange())).build();
+            case RESPONSE_TXN -> op.toBuilder().setResponseTxn(inner(op.getResponseTxn())).build();
+            case RESPONSE_NOT_SET -> op;
+        };
+    }
+
+    WatchResponse inner(WatchResponse response) {
+        WatchResponse.Builder inner = response.toBuilder();
+        for (int at = 0; at < response.getEventsCount(); at++) {
+            Event.Builder event = response.getEvents(at).toBuilder();
+            if (event.hasKv()) event.setKv(inner(event.getKv()));
+            if (event.hasPrevKv()) event.setPrevKv(inner(event.getPrevKv()));
+            inner.setEvents(at, event);
+        }
+        return inner.build();
+    }
+
+    /** The keys of a lease; those of others are not to be seen. */
+    LeaseTimeToLiveResponse inner(LeaseTimeToLiveResponse response) {
+        LeaseTimeToLiveResponse.Builder inner = response.toBuilder().clearKeys();
+        for (ByteString key : response.getKeysList()) {
+            if (key.startsWith(string(prefix))) inner.addKeys(key.substring(prefix.length()));
+        }
+        return inner.build();
+    }
+
+    private KeyValue inner(KeyValue pair) {
+        return pair.toBuilder().setKey(pair.getKey().substring(prefix.length())).build();
+    }
+
+    private static ByteString string(Bytes bytes) {
+        return UnsafeByteOperations.unsafeWrap(bytes.asByteBuffer());
+    }
+
+    private static Bytes bytes(ByteString string) {
+        return Bytes.of(string.toByteArray());
+    }
+}

@@ -1,0 +1,235 @@
+package io.binnacle.proxy.grpc;
+
+import com.google.protobuf.MessageLite;
+import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.api.etcdserverpb.ResponseHeader;
+import io.binnacle.api.etcdserverpb.ResponseOp;
+import io.binnacle.api.etcdserverpb.TxnResponse;
+import io.binnacle.api.kv.Compare;
+import io.binnacle.api.kv.Op;
+import io.binnacle.api.kv.Put;
+import io.binnacle.api.kv.Range;
+import io.binnacle.api.kv.Txn;
+import io.binnacle.api.mvccpb.KeyValue;
+import io.binnacle.base.Bytes;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Linearizable reads of single keys without the cluster. The proxy holds keys that are read through it: whoever writes through a proxy
+ * has the holder give the key back before. All that write must do so through proxies with the same prefix. Any thread; blocks.
+ */
+final class LeasingKv implements Runnable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LeasingKv.class);
+    private static final long TTL_SECONDS = 60;
+    private static final long RENEWAL_SECONDS = TTL_SECONDS / 3;
+    private static final long PAUSE_SECONDS = 1;
+    /** Marks that one answer names; more are seen to in another round. */
+    private static final long MARKS_MAX = 1_000;
+    private static final int LEASE = 4;
+    private static final int LEASE_OPERAND = 8;
+
+    private final Upstream upstream;
+    private final LeasingCalls calls;
+    private final boolean wanted;
+    private volatile @Nullable LeasingSession session;
+    private volatile boolean closed;
+    private final LongAdder answered = new LongAdder();
+
+    /** With an empty {@code prefix} all goes to the cluster as it is. */
+    LeasingKv(Upstream upstream, Keyspace keys, Bytes prefix) {
+        this.upstream = upstream;
+        this.calls = new LeasingCalls(upstream, keys, prefix);
+        this.wanted = !prefix.isEmpty();
+    }
+
+    /** Sees to it that keys can be held, until closed. */
+    @Override
+    public void run() {
+        try {
+            while (!closed) {
+                try {
+                    long askedAt = System.nanoTime();
+                    hold(new LeasingSession(calls, ClusterLease.grant(upstream, TTL_SECONDS), askedAt, TTL_SECONDS));
+                } catch (Refused refused) {
+                    LOG.atWarn().addKeyValue("error", refused.getMessage()).log("keys cannot be held");
+                }
+                TimeUnit.SECONDS.sleep(PAUSE_SECONDS);
+            }
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void hold(LeasingSession begun) throws InterruptedException {
+        session = begun;
+        LastingTask.start("held-keys", begun);
+        while (begun.isValid()) TimeUnit.SECONDS.sleep(begun.renew() ? RENEWAL_SECONDS : PAUSE_SECONDS);
+        begun.end();
+        begun.revoke();
+    }
+
+    /** Answers a read, from what is held if it can be; else {@code plain} asks the cluster. */
+    Bytes read(Range read, Caller caller, NewestRevision.Read plain) throws Refused, InterruptedException {
+        LeasingSession now = session;
+        if (now == null || !now.isValid() || !caller.anonymous() || !isOfOneValue(read)) return plain.reply();
+        Bytes kept = now.held().reply(read.key());
+        if (kept != null) {
+            answered.increment();
+            return kept;
+        }
+        HeldKeys.Entry asked = read.serializable() ? null : now.held().ask(read.key());
+        if (asked == null) return plain.reply();
+        if (!asked.isNew()) {
+            Bytes reply = plain.reply();
+            now.held().keep(read.key(), asked, asked.created(), reply);
+            return reply;
+        }
+        try {
+            return acquire(now, read, asked, caller);
+        } finally {
+            trim(now, caller);
+        }
+    }
+
+    /** Whether a read is of a key as it is now, whole. */
+    private static boolean isOfOneValue(Range read) {
+        return read.equals(new Range(read.key(), Bytes.EMPTY, read.limit(), 0, read.sortOrder(), read.sortTarget(), read.serializable(), false,
+                false, 0, 0, 0, 0));
+    }
+
+    /** Reads a key and holds it from then on, if nobody else does and it goes with no lease. */
+    private Bytes acquire(LeasingSession now, Range read, HeldKeys.Entry asked, Caller caller) throws Refused, InterruptedException {
+        Bytes key = read.key();
+        Bytes mark = calls.mark(key);
+        boolean done = false;
+        try {
+            Compare free = LeasingCalls.created(mark, Bytes.EMPTY, LeasingCalls.EQUAL, 0);
+            Compare lasting = new Compare(LeasingCalls.EQUAL, LEASE, key, LEASE_OPERAND, 0, Bytes.EMPTY, Bytes.EMPTY);
+            TxnResponse response = calls.ask(new Txn(List.of(free, lasting),
+                    List.of(read, new Put(mark, Bytes.EMPTY, now.leaseId(), false, false, false)), List.of(read, marks(mark, Bytes.EMPTY))), caller);
+            RangeResponse found = response.getResponses(0).getResponseRange();
+            Bytes reply = Bytes.of(found.toBuilder().setHeader(response.getHeader()).build().toByteArray());
+            if (response.getSucceeded()) {
+                now.held().keep(key, asked, response.getHeader().getRevision(), reply);
+                done = true;
+            } else {
+                // A mark of our own that we do not know of is left from a call whose answer was lost, or came too late.
+                for (KeyValue own : response.getResponses(1).getResponseRange().getKvsList()) {
+                    if (own.getLease() == now.leaseId()) now.release(key, own.getCreateRevision(), caller);
+                }
+            }
+            return reply;
+        } finally {
+            if (!done) now.held().rest(key, Long.MAX_VALUE);
+        }
+    }
+
+    private static Range marks(Bytes mark, Bytes markEnd) {
+        return new Range(mark, markEnd, MARKS_MAX, 0, 0, 0, false, false, false, 0, 0, 0, 0);
+    }
+
+    /** Gives back what is over the bounds. */
+    private void trim(LeasingSession now, Caller caller) throws Refused, InterruptedException {
+        for (var eldest = now.held().surplus(); eldest != null; eldest = now.held().surplus()) {
+            if (!eldest.getValue().isNew()) calls.remove(calls.mark(eldest.getKey()), eldest.getValue().created(), caller);
+        }
+    }
+
+    /** Carries out a request once nobody else holds what it writes; {@code plain} asks the cluster without that. */
+    Bytes write(Op request, Set<WrittenSpan> written, Caller caller, NewestRevision.Read plain) throws Refused, InterruptedException {
+        if (!wanted || written.isEmpty()) return plain.reply();
+        while (true) {
+            LeasingSession now = session;
+            TxnResponse response = attempt(request, written, now == null ? new HeldKeys(System::nanoTime) : now.held(), caller);
+            if (response.getSucceeded()) return replyOf(response);
+            List<KeyValue> others = new ArrayList<>();
+            for (ResponseOp found : response.getResponsesList()) {
+                for (KeyValue mark : found.getResponseRange().getKvsList()) {
+                    if (now != null && mark.getLease() == now.leaseId()) now.release(calls.marked(mark), mark.getCreateRevision(), caller);
+                    else others.add(mark);
+                }
+            }
+            for (KeyValue mark : others) calls.revoke(key(mark), mark.getCreateRevision(), caller);
+            for (KeyValue mark : others) calls.awaitRemoval(key(mark), response.getHeader().getRevision() + 1, caller);
+        }
+    }
+
+    private static Bytes key(KeyValue mark) {
+        return Bytes.of(mark.getKey().toByteArray());
+    }
+
+    /** Tries a request on condition that its keys are held by nobody, or by this proxy; else the answer names the marks. */
+    private TxnResponse attempt(Op request, Set<WrittenSpan> written, HeldKeys held, Caller caller)
+            throws Refused, InterruptedException {
+        Map<Bytes, Long> begun = new HashMap<>();
+        List<Compare> conditions = new ArrayList<>();
+        List<Op> marks = new ArrayList<>();
+        boolean answered = false;
+        try {
+            for (WrittenSpan span : written) {
+                // What goes with a lease goes without a word, so it must not be held.
+                boolean holdable = span.isOneKey() && !span.leased();
+                long created = holdable ? begun.computeIfAbsent(span.key(), held::beginWrite) : 0;
+                Bytes mark = calls.mark(span.key());
+                Bytes markEnd = calls.markEnd(span.rangeEnd());
+                conditions.add(LeasingCalls.created(mark, markEnd, LeasingCalls.LESS, created + 1));
+                marks.add(marks(mark, markEnd));
+            }
+            TxnResponse response = calls.ask(new Txn(conditions, List.of(request), marks), caller);
+            answered = true;
+            return response;
+        } finally {
+            for (Map.Entry<Bytes, Long> each : begun.entrySet()) {
+                if (answered) held.endWrite(each.getKey(), each.getValue());
+                else held.rest(each.getKey(), Long.MAX_VALUE); // it may still be carried out
+            }
+        }
+    }
+
+    /** The reply to the request itself. */
+    private static Bytes replyOf(TxnResponse response) {
+        ResponseHeader header = response.getHeader();
+        ResponseOp op = response.getResponses(0);
+        MessageLite reply = switch (op.getResponseCase()) {
+            case RESPONSE_PUT -> op.getResponsePut().toBuilder().setHeader(header).build();
+            case RESPONSE_DELETE_RANGE -> op.getResponseDeleteRange().toBuilder().setHeader(header).build();
+            case RESPONSE_TXN -> op.getResponseTxn().toBuilder().setHeader(header).build();
+            case RESPONSE_RANGE, RESPONSE_NOT_SET -> throw new IllegalStateException("a write was answered with " + op.getResponseCase());
+        };
+        return Bytes.of(reply.toByteArray());
+    }
+
+    /** Reads that did not go to the cluster. */
+    long answered() {
+        return answered.sum();
+    }
+
+    /** Who may read what is not known any more. */
+    void forget() {
+        LeasingSession now = session;
+        if (now != null) now.end();
+    }
+
+    /** Holds nothing any more. */
+    void close() {
+        closed = true;
+        LeasingSession now = session;
+        if (now == null) return;
+        now.end();
+        try {
+            now.revoke();
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

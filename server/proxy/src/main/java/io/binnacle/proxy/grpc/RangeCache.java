@@ -1,0 +1,140 @@
+package io.binnacle.proxy.grpc;
+
+import io.binnacle.api.kv.Range;
+import io.binnacle.base.Bytes;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replies to reads, kept for those who are content with an old one. What is written through the same proxy makes them void; what others
+ * write is seen after {@link #AGE_NANOS_MAX} at the latest. Any thread.
+ */
+final class RangeCache {
+
+    static final int ENTRIES_MAX = 2048;
+    static final long AGE_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
+    private static final int REPLY_BYTES_MAX = 1 << 20;
+    private static final long BYTES_MAX = 32L << 20;
+
+    private record Entry(Bytes reply, long sinceNanos) {}
+
+    private final LongSupplier clock;
+    private final LongAdder hits = new LongAdder();
+    private final LongAdder misses = new LongAdder();
+    // Guarded by this.
+    private final Map<Range, Entry> entries = new LinkedHashMap<>(16, 0.75f, true); // the one that was asked for longest ago first
+    private final Map<Bytes, Set<Range>> points = new HashMap<>(); // reads of one key, by it
+    private final Set<Range> spans = new HashSet<>(); // the others
+    private long bytes;
+    private long writes;
+
+    RangeCache(LongSupplier clock) {
+        this.clock = clock;
+    }
+
+    /** The read with which others are compared: whether it may be answered by any member is not told apart. */
+    private static Range named(Range read) {
+        return new Range(read.key(), read.rangeEnd(), read.limit(), read.revision(), read.sortOrder(), read.sortTarget(), true,
+                read.keysOnly(), read.countOnly(), read.minModRevision(), read.maxModRevision(), read.minCreateRevision(),
+                read.maxCreateRevision());
+    }
+
+    /** A reply to a read, if there is one. */
+    synchronized @Nullable Bytes get(Range read) {
+        Range name = named(read);
+        Entry entry = entries.get(name);
+        if (entry != null && clock.getAsLong() - entry.sinceNanos > AGE_NANOS_MAX) {
+            remove(name);
+            entry = null;
+        }
+        (entry == null ? misses : hits).increment();
+        return entry == null ? null : entry.reply;
+    }
+
+    /** How many writes there were so far; to be asked before a read is made whose reply will be {@link #put}. */
+    synchronized long writes() {
+        return writes;
+    }
+
+    /** Keeps a reply, unless something was written since, which it may not show. */
+    synchronized void put(Range read, Bytes reply, long writesBefore) {
+        if (writes != writesBefore || reply.length() > REPLY_BYTES_MAX) return;
+        Range name = named(read);
+        remove(name);
+        entries.put(name, new Entry(reply, clock.getAsLong()));
+        bytes += reply.length();
+        if (name.rangeEnd().isEmpty()) points.computeIfAbsent(name.key(), key -> new HashSet<>()).add(name);
+        else spans.add(name);
+        while (entries.size() > ENTRIES_MAX || bytes > BYTES_MAX) {
+            Iterator<Range> eldest = entries.keySet().iterator();
+            remove(eldest.next());
+        }
+    }
+
+    private void remove(Range name) {
+        Entry entry = entries.remove(name);
+        if (entry == null) return;
+        bytes -= entry.reply.length();
+        if (!name.rangeEnd().isEmpty()) {
+            spans.remove(name);
+            return;
+        }
+        Set<Range> same = points.get(name.key());
+        if (same == null) return;
+        same.remove(name);
+        if (same.isEmpty()) points.remove(name.key());
+    }
+
+    /** These keys may have been written. {@code rangeEnd} is as in requests: empty for one key, a zero byte for all from the first on. */
+    synchronized void written(Bytes key, Bytes rangeEnd) {
+        writes++;
+        List<Range> stale = new ArrayList<>();
+        if (rangeEnd.isEmpty()) {
+            stale.addAll(points.getOrDefault(key, Set.of()));
+        } else {
+            points.forEach((point, reads) -> {
+                if (isWithin(point, key, rangeEnd)) stale.addAll(reads);
+            });
+        }
+        for (Range span : spans) {
+            boolean meets = isWithin(key, span.key(), span.rangeEnd()) || (!rangeEnd.isEmpty() && isWithin(span.key(), key, rangeEnd));
+            if (meets) stale.add(span);
+        }
+        stale.forEach(this::remove);
+    }
+
+    private static boolean isWithin(Bytes key, Bytes from, Bytes end) {
+        return key.compareTo(from) >= 0 && (end.equals(Range.OPEN_END) || key.compareTo(end) < 0);
+    }
+
+    /** Nothing that is kept can be relied on. */
+    synchronized void clear() {
+        writes++;
+        entries.clear();
+        points.clear();
+        spans.clear();
+        bytes = 0;
+    }
+
+    synchronized int size() {
+        return entries.size();
+    }
+
+    long hits() {
+        return hits.sum();
+    }
+
+    long misses() {
+        return misses.sum();
+    }
+}

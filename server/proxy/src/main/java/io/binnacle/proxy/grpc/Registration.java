@@ -1,0 +1,138 @@
+package io.binnacle.proxy.grpc;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.binnacle.api.etcdserverpb.Member;
+import io.binnacle.api.etcdserverpb.MemberListResponse;
+import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.api.kv.Op;
+import io.binnacle.api.kv.Put;
+import io.binnacle.api.kv.Range;
+import io.binnacle.api.mvccpb.KeyValue;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.GoJson;
+import io.binnacle.base.json.BadJson;
+import io.binnacle.base.json.Json;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps this proxy in a list of proxies in the cluster, under a lease, and answers for the list of members with it. The entries are those of
+ * etcd's own resolver, so proxies of both kinds see each other. Its thread blocks.
+ */
+final class Registration implements Runnable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Registration.class);
+    private static final long ASK_SECONDS_MAX = 5;
+    private static final long PAUSE_MILLIS = 1_000;
+    /** How many renewals fit into the time that a lease lives. */
+    private static final int RENEWALS = 3;
+
+    private final Upstream upstream;
+    private final Keyspace keys;
+    private final String name;
+    private final String address;
+    private final String prefix;
+    private final long ttlSeconds;
+    private volatile @Nullable ClusterLease lease;
+    private volatile boolean closed;
+
+    /**
+     * A proxy that is not registered yet.
+     *
+     * @param name of this machine
+     * @param address where clients reach the proxy
+     * @param prefix of the list's keys; empty if there is none, so that the proxy is all there is
+     * @param ttlSeconds how long the entry outlives the proxy
+     */
+    Registration(Upstream upstream, Keyspace keys, String name, String address, String prefix, long ttlSeconds) {
+        this.upstream = upstream;
+        this.keys = keys;
+        this.name = name;
+        this.address = address;
+        this.prefix = prefix;
+        this.ttlSeconds = ttlSeconds;
+    }
+
+    private Bytes ask(String method, Op request) throws Refused, InterruptedException {
+        return upstream.ask("/etcdserverpb.KV/" + method, false, keys.outer(request).encoded(), Caller.self(ASK_SECONDS_MAX));
+    }
+
+    /** Registers, renews the lease, and registers anew when it is lost, until closed. */
+    @Override
+    public void run() {
+        try {
+            while (!closed) {
+                try {
+                    ClusterLease granted = register();
+                    while (!closed && granted.renew() > 0) TimeUnit.MILLISECONDS.sleep(Math.max(1, TimeUnit.SECONDS.toMillis(ttlSeconds) / RENEWALS));
+                    if (!closed) LOG.warn("session expired; possible network partition or server restart");
+                } catch (Refused refused) {
+                    LOG.atWarn().addKeyValue("addr", address).addKeyValue("error", refused.getMessage()).log("failed to register the proxy");
+                }
+                TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+            }
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private ClusterLease register() throws Refused, InterruptedException {
+        ClusterLease granted = ClusterLease.grant(upstream, ttlSeconds);
+        lease = granted;
+        String metadata = GoJson.quote(new StringBuilder("{\"name\":"), name).append('}').toString();
+        StringBuilder value = new StringBuilder("{\"Op\":0,\"Addr\":");
+        GoJson.quote(GoJson.quote(value, address).append(",\"Metadata\":"), metadata).append('}');
+        Put entry = new Put(Bytes.utf8(prefix + "/" + address), Bytes.utf8(value.toString()), granted.id(), false, false, false);
+        var _ = ask("Put", entry);
+        LOG.atInfo().addKeyValue("addr", address).addKeyValue("lease-ttl", ttlSeconds).log("registered session with lease");
+        return granted;
+    }
+
+    /** Takes the entry out of the list, as far as the cluster can be reached. */
+    void close() {
+        closed = true;
+        ClusterLease held = lease;
+        if (held == null) return;
+        try {
+            held.revoke();
+        } catch (Refused refused) {
+            LOG.atWarn().addKeyValue("error", refused.getMessage()).log("the proxy stays registered until its lease ends");
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** What clients are told of the cluster: the proxies, or this one as long as none is registered. */
+    Bytes members() throws Refused, InterruptedException {
+        MemberListResponse.Builder members = MemberListResponse.newBuilder();
+        if (!prefix.isEmpty()) {
+            Bytes from = Bytes.utf8(prefix + "/");
+            Bytes end = Bytes.utf8(prefix + "0"); // what follows the slash
+            Range list = new Range(from, end, 0, 0, 0, 0, true, false, false, 0, 0, 0, 0);
+            try {
+                RangeResponse found = RangeResponse.parseFrom(ask("Range", list).asByteBuffer());
+                for (KeyValue entry : found.getKvsList()) add(members, entry.getValue().toStringUtf8());
+            } catch (InvalidProtocolBufferException malformed) {
+                throw Refused.malformed(malformed);
+            }
+        }
+        if (members.getMembersCount() == 0) members.addMembers(Member.newBuilder().setName(name).addClientURLs(address));
+        return Bytes.of(members.build().toByteArray());
+    }
+
+    /** What is no entry of a proxy does not count. */
+    private static void add(MemberListResponse.Builder members, String value) {
+        try {
+            Json entry = Json.parse(Bytes.utf8(value));
+            String url = entry.get("Addr").text();
+            if (url.isEmpty()) return;
+            Json metadata = entry.get("Metadata");
+            String who = metadata.kind() == Json.Kind.ABSENT ? "" : Json.parse(Bytes.utf8(metadata.text())).get("name").text();
+            members.addMembers(Member.newBuilder().setName(who).addClientURLs(url));
+        } catch (BadJson other) {
+            LOG.atDebug().addKeyValue("value", value).log("an entry that is no proxy's");
+        }
+    }
+}

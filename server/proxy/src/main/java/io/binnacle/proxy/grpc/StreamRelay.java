@@ -1,0 +1,117 @@
+package io.binnacle.proxy.grpc;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.rpc.Call;
+import io.binnacle.rpc.CallHandler;
+import io.binnacle.rpc.CallReceiver;
+import io.binnacle.rpc.Status;
+import java.util.Optional;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+
+/**
+ * Passes a stream on as it is, message by message. The loop brings the client's messages, a virtual thread sends them to the member, another
+ * brings back what the member says, as fast as the client takes it.
+ */
+final class StreamRelay implements CallReceiver {
+
+    private final Upstream upstream;
+    private final Semaphore slots;
+    private final Call call;
+    private final Caller caller;
+    private final Outbox outbox;
+    private final boolean clientStreams;
+    /** At most the one message that was asked for, and ends, which are empty. */
+    private final LinkedBlockingQueue<Optional<Bytes>> requests = new LinkedBlockingQueue<>();
+
+    private StreamRelay(Upstream upstream, Semaphore slots, Call call, boolean clientStreams) {
+        this.upstream = upstream;
+        this.slots = slots;
+        this.call = call;
+        this.caller = Caller.of(call);
+        this.outbox = new Outbox(call);
+        this.clientStreams = clientStreams;
+    }
+
+    /**
+     * Passes on all calls of a method.
+     *
+     * @param slots bound the streams that are open at once
+     * @param clientStreams whether the client may send other than one message
+     */
+    static CallHandler of(Upstream upstream, Semaphore slots, boolean clientStreams) {
+        return call -> {
+            StreamRelay relay = new StreamRelay(upstream, slots, call, clientStreams);
+            if (slots.tryAcquire()) Thread.ofVirtual().name("relay-requests").start(relay::sendAll);
+            else relay.outbox.finish(Refused.TOO_MANY);
+            if (clientStreams) call.request(1);
+            return relay;
+        };
+    }
+
+    @Override
+    public void message(Bytes message) {
+        requests.add(Optional.of(message));
+        if (!clientStreams) requests.add(Optional.empty());
+    }
+
+    @Override
+    public void halfClose() {
+        requests.add(Optional.empty());
+    }
+
+    @Override
+    public void writable() {
+        outbox.drained();
+    }
+
+    @Override
+    public void cancelled(Status why) {
+        outbox.end();
+        caller.leave();
+        requests.add(Optional.empty());
+    }
+
+    private void sendAll() {
+        boolean begun = false;
+        try {
+            Onward onward = upstream.open(call.path(), caller);
+            Thread.ofVirtual().name("relay-replies").start(() -> receiveAll(onward));
+            begun = true;
+            for (Optional<Bytes> next = requests.take(); next.isPresent(); next = requests.take()) {
+                onward.send(next.get(), false);
+                if (clientStreams) call.loop().execute(() -> call.request(1));
+            }
+            onward.halfClose();
+        } catch (Refused refused) {
+            outbox.finish(refused.status());
+            caller.leave();
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        } catch (RuntimeException unexpected) {
+            caller.leave(); // the member's answer is then the end
+            throw unexpected;
+        } finally {
+            if (!begun) {
+                slots.release();
+                outbox.finish(Refused.FAILED); // without effect unless something was thrown that nobody expects
+            }
+        }
+    }
+
+    private void receiveAll(Onward onward) {
+        try {
+            for (Bytes message = onward.take(); message != null; message = onward.take()) {
+                outbox.send(message);
+                outbox.awaitRoom();
+            }
+            outbox.finish(onward.end());
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        } finally {
+            outbox.finish(Refused.FAILED); // as above
+            slots.release();
+            requests.add(Optional.empty());
+        }
+    }
+}

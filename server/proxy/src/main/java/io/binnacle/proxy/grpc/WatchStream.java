@@ -1,0 +1,148 @@
+package io.binnacle.proxy.grpc;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.binnacle.api.etcdserverpb.ResponseHeader;
+import io.binnacle.api.etcdserverpb.WatchCreateRequest;
+import io.binnacle.api.etcdserverpb.WatchRequest;
+import io.binnacle.api.etcdserverpb.WatchResponse;
+import io.binnacle.base.Bytes;
+import io.binnacle.rpc.Call;
+import io.binnacle.rpc.CallReceiver;
+import io.binnacle.rpc.Code;
+import io.binnacle.rpc.Status;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** One client's stream of watchers. On the call's loop, but for what is told of the watchers. */
+final class WatchStream implements CallReceiver, Watcher.Owner {
+
+    /** A watcher and where it is kept. */
+    private record Entry(Watches.Kind kind, Watcher watcher) {}
+
+    private final Watches watches;
+    private final Call call;
+    private final Map<String, String> metadata;
+    private final Outbox outbox;
+    private final Map<Long, Entry> entries = new ConcurrentHashMap<>();
+    private long lastId = -1;
+    /** Watchers that have not said yet how far they are, after a request for all of them. */
+    private final Set<Watcher> unheard = new HashSet<>();
+    private @Nullable ResponseHeader slowest; // of those that have
+
+    WatchStream(Watches watches, Call call) {
+        this.watches = watches;
+        this.call = call;
+        this.metadata = Caller.metadataOf(call);
+        this.outbox = new Outbox(call);
+        call.request(1);
+    }
+
+    @Override
+    public void message(Bytes message) {
+        try {
+            WatchRequest request = WatchRequest.parseFrom(message.toByteArray());
+            switch (request.getRequestUnionCase()) {
+                case CREATE_REQUEST -> create(request.getCreateRequest());
+                case CANCEL_REQUEST -> cancel(request.getCancelRequest().getWatchId());
+                case PROGRESS_REQUEST -> progress();
+                case REQUESTUNION_NOT_SET -> {} // as by members
+            }
+            call.request(1);
+        } catch (InvalidProtocolBufferException malformed) {
+            failed(new Status(Code.INTERNAL, "grpc: error unmarshalling request: " + malformed.getMessage()));
+        }
+    }
+
+    private void create(WatchCreateRequest request) {
+        long id = request.getWatchId() == 0 ? nextId() : request.getWatchId();
+        if (entries.containsKey(id)) {
+            refuse("mvcc: duplicate watch ID provided on the WatchStream");
+        } else if (!watches.slots().tryAcquire()) {
+            refuse(Refused.TOO_MANY.message());
+        } else {
+            Watcher watcher = new Watcher(id, request.getStartRevision(), request.getProgressNotify(), outbox, this);
+            Watches.Kind kind = watches.kind(request, metadata);
+            entries.put(id, new Entry(kind, watcher));
+            watches.add(kind, watcher);
+        }
+    }
+
+    /** A member tells of all watchers of a stream at once, so the answer is that of the one that is least far. */
+    private void progress() {
+        slowest = null;
+        unheard.clear();
+        List<Entry> all = List.copyOf(entries.values());
+        for (Entry entry : all) unheard.add(entry.watcher);
+        for (Entry entry : all) watches.ask(entry.kind, entry.watcher);
+    }
+
+    @Override
+    public void reached(Watcher watcher, ResponseHeader header) {
+        call.loop().execute(() -> {
+            if (!unheard.remove(watcher)) return;
+            if (slowest == null || header.getRevision() < slowest.getRevision()) slowest = header;
+            if (unheard.isEmpty()) send(WatchResponse.newBuilder().setHeader(slowest).setWatchId(-1));
+        });
+    }
+
+    private long nextId() {
+        do {
+            lastId++;
+        } while (entries.containsKey(lastId));
+        return lastId;
+    }
+
+    private void refuse(String why) {
+        send(WatchResponse.newBuilder().setHeader(ResponseHeader.getDefaultInstance()).setWatchId(-1).setCreated(true).setCanceled(true)
+                .setCancelReason(why));
+    }
+
+    private void cancel(long id) {
+        ResponseHeader header = remove(id);
+        if (header != null) send(WatchResponse.newBuilder().setHeader(header).setWatchId(id).setCanceled(true));
+    }
+
+    /** The header for the answer; null if there is no such watcher any more. */
+    private @Nullable ResponseHeader remove(long id) {
+        Entry entry = entries.remove(id);
+        if (entry == null) return null;
+        watches.slots().release();
+        return watches.remove(entry.kind, entry.watcher);
+    }
+
+    private void send(WatchResponse.Builder response) {
+        outbox.send(Bytes.of(response.build().toByteArray()));
+    }
+
+    @Override
+    public void writable() {
+        outbox.drained();
+    }
+
+    @Override
+    public void cancelled(Status why) {
+        outbox.end();
+        release();
+    }
+
+    private void release() {
+        for (long id : entries.keySet()) {
+            var _ = remove(id);
+        }
+    }
+
+    @Override
+    public void cancelled(Watcher watcher) {
+        if (entries.remove(watcher.id()) != null) watches.slots().release();
+    }
+
+    @Override
+    public void failed(Status status) {
+        outbox.finish(status);
+        call.loop().execute(this::release);
+    }
+}

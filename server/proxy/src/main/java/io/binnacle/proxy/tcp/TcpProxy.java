@@ -1,0 +1,137 @@
+package io.binnacle.proxy.tcp;
+
+import io.binnacle.base.command.GoDuration;
+import io.binnacle.client.TcpDialer;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Accepts connections and passes each on to an endpoint, byte by byte. Endpoints that refuse are left out until they answer again. */
+final class TcpProxy implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TcpProxy.class);
+    private static final int BUFFER_BYTES = 32 << 10;
+    private static final int DIAL_MILLIS_MAX = (int) TimeUnit.SECONDS.toMillis(30);
+
+    private final ServerSocket listener;
+    private final Endpoints endpoints;
+    private final long retryNanos;
+
+    /** On a bound socket; {@code retryNanos} lies between two looks at the endpoints that are left out. */
+    TcpProxy(ServerSocket listener, Endpoints endpoints, long retryNanos) {
+        this.listener = listener;
+        this.endpoints = endpoints;
+        this.retryNanos = retryNanos > 0 ? retryNanos : TimeUnit.MINUTES.toNanos(5);
+    }
+
+    /** Serves until it is closed or the socket fails. */
+    void run() throws IOException {
+        LOG.atInfo().addKeyValue("endpoints", endpoints.all().stream().map(Endpoint::address).toList()).log("ready to proxy client requests");
+        Thread.ofVirtual().name("retry").start(this::retry);
+        while (true) { // ends with the socket
+            Socket client = listener.accept();
+            Thread.ofVirtual().name("client").start(() -> serve(client));
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        listener.close();
+    }
+
+    private void serve(Socket client) {
+        try (client) {
+            TcpDialer.probe(client);
+            Socket server = dial();
+            if (server == null) return;
+            try (server) {
+                Thread back = Thread.ofVirtual().name("answers").start(() -> {
+                    pass(server, client);
+                    shut(client);
+                    shut(server);
+                });
+                pass(client, server);
+                shut(server);
+                back.join();
+            }
+        } catch (IOException gone) {
+            LOG.debug("a connection ended", gone);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** A connection to the first endpoint in its order that takes one; null if none does. */
+    private @Nullable Socket dial() {
+        for (Endpoint next = endpoints.next(); next != null; next = endpoints.next()) { // ends: whoever refuses is left out
+            try {
+                return connected(next);
+            } catch (IOException refused) {
+                endpoints.deactivate(next);
+                LOG.atWarn().addKeyValue("address", next.address()).addKeyValue("interval", GoDuration.format(retryNanos))
+                        .addKeyValue("error", reason(next, refused)).log("deactivated endpoint");
+            }
+        }
+        return null;
+    }
+
+    private static Socket connected(Endpoint endpoint) throws IOException {
+        return TcpDialer.dial(endpoint.host(), endpoint.port(), DIAL_MILLIS_MAX);
+    }
+
+    private static String reason(Endpoint endpoint, IOException refused) {
+        return "dial tcp " + endpoint.address() + ": connect: "
+                + String.valueOf(refused.getMessage()).toLowerCase(java.util.Locale.ROOT);
+    }
+
+    /** Copies one direction until it ends. */
+    private static void pass(Socket from, Socket to) {
+        try {
+            InputStream in = from.getInputStream();
+            OutputStream out = to.getOutputStream();
+            byte[] buffer = new byte[BUFFER_BYTES];
+            for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) out.write(buffer, 0, read);
+        } catch (IOException ended) {
+            LOG.trace("one direction of a connection ended", ended);
+        }
+    }
+
+    /** Ends both directions, as etcd's gateway does it when one side has ended. */
+    private static void shut(Socket socket) {
+        try {
+            socket.close();
+        } catch (IOException already) {
+            LOG.trace("closing", already);
+        }
+    }
+
+    private void retry() {
+        while (!listener.isClosed()) {
+            try {
+                Thread.sleep(TimeUnit.NANOSECONDS.toMillis(retryNanos));
+            } catch (InterruptedException interrupted) {
+                Thread.currentThread().interrupt();
+                return;
+            }
+            for (Endpoint endpoint : endpoints.inactive()) Thread.ofVirtual().start(() -> tryAgain(endpoint));
+        }
+    }
+
+    private void tryAgain(Endpoint endpoint) {
+        try {
+            connected(endpoint).close();
+            endpoints.activate(endpoint);
+            LOG.atInfo().addKeyValue("address", endpoint.address()).log("activated");
+        } catch (IOException refused) {
+            LOG.atWarn().addKeyValue("address", endpoint.address()).addKeyValue("interval", GoDuration.format(retryNanos))
+                    .addKeyValue("error", reason(endpoint, refused))
+                    .log("failed to activate endpoint (stay inactive for another interval)");
+        }
+    }
+}

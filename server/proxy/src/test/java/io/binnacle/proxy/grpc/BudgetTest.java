@@ -1,0 +1,22 @@
+package io.binnacle.proxy.grpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/** What is taken is missing until it is given back. */
+class BudgetTest {
+
+    @Test
+    void longMessagesTakeAsMuchAsManyShortOnes() {
+        Budget budget = new Budget(64 << 10);
+
+        assertThat(budget.take(40 << 10)).isTrue();
+        assertThat(budget.take(16 << 10)).isFalse();
+        assertThat(budget.take(1)).isTrue();
+        assertThat(budget.take(0)).isFalse();
+
+        budget.release(40 << 10);
+        assertThat(budget.take(32 << 10)).isTrue();
+    }
+}

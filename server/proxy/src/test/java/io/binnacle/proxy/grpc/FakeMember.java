@@ -1,0 +1,184 @@
+package io.binnacle.proxy.grpc;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.api.etcdserverpb.ResponseHeader;
+import io.binnacle.api.etcdserverpb.WatchCreateRequest;
+import io.binnacle.api.etcdserverpb.WatchRequest;
+import io.binnacle.api.etcdserverpb.WatchResponse;
+import io.binnacle.api.mvccpb.Event;
+import io.binnacle.base.Bytes;
+import io.binnacle.rpc.Call;
+import io.binnacle.rpc.CallHandler;
+import io.binnacle.rpc.CallKind;
+import io.binnacle.rpc.CallReceiver;
+import io.binnacle.rpc.Code;
+import io.binnacle.rpc.RpcMethod;
+import io.binnacle.rpc.Status;
+import io.binnacle.rpc.netty.RpcLoops;
+import io.binnacle.rpc.netty.RpcServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/** A member that answers reads with its revision and watchers from a {@link History}, in pieces and at a pace of chance. */
+final class FakeMember implements AutoCloseable {
+
+    private final History history;
+    private final RpcLoops loops;
+    private final RpcServer server;
+    private final List<Stream> streams = new CopyOnWriteArrayList<>();
+    private final AtomicInteger reads = new AtomicInteger();
+
+    FakeMember(History history, long seed) throws IOException {
+        this.history = history;
+        this.loops = RpcLoops.start(1, "member", Throwable::printStackTrace);
+        SplittableRandom random = new SplittableRandom(seed);
+        this.server = RpcServer.builder(loops).methods(List.of(
+                new RpcMethod("etcdserverpb.KV", "Range", CallKind.UNARY, unary(this::range)),
+                new RpcMethod("etcdserverpb.KV", "Put", CallKind.UNARY, unary(call -> call.reply(Bytes.EMPTY))),
+                new RpcMethod("etcdserverpb.KV", "DeleteRange", CallKind.UNARY,
+                        unary(call -> call.finish(new Status(Code.PERMISSION_DENIED, "etcdserver: permission denied ü")))),
+                new RpcMethod("etcdserverpb.Watch", "Watch", CallKind.BIDI, call -> new Stream(call, random.split()))))
+                .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
+        server.serve();
+        history.listen(() -> streams.forEach(stream -> stream.call.loop().execute(stream::pump)));
+    }
+
+    String endpoint() {
+        return "127.0.0.1:" + server.port();
+    }
+
+    /** Watch streams that are open. */
+    int streams() {
+        return streams.size();
+    }
+
+    /** Reads that came here. */
+    int reads() {
+        return reads.get();
+    }
+
+    /** Ends one of the watch streams, as a member does that stops. */
+    void breakOne(int index) {
+        if (streams.isEmpty()) return;
+        Stream stream = streams.get(index % streams.size());
+        stream.call.loop().execute(() -> stream.end(new Status(Code.UNAVAILABLE, "the member goes away")));
+    }
+
+    /** Ends all of them with a status. */
+    void refuseAll(Status status) {
+        for (Stream stream : streams) stream.call.loop().execute(() -> stream.end(status));
+    }
+
+    private interface Answer {
+        void to(Call call);
+    }
+
+    private static CallHandler unary(Answer answer) {
+        return call -> new CallReceiver() {
+            @Override
+            public void message(Bytes message) {
+                answer.to(call);
+            }
+
+            @Override
+            public void cancelled(Status why) {}
+        };
+    }
+
+    private ResponseHeader.Builder header() {
+        return ResponseHeader.newBuilder().setClusterId(1).setRevision(history.revision());
+    }
+
+    private void range(Call call) {
+        reads.incrementAndGet();
+        call.reply(Bytes.of(RangeResponse.newBuilder().setHeader(header()).build().toByteArray()));
+    }
+
+    /** One watcher on a stream of its own, on the call's loop. */
+    private final class Stream implements CallReceiver {
+        private final Call call;
+        private final SplittableRandom random;
+        private long next = -1;
+
+        Stream(Call call, SplittableRandom random) {
+            this.call = call;
+            this.random = random;
+            streams.add(this);
+            call.request(1);
+        }
+
+        @Override
+        public void message(Bytes message) {
+            call.request(1);
+            WatchCreateRequest create = request(message);
+            if (create == null) {
+                if (next > history.revision()) send(WatchResponse.newBuilder().setHeader(header()).setWatchId(-1));
+                return; // one that is behind says nothing, as with members
+            }
+            long revision = history.revision();
+            next = create.getStartRevision() == 0 ? revision + 1 : create.getStartRevision();
+            send(WatchResponse.newBuilder().setHeader(header().setRevision(revision)).setCreated(true));
+            pump();
+        }
+
+        /** Null for the question how far the watcher is. */
+        private static @Nullable WatchCreateRequest request(Bytes message) {
+            try {
+                WatchRequest request = WatchRequest.parseFrom(message.toByteArray());
+                return request.hasCreateRequest() ? request.getCreateRequest() : null;
+            } catch (InvalidProtocolBufferException malformed) {
+                throw new AssertionError(malformed);
+            }
+        }
+
+        private void send(WatchResponse.Builder response) {
+            call.send(Bytes.of(response.build().toByteArray()));
+        }
+
+        void pump() {
+            while (next >= 0 && !call.ended() && call.writable()) {
+                if (random.nextInt(4) == 0) { // a pause of chance
+                    var _ = call.loop().schedule(this::pump, 100_000);
+                    return;
+                }
+                List<Event> events = new ArrayList<>(history.from(next, 1 + random.nextInt(5)));
+                if (events.isEmpty()) return;
+                next = events.getLast().getKv().getModRevision() + 1;
+                send(WatchResponse.newBuilder().setHeader(header()).addAllEvents(events));
+            }
+        }
+
+        @Override
+        public void writable() {
+            pump();
+        }
+
+        void end(Status status) {
+            if (streams.remove(this)) call.finish(status);
+        }
+
+        @Override
+        public void cancelled(Status why) {
+            streams.remove(this);
+        }
+    }
+
+    /** Goes away, without a word to those who are connected. */
+    void stop() {
+        server.close();
+    }
+
+    @Override
+    public void close() {
+        server.close();
+        loops.close();
+    }
+}

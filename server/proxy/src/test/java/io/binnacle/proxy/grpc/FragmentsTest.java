@@ -1,0 +1,122 @@
+package io.binnacle.proxy.grpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.binnacle.api.etcdserverpb.ResponseHeader;
+import io.binnacle.api.etcdserverpb.WatchCreateRequest;
+import io.binnacle.api.etcdserverpb.WatchRequest;
+import io.binnacle.api.etcdserverpb.WatchResponse;
+import io.binnacle.api.mvccpb.Event;
+import io.binnacle.api.mvccpb.KeyValue;
+import io.binnacle.base.Bytes;
+import io.binnacle.client.Call;
+import io.binnacle.rpc.CallKind;
+import io.binnacle.rpc.CallReceiver;
+import io.binnacle.rpc.Code;
+import io.binnacle.rpc.RpcMethod;
+import io.binnacle.rpc.Status;
+import io.binnacle.rpc.netty.RpcLoops;
+import io.binnacle.rpc.netty.RpcServer;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A member that sends its responses in pieces, and goes away between any two of them. */
+@Timeout(60)
+class FragmentsTest {
+
+    private static final long LAST = 300;
+
+    private final SplittableRandom random;
+    private final long seed = Long.getLong("test.seed", System.nanoTime());
+    /** What has happened: up to four events a revision. */
+    private final List<Event> history = new ArrayList<>();
+    private int breaks;
+
+    FragmentsTest() {
+        random = new SplittableRandom(seed);
+        for (long revision = 1; revision <= LAST; revision++) {
+            for (int event = random.nextInt(4); event >= 0; event--) {
+                history.add(Event.newBuilder().setKv(KeyValue.newBuilder().setKey(ByteString.copyFromUtf8("k" + event)).setModRevision(revision)).build());
+            }
+        }
+    }
+
+    private static void send(io.binnacle.rpc.Call call, WatchResponse.Builder response) {
+        call.send(Bytes.of(response.setHeader(ResponseHeader.newBuilder().setRevision(LAST)).build().toByteArray()));
+    }
+
+    private void watch(io.binnacle.rpc.Call call, long start) {
+        send(call, WatchResponse.newBuilder().setCreated(true));
+        for (long revision = start; revision <= LAST;) {
+            long from = revision;
+            long to = Math.min(LAST, revision + random.nextInt(4));
+            List<Event> events = history.stream().filter(event -> event.getKv().getModRevision() >= from && event.getKv().getModRevision() <= to).toList();
+            for (int at = 0; at < events.size();) {
+                if (random.nextInt(8) == 0) {
+                    breaks++;
+                    call.finish(new Status(Code.UNAVAILABLE, "the member goes away"));
+                    return;
+                }
+                int end = Math.min(events.size(), at + 1 + random.nextInt(5));
+                send(call, WatchResponse.newBuilder().addAllEvents(events.subList(at, end)).setFragment(end < events.size()));
+                at = end;
+            }
+            revision = to + 1;
+        }
+    }
+
+    private CallReceiver member(io.binnacle.rpc.Call call) {
+        call.request(1);
+        return new CallReceiver() {
+            @Override
+            public void message(Bytes message) {
+                try {
+                    watch(call, WatchRequest.parseFrom(message.toByteArray()).getCreateRequest().getStartRevision());
+                } catch (InvalidProtocolBufferException malformed) {
+                    throw new AssertionError(malformed);
+                }
+            }
+
+            @Override
+            public void cancelled(Status why) {}
+        };
+    }
+
+    @Test
+    void eachEventComesOnceAndNoRevisionInTwoResponsesWhereverTheMemberIsLost() throws Exception {
+        RpcLoops loops = RpcLoops.start(1, "member", Throwable::printStackTrace);
+        List<Event> seen = new ArrayList<>();
+        try (RpcServer server = RpcServer.builder(loops).methods(List.of(new RpcMethod("etcdserverpb.Watch", "Watch", CallKind.BIDI, this::member)))
+                .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))) {
+            server.serve();
+            try (ProxyUnderTest proxy = new ProxyUnderTest(new ProxySettings("", "host", "", "", 0, 0, false, ""), List.of("127.0.0.1:" + server.port()))) {
+                Call call = proxy.client().start("/etcdserverpb.Watch/Watch", Map.of(), Call.FOREVER);
+                call.send(WatchRequest.newBuilder().setCreateRequest(WatchCreateRequest.newBuilder().setKey(ByteString.copyFromUtf8("k"))
+                        .setStartRevision(1).setFragment(true)).build().toByteArray(), false);
+                boolean midway = false;
+                while (midway || seen.size() < history.size()) {
+                    WatchResponse response = WatchResponse.parseFrom(call.take());
+                    if (response.getEventsCount() == 0) continue;
+                    if (!midway && !seen.isEmpty()) {
+                        assertThat(response.getEvents(0).getKv().getModRevision()).as("seed %d", seed).isGreaterThan(seen.getLast().getKv().getModRevision());
+                    }
+                    seen.addAll(response.getEventsList());
+                    midway = response.getFragment();
+                }
+            }
+        } finally {
+            loops.close();
+        }
+
+        assertThat(seen).as("seed %d", seed).isEqualTo(history);
+        assertThat(breaks).as("seed %d", seed).isPositive();
+    }
+}

@@ -1,0 +1,5 @@
+/** Tests of the gateway. */
+@NullMarked
+package io.binnacle.proxy.tcp;
+
+import org.jspecify.annotations.NullMarked;

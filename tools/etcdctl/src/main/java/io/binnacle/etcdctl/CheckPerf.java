@@ -1,0 +1,68 @@
+package io.binnacle.etcdctl;
+
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Invocation;
+import io.binnacle.base.command.Output;
+import java.util.Locale;
+import java.util.Map;
+
+/** {@code check perf}: a minute of writes, and whether they went as they should. */
+final class CheckPerf {
+    private static final long LOAD_NANOS = 60_000_000_000L;
+    private static final int KEY_BYTES = 256;
+    private static final int VALUE_BYTES = 1024;
+    private static final double THROUGHPUT_MIN = 0.9;
+    private static final double SLOWEST_MAX = 0.5;
+    private static final double DEVIATION_MAX = 0.1;
+
+    private record Workload(int perSecond, int clients) {}
+
+    private CheckPerf() {}
+
+    static void run(Invocation call) throws CommandFailure, InterruptedException {
+        Workload load = switch (call.flags().string("load")) {
+            case "s", "small" -> new Workload(150, 50);
+            case "m", "medium" -> new Workload(1_000, 200);
+            case "l", "large" -> new Workload(8_000, 500);
+            case "xl", "xLarge" -> new Workload(15_000, 1_000);
+            default -> throw Exits.badFeature("unknown load option " + call.flags().string("load"));
+        };
+        String prefix = call.flags().string("prefix");
+        try (Session session = Session.open(call)) {
+            CheckLoad.checkUnused(session, prefix, "'etcdctl del --prefix " + prefix + "'");
+            try (CheckLoad writes = new CheckLoad(session, prefix, load.clients())) {
+                Interrupts.onSignal(writes::stop);
+                double seconds = writes.run(load.perSecond(), LOAD_NANOS, Long.MAX_VALUE, KEY_BYTES, VALUE_BYTES);
+                writes.cleanUp();
+                verdict(call.out(), writes, seconds, load.perSecond());
+            }
+        }
+    }
+
+    private static void verdict(Output out, CheckLoad writes, double seconds, int wanted) throws CommandFailure {
+        boolean good = true;
+        Map<String, Integer> errors = writes.errors();
+        if (!errors.isEmpty()) {
+            out.line("FAIL: too many errors");
+            errors.forEach((text, count) -> out.line("FAIL: ERROR(" + text + ") -> " + count));
+            good = false;
+        }
+        double rate = writes.count() / seconds;
+        int shown = (int) rate + 1;
+        boolean fast = rate / wanted > THROUGHPUT_MIN;
+        out.line(fast ? "PASS: Throughput is " + shown + " writes/s" : "FAIL: Throughput too low: " + shown + " writes/s");
+        boolean prompt = writes.slowestSeconds() <= SLOWEST_MAX;
+        out.line((prompt ? "PASS: Slowest request took " : "Slowest request took too long: ") + seconds(writes.slowestSeconds()));
+        boolean even = writes.deviationSeconds() <= DEVIATION_MAX;
+        out.line((even ? "PASS: Stddev is " : "Stddev too high: ") + seconds(writes.deviationSeconds()));
+        good &= fast && prompt && even;
+        out.line(good ? "PASS" : "FAIL");
+        if (!good) {
+            throw CommandFailure.silent(Exits.ERROR);
+        }
+    }
+
+    private static String seconds(double value) {
+        return String.format(Locale.ROOT, "%.6fs", value);
+    }
+}

@@ -1,0 +1,100 @@
+package io.binnacle.etcdctl;
+
+import io.binnacle.api.etcdserverpb.Compare;
+import io.binnacle.api.etcdserverpb.Compare.CompareResult;
+import io.binnacle.api.etcdserverpb.Compare.CompareTarget;
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.GoNumbers;
+import io.binnacle.base.command.GoQuote;
+import io.binnacle.base.command.Output;
+
+/** One compare of a transaction: {@code target("key") op "value"}. */
+final class Comparison {
+    private static final int CRASH_EXIT = 2;
+
+    private final String line;
+    private String key = "";
+    private String operator = "";
+    private String value = "";
+
+    private Comparison(String line) {
+        this.line = line;
+    }
+
+    static Compare parse(String line, Output err) throws CommandFailure {
+        return new Comparison(line).parse(err);
+    }
+
+    private Compare parse(Output err) throws CommandFailure {
+        int paren = line.indexOf('(');
+        if (paren < 0) {
+            throw invalid("malformed comparison: " + line);
+        }
+        String target = line.substring(0, paren);
+        if (!scan(line.substring(paren + 1))) {
+            throw invalid("malformed comparison: " + line + "; got " + target + "(" + GoQuote.quote(key) + ") " + operator + " " + GoQuote.quote(value));
+        }
+        Compare.Builder compare = Compare.newBuilder().setKey(KeyRanges.bytes(key));
+        switch (target) {
+            case "ver", "version" -> compare.setTarget(CompareTarget.VERSION).setVersion(number());
+            case "c", "create" -> compare.setTarget(CompareTarget.CREATE).setCreateRevision(number());
+            case "m", "mod" -> compare.setTarget(CompareTarget.MOD).setModRevision(number());
+            case "val", "value" -> compare.setTarget(CompareTarget.VALUE).setValue(KeyRanges.bytes(value));
+            case "lease" -> throw crash(err, "bad value"); // never worked; scripts know the code
+            default -> throw invalid("malformed comparison: " + line + " (unknown target " + target + ")");
+        }
+        return compare.setResult(switch (operator) {
+            case "=" -> CompareResult.EQUAL;
+            case "!=" -> CompareResult.NOT_EQUAL;
+            case ">" -> CompareResult.GREATER;
+            case "<" -> CompareResult.LESS;
+            default -> throw crash(err, "Unknown result op");
+        }).build();
+    }
+
+    private static CommandFailure crash(Output err, String what) {
+        err.line("panic: " + what);
+        return CommandFailure.silent(CRASH_EXIT);
+    }
+
+    /** Takes key, operator and value as far as they go; says whether that was all of them. What follows does not matter. */
+    private boolean scan(String text) {
+        String rest = text.stripLeading();
+        int end = Words.quotedEnd(rest);
+        String unquoted = end < 0 ? null : Words.unquote(rest.substring(0, end));
+        if (unquoted == null) {
+            return false;
+        }
+        key = unquoted;
+        rest = rest.substring(end);
+        if (!rest.startsWith(")") || rest.length() < 2 || !Character.isWhitespace(rest.charAt(1))) {
+            return false;
+        }
+        rest = rest.substring(1).stripLeading();
+        int blank = 0;
+        while (blank < rest.length() && !Character.isWhitespace(rest.charAt(blank))) {
+            blank++;
+        }
+        operator = rest.substring(0, blank);
+        rest = rest.substring(blank).stripLeading();
+        end = Words.quotedEnd(rest);
+        unquoted = end < 0 ? null : Words.unquote(rest.substring(0, end));
+        if (unquoted == null) {
+            return false;
+        }
+        value = unquoted;
+        return true;
+    }
+
+    private long number() throws CommandFailure {
+        try {
+            return GoNumbers.parseInt(value, 10);
+        } catch (GoNumbers.Malformed e) {
+            throw invalid("invalid txn compare request: " + line);
+        }
+    }
+
+    private static CommandFailure invalid(String message) {
+        return CommandFailure.of(Exits.INVALID_INPUT, message);
+    }
+}

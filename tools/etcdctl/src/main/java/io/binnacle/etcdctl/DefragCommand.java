@@ -1,0 +1,37 @@
+package io.binnacle.etcdctl;
+
+import io.binnacle.api.etcdserverpb.DefragmentRequest;
+import io.binnacle.api.etcdserverpb.StatusRequest;
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.GoDuration;
+import io.binnacle.base.command.Invocation;
+import io.binnacle.base.command.ProgressBar;
+
+/** {@code defrag}: one member after the other, since each may pause while it works. */
+final class DefragCommand {
+    private DefragCommand() {}
+
+    static void run(Invocation call) throws CommandFailure {
+        Session.Settings settings = Session.Settings.of(call, false);
+        boolean failed = false;
+        for (String endpoint : Members.endpoints(call, settings)) {
+            long began = System.nanoTime();
+            try (Client client = EndpointCommands.connect(call, settings, endpoint)) {
+                ProgressBar progress = new ProgressBar(call.console(), call.flags().string("progress"), "defragmenting " + endpoint, 0, System::nanoTime);
+                long bytes = progress.drawn() ? client.unary(Rpc.status(), StatusRequest.getDefaultInstance(), call.flags().nanos("command-timeout")).getDbSize() : 0;
+                progress.show();
+                client.unary(Rpc.defragment(), DefragmentRequest.getDefaultInstance(), call.flags().nanos("command-timeout"));
+                progress.add(bytes);
+                progress.end();
+                call.out().line("Finished defragmenting etcd member[" + endpoint + "]. took " + GoDuration.format(System.nanoTime() - began)).flush();
+            } catch (RpcFailure e) {
+                call.err().line("Failed to defragment etcd member[" + endpoint + "]. took " + GoDuration.format(System.nanoTime() - began)
+                        + ". (" + e.text() + ")");
+                failed = true;
+            }
+        }
+        if (failed) {
+            throw CommandFailure.silent(Exits.ERROR);
+        }
+    }
+}

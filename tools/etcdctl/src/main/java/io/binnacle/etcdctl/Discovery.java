@@ -1,0 +1,38 @@
+package io.binnacle.etcdctl;
+
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Invocation;
+import io.binnacle.client.dns.ClientRecord;
+import io.binnacle.client.dns.LookupFailure;
+import io.binnacle.client.dns.SrvRecords;
+import io.binnacle.client.dns.SrvResolver;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Endpoints from SRV records of a domain, where one is named. */
+final class Discovery {
+    private Discovery() {}
+
+    static List<String> endpoints(Invocation call) throws CommandFailure {
+        return call.flags().string("discovery-srv").isEmpty() ? call.flags().strings("endpoints") : named(call, SrvResolver.ofSystem());
+    }
+
+    /** Those that records name, as far as they are secure enough; those of the flag where none is left. */
+    static List<String> named(Invocation call, SrvRecords records) throws CommandFailure {
+        List<ClientRecord> found;
+        try {
+            found = ClientRecord.find(records, call.flags().string("discovery-srv"), call.flags().string("discovery-srv-name"));
+        } catch (LookupFailure unknown) {
+            throw Exits.error(unknown.getMessage());
+        }
+        List<String> endpoints = new ArrayList<>();
+        for (ClientRecord each : found) {
+            if (each.scheme().equals("https") || call.flags().bool("insecure-discovery")) {
+                endpoints.add(each.url());
+            } else {
+                call.err().line("ignoring discovered insecure endpoint \"" + each.url() + "\"");
+            }
+        }
+        return endpoints.isEmpty() ? call.flags().strings("endpoints") : endpoints;
+    }
+}

@@ -1,0 +1,47 @@
+package io.binnacle.etcdctl;
+
+import io.binnacle.api.etcdserverpb.DowngradeRequest;
+import io.binnacle.api.etcdserverpb.DowngradeRequest.DowngradeAction;
+import io.binnacle.api.etcdserverpb.DowngradeResponse;
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Invocation;
+
+/** {@code downgrade}. */
+final class DowngradeCommands {
+    private DowngradeCommands() {}
+
+    static void validate(Invocation call) throws CommandFailure {
+        run(call, DowngradeAction.VALIDATE, target(call));
+    }
+
+    static void enable(Invocation call) throws CommandFailure {
+        run(call, DowngradeAction.ENABLE, target(call));
+    }
+
+    static void cancel(Invocation call) throws CommandFailure {
+        run(call, DowngradeAction.CANCEL, "");
+    }
+
+    private static String target(Invocation call) throws CommandFailure {
+        if (call.arguments().isEmpty()) {
+            throw Exits.badArguments("TARGET_VERSION not provided");
+        }
+        if (call.arguments().size() > 1) {
+            throw Exits.badArguments("too many arguments");
+        }
+        if (call.arguments().getFirst().isEmpty()) {
+            throw Exits.badArguments("target version not provided");
+        }
+        return call.arguments().getFirst();
+    }
+
+    private static void run(Invocation call, DowngradeAction action, String version) throws CommandFailure {
+        long nanos = call.flags().nanos("command-timeout");
+        try (Session session = Session.open(call)) {
+            DowngradeRequest request = DowngradeRequest.newBuilder().setAction(action).setVersion(version).build();
+            DowngradeResponse reply = session.ask(Rpc.downgrade(), request, nanos);
+            session.printer().print(reply, () -> call.out().line(
+                    "Downgrade " + call.command().name() + " success, cluster version " + reply.getVersion()));
+        }
+    }
+}

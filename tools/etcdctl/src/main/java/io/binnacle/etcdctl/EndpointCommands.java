@@ -1,0 +1,266 @@
+package io.binnacle.etcdctl;
+
+import com.google.protobuf.ByteString;
+import io.binnacle.api.etcdserverpb.AlarmMember;
+import io.binnacle.api.etcdserverpb.AlarmRequest;
+import io.binnacle.api.etcdserverpb.AlarmResponse;
+import io.binnacle.api.etcdserverpb.AlarmType;
+import io.binnacle.api.etcdserverpb.HashKVRequest;
+import io.binnacle.api.etcdserverpb.HashKVResponse;
+import io.binnacle.api.etcdserverpb.RangeRequest;
+import io.binnacle.api.etcdserverpb.StatusRequest;
+import io.binnacle.api.etcdserverpb.StatusResponse;
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.GoDuration;
+import io.binnacle.base.command.HumanBytes;
+import io.binnacle.base.command.Invocation;
+import io.binnacle.base.command.TextTable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.jspecify.annotations.Nullable;
+
+/** {@code endpoint}: what each member says of itself, over a connection of its own. */
+final class EndpointCommands {
+    private static final RangeRequest PROBE = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("health")).build();
+    private static final AlarmRequest ALARMS = AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.GET).build();
+
+    /** Up to this number of endpoints, platform threads are used. */
+    private static final int SYSTEM_THREADS_MAX = 64;
+
+    private record Health(String endpoint, boolean healthy, String took, String error) {}
+
+    private record Status(String endpoint, StatusResponse reply) {}
+
+    private record Hash(String endpoint, HashKVResponse reply) {}
+
+    private EndpointCommands() {}
+
+    // ---- health
+
+    static void health(Invocation call) throws CommandFailure, InterruptedException {
+        Session.Settings settings = Session.Settings.of(call, false);
+        List<String> endpoints = Members.endpoints(call, settings);
+        long nanos = call.flags().nanos("command-timeout");
+        BlockingQueue<Health> answers = new LinkedBlockingQueue<>(Math.max(1, endpoints.size()));
+        ClientConfig config = endpoints.size() > SYSTEM_THREADS_MAX ? settings.config().many() : settings.config();
+        for (String endpoint : endpoints) {
+            config.threads().newThread(() -> answers.add(probe(call, config.at(List.of(endpoint)), endpoint, nanos))).start();
+        }
+        List<Health> all = new ArrayList<>();
+        for (int i = 0; i < endpoints.size(); i++) {
+            all.add(answers.take());
+        }
+        print(settings.printer(), call, all);
+        if (all.stream().anyMatch(h -> !h.error().isEmpty())) {
+            throw Exits.error("unhealthy cluster");
+        }
+    }
+
+    private static Health probe(Invocation call, ClientConfig config, String endpoint, long nanos) {
+        long began = System.nanoTime();
+        String error = "";
+        try (Client client = Client.connect(config, call.console(), new JsonLog(call.err(), "client"))) {
+            error = error(client, nanos);
+        } catch (RpcFailure e) {
+            error = e.text();
+        } catch (CommandFailure e) {
+            error = String.valueOf(e.getMessage());
+        }
+        return new Health(endpoint, error.isEmpty(), GoDuration.format(System.nanoTime() - began), error);
+    }
+
+    private static String error(Client client, long nanos) {
+        long end = System.nanoTime() + nanos;
+        try {
+            client.unary(Rpc.range(), PROBE, nanos);
+        } catch (RpcFailure e) {
+            if (!e.is("etcdserver: permission denied")) { // a member that can refuse is healthy
+                return e.text();
+            }
+        }
+        try {
+            AlarmResponse alarms = client.unary(Rpc.alarm(), ALARMS, Math.max(1, end - System.nanoTime()));
+            StringBuilder active = new StringBuilder();
+            for (AlarmMember alarm : alarms.getAlarmsList()) {
+                if (alarm.getAlarm() != AlarmType.NONE) {
+                    active.append(active.isEmpty() ? "Active Alarm(s): " : "").append(alarm.getAlarm()).append(' ');
+                }
+            }
+            return active.toString();
+        } catch (RpcFailure e) {
+            return "Unable to fetch the alarm list";
+        }
+    }
+
+    private static void print(Printer printer, Invocation call, List<Health> all) throws CommandFailure {
+        switch (printer.form()) {
+            case SIMPLE -> {
+                for (Health one : all) {
+                    if (one.error().isEmpty()) {
+                        call.out().line(one.endpoint() + " is healthy: successfully committed proposal: took = " + one.took());
+                    } else {
+                        call.err().line(one.endpoint() + " is unhealthy: failed to commit proposal: " + one.error());
+                    }
+                }
+            }
+            case FIELDS -> {
+                for (Health one : all) {
+                    printer.quoted("Endpoint", one.endpoint());
+                    printer.field("Health", one.healthy());
+                    printer.field("Took", one.took());
+                    printer.field("Error", one.error());
+                    call.out().line("");
+                }
+            }
+            case JSON -> {
+                StringJoiner json = new StringJoiner(",", "[", "]");
+                for (Health one : all) {
+                    json.add("{\"endpoint\":" + JsonForm.quoted(one.endpoint()) + ",\"health\":" + one.healthy() + ",\"took\":\"" + one.took() + "\""
+                            + (one.error().isEmpty() ? "" : ",\"error\":" + JsonForm.quoted(one.error())) + "}");
+                }
+                call.out().line(all.isEmpty() ? "null" : json.toString());
+            }
+            case TABLE -> {
+                TextTable table = new TextTable("endpoint", "health", "took", "error");
+                all.forEach(one -> table.row(one.endpoint(), Boolean.toString(one.healthy()), one.took(), one.error()));
+                call.out().print(table.text());
+            }
+            case PROTOBUF -> throw printer.unsupported();
+        }
+    }
+
+    // ---- status
+
+    static void status(Invocation call) throws CommandFailure {
+        Session.Settings settings = Session.Settings.of(call, false);
+        List<Status> all = new ArrayList<>();
+        boolean failed = false;
+        for (String endpoint : Members.endpoints(call, settings)) {
+            try (Client client = connect(call, settings, endpoint)) {
+                all.add(new Status(endpoint, client.unary(Rpc.status(), StatusRequest.getDefaultInstance(), call.flags().nanos("command-timeout"))));
+            } catch (RpcFailure e) {
+                call.err().line("Failed to get the status of endpoint " + endpoint + " (" + e.text() + ")");
+                failed = true;
+            }
+        }
+        print(settings.printer(), all);
+        if (failed) {
+            throw CommandFailure.silent(Exits.ERROR);
+        }
+    }
+
+    /** A connection to one endpoint; a failed login ends the command. */
+    static Client connect(Invocation call, Session.Settings settings, String endpoint) throws CommandFailure {
+        try {
+            return Client.connect(settings.config().at(List.of(endpoint)), call.console(), new JsonLog(call.err(), "etcd-client"));
+        } catch (RpcFailure e) {
+            throw e.exit(Exits.BAD_CONNECTION);
+        }
+    }
+
+    private static void print(Printer printer, List<Status> all) throws CommandFailure {
+        switch (printer.form()) {
+            case SIMPLE -> all.forEach(one -> printer.out().line(String.join(", ", cells(one))));
+            case TABLE -> {
+                TextTable table = new TextTable("endpoint", "id", "version", "storage version", "db size", "in use", "percentage not in use",
+                        "quota", "is leader", "is learner", "raft term", "raft index", "raft applied index", "errors",
+                        "downgrade target version", "downgrade enabled");
+                all.forEach(one -> table.row(cells(one)));
+                printer.out().print(table.text());
+            }
+            case FIELDS -> all.forEach(one -> fields(printer, one));
+            case JSON -> {
+                StringJoiner json = new StringJoiner(",", "[", "]");
+                all.forEach(one -> json.add("{\"Endpoint\":" + JsonForm.quoted(one.endpoint()) + ",\"Status\":" + JsonForm.of(one.reply()) + "}"));
+                printer.out().line(all.isEmpty() ? "null" : json.toString());
+            }
+            case PROTOBUF -> throw printer.unsupported();
+        }
+    }
+
+    private static String[] cells(Status one) {
+        StatusResponse s = one.reply();
+        long unused = s.getDbSize() == 0 ? 0 : 100 - s.getDbSizeInUse() * 100 / s.getDbSize();
+        return new String[] {
+            one.endpoint(), Long.toHexString(s.getHeader().getMemberId()), s.getVersion(), s.getStorageVersion(),
+            HumanBytes.format(s.getDbSize()), HumanBytes.format(s.getDbSizeInUse()), unused + "%", HumanBytes.format(s.getDbSizeQuota()),
+            Boolean.toString(s.getLeader() == s.getHeader().getMemberId()), Boolean.toString(s.getIsLearner()),
+            Long.toUnsignedString(s.getRaftTerm()), Long.toUnsignedString(s.getRaftIndex()), Long.toUnsignedString(s.getRaftAppliedIndex()),
+            String.join(", ", s.getErrorsList()), s.getDowngradeInfo().getTargetVersion(), Boolean.toString(s.getDowngradeInfo().getEnabled())
+        };
+    }
+
+    private static void fields(Printer printer, Status one) {
+        StatusResponse s = one.reply();
+        printer.header(s.getHeader());
+        printer.quoted("Version", s.getVersion());
+        printer.quoted("StorageVersion", s.getStorageVersion());
+        printer.field("DBSize", s.getDbSize());
+        printer.field("DBSizeInUse", s.getDbSizeInUse());
+        printer.field("DBSizeQuota", s.getDbSizeQuota());
+        printer.field("Leader", Long.toUnsignedString(s.getLeader()));
+        printer.field("IsLearner", s.getIsLearner());
+        printer.field("RaftIndex", Long.toUnsignedString(s.getRaftIndex()));
+        printer.field("RaftTerm", Long.toUnsignedString(s.getRaftTerm()));
+        printer.field("RaftAppliedIndex", Long.toUnsignedString(s.getRaftAppliedIndex()));
+        printer.field("Errors", "[" + String.join(" ", s.getErrorsList()) + "]");
+        printer.quoted("Endpoint", one.endpoint());
+        printer.quoted("DowngradeTargetVersion", s.getDowngradeInfo().getTargetVersion());
+        printer.field("DowngradeEnabled", s.getDowngradeInfo().getEnabled());
+        printer.out().line("");
+    }
+
+    // ---- hashkv
+
+    static void hashkv(Invocation call) throws CommandFailure {
+        Session.Settings settings = Session.Settings.of(call, false);
+        HashKVRequest request = HashKVRequest.newBuilder().setRevision(call.flags().number("rev")).build();
+        List<Hash> all = new ArrayList<>();
+        @Nullable RpcFailure last = null;
+        for (String endpoint : Members.endpoints(call, settings)) {
+            try (Client client = connect(call, settings, endpoint)) {
+                all.add(new Hash(endpoint, client.unary(Rpc.hashKv(), request, call.flags().nanos("command-timeout"))));
+            } catch (RpcFailure e) {
+                call.err().line("Failed to get the hash of endpoint " + endpoint + " (" + e.text() + ")");
+                last = e;
+            }
+        }
+        printHashes(settings.printer(), all);
+        if (last != null) {
+            throw last.exit(Exits.ERROR);
+        }
+    }
+
+    private static void printHashes(Printer printer, List<Hash> all) throws CommandFailure {
+        switch (printer.form()) {
+            case SIMPLE -> all.forEach(one -> printer.out().line(String.join(", ", cells(one))));
+            case TABLE -> {
+                TextTable table = new TextTable("endpoint", "hash", "hash revision");
+                all.forEach(one -> table.row(cells(one)));
+                printer.out().print(table.text());
+            }
+            case FIELDS -> {
+                for (Hash one : all) {
+                    printer.header(one.reply().getHeader());
+                    printer.quoted("Endpoint", one.endpoint());
+                    printer.field("Hash", Integer.toUnsignedString(one.reply().getHash()));
+                    printer.field("HashRevision", one.reply().getHashRevision());
+                    printer.out().line("");
+                }
+            }
+            case JSON -> {
+                StringJoiner json = new StringJoiner(",", "[", "]");
+                all.forEach(one -> json.add("{\"Endpoint\":" + JsonForm.quoted(one.endpoint()) + ",\"HashKV\":" + JsonForm.of(one.reply()) + "}"));
+                printer.out().line(all.isEmpty() ? "null" : json.toString());
+            }
+            case PROTOBUF -> throw printer.unsupported();
+        }
+    }
+
+    private static String[] cells(Hash one) {
+        return new String[] {one.endpoint(), Integer.toUnsignedString(one.reply().getHash()), Long.toString(one.reply().getHashRevision())};
+    }
+}

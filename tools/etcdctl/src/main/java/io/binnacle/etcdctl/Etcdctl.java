@@ -1,0 +1,49 @@
+package io.binnacle.etcdctl;
+
+import io.binnacle.base.Release;
+import io.binnacle.base.command.Command;
+import io.binnacle.base.command.Completion;
+import io.binnacle.base.command.Console;
+import io.binnacle.base.command.Invocation;
+import io.binnacle.base.command.NativeLine;
+import io.binnacle.base.command.Output;
+import io.binnacle.base.command.Program;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The program. */
+public final class Etcdctl {
+    static final String API_VERSION = "3.7";
+
+    private Etcdctl() {}
+
+    /** Runs the program and ends the JVM with its exit code. */
+    public static void main(String[] arguments) {
+        Console console = new Console(System.getenv(), Path.of(""), System.in,
+                new Output(new FileOutputStream(FileDescriptor.out)), new Output(new FileOutputStream(FileDescriptor.err)),
+                Console.onTerminal(2));
+        int exit = run(NativeLine.of(arguments), console);
+        Interrupts.ended(exit); // everything is flushed, and there is nothing to wait for
+    }
+
+    /** Runs a command line and gives the exit code. */
+    public static int run(List<String> arguments, Console console) {
+        Command root = CommandTable.root();
+        return new Program(root, CommandTable.STYLE, CommandTable.HELP_GROUP).run(arguments, console);
+    }
+
+    static void version(Invocation call) {
+        call.out().line("etcdctl version: " + Release.ETCD).line("API version: " + API_VERSION)
+                .line("Binnacle: " + Release.running());
+    }
+
+    static void options(Invocation call) {
+        call.out().line("The following options can be passed to any command:").line("").print(Program.globalFlags(CommandTable.root()));
+    }
+
+    static void completion(Invocation call) {
+        call.out().print(Completion.script(call.arguments().getFirst(), "etcdctl"));
+    }
+}

@@ -1,0 +1,91 @@
+package io.binnacle.etcdctl;
+
+import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
+import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Renews one lease over a stream; where that fails, over another one at the next endpoint. One thread. */
+final class KeepAlive implements AutoCloseable {
+    private static final long PAUSE_NANOS = 500_000_000;
+
+    private final Client client;
+    private final long lease;
+    private Client.@Nullable Stream<LeaseKeepAliveRequest, LeaseKeepAliveResponse> stream;
+    /** When the lease is over unless it is renewed, on {@link System#nanoTime}. */
+    private long endNanos;
+
+    KeepAlive(Client client, long lease, long endNanos) {
+        this.client = client;
+        this.lease = lease;
+        this.endNanos = endNanos;
+    }
+
+    /**
+     * Renews the lease, whatever any one member answers: a restarted one knows no tokens, a learner refuses, a former leader is unsure.
+     *
+     * @return null once the lease is over for want of an answer; a TTL of 0 or less says that it is gone
+     */
+    @Nullable LeaseKeepAliveResponse renew() throws InterruptedException {
+        for (long left = left(); left > 0; left = left()) {
+            long asked = System.nanoTime();
+            try {
+                // One that is silent does not get all of the time.
+                LeaseKeepAliveResponse reply = ask(Math.max(PAUSE_NANOS, left / 2));
+                if (reply != null) {
+                    endNanos = asked + TimeUnit.SECONDS.toNanos(reply.getTTL());
+                    return reply;
+                }
+            } catch (RpcFailure e) {
+                // the next one may do it
+            }
+            close();
+            TimeUnit.NANOSECONDS.sleep(Math.min(PAUSE_NANOS, left()));
+        }
+        return null;
+    }
+
+    /** Renews the lease once: what a member refuses is refused, but one that is away is waited for. */
+    LeaseKeepAliveResponse renewOnce() throws RpcFailure, InterruptedException {
+        while (true) {
+            try {
+                LeaseKeepAliveResponse reply = ask(Client.FOREVER);
+                if (reply != null) {
+                    return reply;
+                }
+            } catch (RpcFailure e) {
+                if (!client.passing(e)) {
+                    throw e;
+                }
+            }
+            close();
+            TimeUnit.NANOSECONDS.sleep(PAUSE_NANOS);
+        }
+    }
+
+    private long left() {
+        return endNanos - System.nanoTime();
+    }
+
+    private @Nullable LeaseKeepAliveResponse ask(long nanos) throws RpcFailure, InterruptedException {
+        long began = System.nanoTime();
+        if (stream == null) {
+            stream = client.stream(Rpc.leaseKeepAlive(), false, nanos, Client.FOREVER);
+        }
+        stream.send(LeaseKeepAliveRequest.newBuilder().setID(lease).build());
+        return nanos == Client.FOREVER ? stream.next() : stream.next(nanos - (System.nanoTime() - began));
+    }
+
+    /** Sleeps until the next renewal is due, a third of the TTL (in seconds) later. */
+    void pause(long ttlSeconds) throws InterruptedException {
+        Thread.sleep(Math.max(1, ttlSeconds * 1_000 / 3));
+    }
+
+    @Override
+    public void close() {
+        if (stream != null) {
+            stream.close();
+            stream = null;
+        }
+    }
+}

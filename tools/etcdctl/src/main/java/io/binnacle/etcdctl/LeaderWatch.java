@@ -1,0 +1,97 @@
+package io.binnacle.etcdctl;
+
+import com.google.protobuf.ByteString;
+import io.binnacle.api.etcdserverpb.RangeRequest;
+import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.api.etcdserverpb.ResponseHeader;
+import io.binnacle.api.etcdserverpb.WatchCreateRequest;
+import io.binnacle.api.etcdserverpb.WatchResponse;
+import io.binnacle.api.mvccpb.Event;
+import io.binnacle.api.mvccpb.KeyValue;
+import io.binnacle.base.command.CommandFailure;
+import org.jspecify.annotations.Nullable;
+
+/** Watches who leads under a name, and what they propose. */
+final class LeaderWatch {
+
+    /** Hears of every leader and of every new proposal of one. */
+    interface Listener {
+        void leads(ResponseHeader header, KeyValue leader) throws CommandFailure;
+    }
+
+    private final Client client;
+    private final ByteString prefix;
+    private final Listener listener;
+    /** What the listener heard of last. */
+    private KeyValue told = KeyValue.getDefaultInstance();
+
+    LeaderWatch(Client client, String name, Listener listener) {
+        this.client = client;
+        this.prefix = KeyRanges.bytes(name + "/");
+        this.listener = listener;
+    }
+
+    /** Tells of one leader until its key is gone, or a compaction overtakes the watch: then the next round reads what there is. */
+    void next() throws RpcFailure, CommandFailure, InterruptedException {
+        RangeRequest oldest = RangeRequest.newBuilder().setKey(prefix).setRangeEnd(KeyRanges.prefixEnd(prefix)).setLimit(1)
+                .setSortTarget(RangeRequest.SortTarget.CREATE).setSortOrder(RangeRequest.SortOrder.ASCEND).build();
+        RangeResponse found = client.unary(Rpc.range(), oldest, Client.FOREVER);
+        long revision = found.getHeader().getRevision();
+        if (found.getKvsCount() > 0) {
+            KeyValue leader = found.getKvs(0);
+            if (!leader.equals(told)) {
+                tell(found.getHeader(), leader);
+            }
+            follow(leader.getKey(), revision + 1);
+            return;
+        }
+        WatchResponse first = firstPut(revision + 1);
+        if (first != null) {
+            KeyValue leader = first.getEvents(0).getKv();
+            tell(first.getHeader(), leader);
+            follow(leader.getKey(), leader.getModRevision() + 1);
+        }
+    }
+
+    private void tell(ResponseHeader header, KeyValue leader) throws CommandFailure {
+        listener.leads(header, leader);
+        told = leader;
+    }
+
+    /** The first put under the name; null if a compaction overtakes the watch. */
+    private @Nullable WatchResponse firstPut(long revision) throws RpcFailure, CommandFailure, InterruptedException {
+        WatchCreateRequest request = WatchCreateRequest.newBuilder().setKey(prefix).setRangeEnd(KeyRanges.prefixEnd(prefix))
+                .setStartRevision(revision).build();
+        try (Watcher watcher = Watcher.patient(client, request)) {
+            for (WatchResponse reply = watcher.next(); reply != null; reply = watcher.next()) {
+                if (reply.getCompactRevision() != 0) {
+                    return null;
+                }
+                for (Event event : reply.getEventsList()) {
+                    if (event.getType() == Event.EventType.PUT) {
+                        return reply.toBuilder().clearEvents().addEvents(event).build();
+                    }
+                }
+            }
+        }
+        throw Exits.error("elect: observer lost");
+    }
+
+    private void follow(ByteString key, long revision) throws RpcFailure, CommandFailure, InterruptedException {
+        WatchCreateRequest request = WatchCreateRequest.newBuilder().setKey(key).setStartRevision(revision).build();
+        try (Watcher watcher = Watcher.patient(client, request)) {
+            for (WatchResponse reply = watcher.next(); reply != null; reply = watcher.next()) {
+                if (reply.getCompactRevision() != 0) {
+                    return;
+                }
+                for (Event event : reply.getEventsList()) {
+                    if (event.getType() == Event.EventType.DELETE) {
+                        return;
+                    }
+                    tell(reply.getHeader(), event.getKv());
+                }
+            }
+        }
+        throw Exits.error("elect: observer lost");
+    }
+}

@@ -1,0 +1,195 @@
+package io.binnacle.etcdctl;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
+import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
+import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
+import io.binnacle.api.etcdserverpb.LeaseLeasesRequest;
+import io.binnacle.api.etcdserverpb.LeaseLeasesResponse;
+import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
+import io.binnacle.api.etcdserverpb.LeaseRevokeResponse;
+import io.binnacle.api.etcdserverpb.LeaseStatus;
+import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
+import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
+import io.binnacle.api.etcdserverpb.ResponseHeader;
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.GoNumbers;
+import io.binnacle.base.command.Invocation;
+import io.binnacle.base.command.Output;
+import java.util.Base64;
+import java.util.List;
+import java.util.StringJoiner;
+
+/** {@code lease}. What Go's client gives for these is no message, hence the hand-made JSON and the bare headers. */
+final class LeaseCommands {
+    /** How long the first renewal of a lease may take, beside the time to connect: nobody here knows how long it lives. */
+    private static final long FIRST_NANOS = 1_000_000_000;
+
+    private LeaseCommands() {}
+
+    static void grant(Invocation call) throws CommandFailure {
+        if (call.arguments().size() != 1) {
+            throw Exits.badArguments("lease grant command needs TTL argument");
+        }
+        long ttl;
+        try {
+            ttl = GoNumbers.parseInt(call.arguments().getFirst(), 10);
+        } catch (GoNumbers.Malformed e) {
+            throw Exits.badArguments("bad TTL (" + e.getMessage() + ")");
+        }
+        long nanos = call.flags().nanos("command-timeout");
+        try (Session session = Session.open(call)) {
+            LeaseGrantResponse reply = session.client().unary(Rpc.leaseGrant(), LeaseGrantRequest.newBuilder().setTTL(ttl).build(), nanos);
+            Printer printer = session.printer();
+            print(printer, reply.getHeader(), ",\"ID\":" + reply.getID() + ",\"TTL\":" + reply.getTTL() + ",\"Error\":"
+                            + JsonForm.quoted(reply.getError()),
+                    () -> call.out().line("lease " + Printer.leaseHex(reply.getID()) + " granted with TTL(" + reply.getTTL() + "s)"), () -> {
+                        printer.lease("ID", reply.getID());
+                        printer.field("TTL", reply.getTTL());
+                    });
+        } catch (RpcFailure e) {
+            throw Exits.error("failed to grant lease (" + e.text() + ")");
+        }
+    }
+
+    static void revoke(Invocation call) throws CommandFailure {
+        long id = id(call, "lease revoke command needs 1 argument");
+        long nanos = call.flags().nanos("command-timeout");
+        try (Session session = Session.open(call)) {
+            LeaseRevokeResponse reply = session.client().unary(Rpc.leaseRevoke(), LeaseRevokeRequest.newBuilder().setID(id).build(), nanos);
+            Printer printer = session.printer();
+            if (printer.form() == Printer.Form.PROTOBUF) { // kept, since the lease is gone and scripts see the code
+                throw Exits.badFeature("marshal unsupported for type *clientv3.LeaseRevokeResponse (" + JsonForm.of(reply) + ")");
+            }
+            printer.printHeaded(reply, reply.getHeader(), "lease " + Printer.leaseHex(id) + " revoked");
+        } catch (RpcFailure e) {
+            throw Exits.error("failed to revoke lease (" + e.text() + ")");
+        }
+    }
+
+    static void timeToLive(Invocation call) throws CommandFailure {
+        long id = id(call, "lease timetolive command needs lease ID as argument");
+        boolean keys = call.flags().bool("keys");
+        try (Session session = Session.open(call)) {
+            LeaseTimeToLiveRequest request = LeaseTimeToLiveRequest.newBuilder().setID(id).setKeys(keys).build();
+            LeaseTimeToLiveResponse reply = session.ask(Rpc.leaseTimeToLive(), request, Client.FOREVER, Exits.BAD_CONNECTION);
+            Printer printer = session.printer();
+            print(printer, reply.getHeader(), ",\"id\":" + reply.getID() + ",\"ttl\":" + reply.getTTL() + ",\"granted-ttl\":"
+                            + reply.getGrantedTTL() + ",\"keys\":" + base64(reply.getKeysList()),
+                    () -> simpleTimeToLive(call.out(), reply, keys), () -> {
+                        printer.lease("ID", reply.getID());
+                        printer.field("TTL", reply.getTTL());
+                        printer.field("GrantedTTL", reply.getGrantedTTL());
+                        reply.getKeysList().forEach(key -> printer.quoted("Key", key));
+                    });
+        }
+    }
+
+    private static String base64(List<ByteString> keys) {
+        if (keys.isEmpty()) {
+            return "null";
+        }
+        StringJoiner json = new StringJoiner(",", "[", "]");
+        keys.forEach(key -> json.add("\"" + Base64.getEncoder().encodeToString(key.toByteArray()) + "\""));
+        return json.toString();
+    }
+
+    private static void simpleTimeToLive(Output out, LeaseTimeToLiveResponse reply, boolean keys) {
+        String lease = "lease " + Printer.leaseHex(reply.getID());
+        if (reply.getGrantedTTL() == 0 && reply.getTTL() == -1) {
+            out.line(lease + " already expired");
+            return;
+        }
+        out.print(lease + " granted with TTL(" + reply.getGrantedTTL() + "s), remaining(" + reply.getTTL() + "s)");
+        if (keys) {
+            out.print(", attached keys([");
+            for (int i = 0; i < reply.getKeysCount(); i++) {
+                out.print(i == 0 ? "" : " ").write(reply.getKeys(i).toByteArray());
+            }
+            out.print("])");
+        }
+        out.print("\n");
+    }
+
+    static void list(Invocation call) throws CommandFailure {
+        try (Session session = Session.open(call)) {
+            LeaseLeasesResponse reply = session.ask(Rpc.leaseLeases(), LeaseLeasesRequest.getDefaultInstance(), Client.FOREVER, Exits.BAD_CONNECTION);
+            Printer printer = session.printer();
+            StringJoiner leases = new StringJoiner(",", ",\"leases\":[", "]");
+            reply.getLeasesList().forEach(lease -> leases.add("{\"id\":" + lease.getID() + "}"));
+            print(printer, reply.getHeader(), leases.toString(), () -> {
+                call.out().line("found " + reply.getLeasesCount() + " leases");
+                reply.getLeasesList().forEach(lease -> call.out().line(Printer.leaseHex(lease.getID())));
+            }, () -> {
+                for (LeaseStatus lease : reply.getLeasesList()) {
+                    printer.lease("ID", lease.getID());
+                }
+            });
+        }
+    }
+
+    static void keepAlive(Invocation call) throws CommandFailure, InterruptedException {
+        long id = id(call, "lease keep-alive command needs lease ID as argument");
+        try (Session session = Session.open(call);
+                KeepAlive renewals = new KeepAlive(session.client(), id, System.nanoTime() + session.config().dialNanos() + FIRST_NANOS)) {
+            if (call.flags().bool("once")) {
+                LeaseKeepAliveResponse reply = renewals.renewOnce();
+                if (reply.getTTL() <= 0) {
+                    throw CommandFailure.of(Exits.BAD_CONNECTION, "etcdserver: requested lease not found");
+                }
+                printRenewal(session.printer(), reply);
+                return;
+            }
+            while (true) { // until the lease is gone, or a signal
+                LeaseKeepAliveResponse reply = renewals.renew();
+                if (reply == null || reply.getTTL() <= 0) {
+                    if (session.printer().form() == Printer.Form.SIMPLE) {
+                        call.out().line("lease " + Printer.leaseHex(id) + " expired or revoked.");
+                    }
+                    return;
+                }
+                printRenewal(session.printer(), reply);
+                call.out().flush();
+                renewals.pause(reply.getTTL());
+            }
+        } catch (RpcFailure e) {
+            throw e.exit(Exits.BAD_CONNECTION);
+        }
+    }
+
+    private static void printRenewal(Printer printer, LeaseKeepAliveResponse reply) throws CommandFailure {
+        print(printer, reply.getHeader(), ",\"ID\":" + reply.getID() + ",\"TTL\":" + reply.getTTL(),
+                () -> printer.out().line("lease " + Printer.leaseHex(reply.getID()) + " keepalived with TTL(" + reply.getTTL() + ")"), () -> {
+                    printer.lease("ID", reply.getID());
+                    printer.field("TTL", reply.getTTL());
+                });
+    }
+
+    private static void print(Printer printer, ResponseHeader header, String json, Runnable simple, Runnable fields) throws CommandFailure {
+        switch (printer.form()) {
+            case SIMPLE -> simple.run();
+            case FIELDS -> {
+                printer.header(header);
+                fields.run();
+            }
+            case JSON -> {
+                String members = JsonForm.members(header) + json;
+                printer.out().line("{" + (members.startsWith(",") ? members.substring(1) : members) + "}");
+            }
+            case PROTOBUF -> printer.out().write(((Message) header).toByteArray());
+            case TABLE -> throw printer.unsupported();
+        }
+    }
+
+    private static long id(Invocation call, String complaint) throws CommandFailure {
+        if (call.arguments().size() != 1) {
+            throw Exits.badArguments(complaint);
+        }
+        try {
+            return GoNumbers.parseInt(call.arguments().getFirst(), 16);
+        } catch (GoNumbers.Malformed e) {
+            throw Exits.badArguments("bad lease ID arg (" + e.getMessage() + "), expecting ID in Hex");
+        }
+    }
+}

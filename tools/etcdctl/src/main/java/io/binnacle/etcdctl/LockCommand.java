@@ -1,0 +1,111 @@
+package io.binnacle.etcdctl;
+
+import com.google.protobuf.ByteString;
+import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Invocation;
+import io.binnacle.base.command.RawText;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** {@code lock}: takes a named lock and holds it until a signal, or while a program runs. */
+final class LockCommand {
+    private static final String EXPIRED = "mutex: session is expired";
+
+    private LockCommand() {}
+
+    static void run(Invocation call) throws CommandFailure, InterruptedException {
+        List<String> arguments = call.arguments();
+        if (arguments.isEmpty() || arguments.getFirst().isEmpty()) {
+            throw Exits.badArguments("lock takes a lock name argument and an optional command to execute");
+        }
+        try (Session session = Session.open(call)) {
+            long ttl = call.flags().number("ttl");
+            if (ttl <= 0) {
+                new JsonLog(call.err(), "etcd-client").line("warn", "WithTTL(): TTL should be > 0, preserving current TTL",
+                        "current-session-ttl", LeaseSession.TTL_DEFAULT_SECONDS);
+                ttl = LeaseSession.TTL_DEFAULT_SECONDS;
+            }
+            try (LeaseSession lease = LeaseSession.begin(session.client(), ttl)) {
+                hold(session, lease, arguments);
+            }
+        } catch (RpcFailure e) {
+            throw e.exit(Exits.ERROR);
+        }
+    }
+
+    private static void hold(Session session, LeaseSession lease, List<String> arguments) throws RpcFailure, CommandFailure, InterruptedException {
+        Claim claim = new Claim(session.client(), arguments.getFirst(), lease.lease());
+        if (arguments.size() > 1) {
+            run(session.call(), claim, lease, arguments.subList(1, arguments.size()));
+            return;
+        }
+        Holding holding = Holding.begin(0);
+        session.printer().range(acquire(claim, lease, holding, ByteString.EMPTY, EXPIRED));
+        session.call().out().flush();
+        if (!holding.awaitEnd(lease)) {
+            throw Exits.error("session expired");
+        }
+        claim.release(lease.ttlNanos());
+    }
+
+    /** Runs a program that has the lock. Its own failure says more than the loss of the lock. */
+    private static void run(Invocation call, Claim claim, LeaseSession lease, List<String> words)
+            throws RpcFailure, CommandFailure, InterruptedException {
+        Holding holding = Holding.begin(1);
+        ChildCommand run;
+        try {
+            acquire(claim, lease, holding, ByteString.EMPTY, EXPIRED);
+            run = child(call, claim, words);
+        } finally {
+            holding.programEnded();
+        }
+        String loss = release(claim, lease);
+        if (run.exit() != 0) {
+            throw CommandFailure.of(run.exit() < 0 ? Exits.ERROR : run.exit(), run.error());
+        }
+        if (!loss.isEmpty()) {
+            throw Exits.error(loss);
+        }
+    }
+
+    /** Gives the lock up; says why nobody knows that it was held to the end, or nothing where it was. */
+    private static String release(Claim claim, LeaseSession lease) {
+        try {
+            boolean held = !lease.expired().isDone() && claim.release(lease.ttlNanos());
+            return held ? "" : "session expired while the command ran: the lock may have had another holder";
+        } catch (RpcFailure e) {
+            return e.text();
+        }
+    }
+
+    /** Waits for the claim and gives its key; a signal meanwhile withdraws it. {@code loss} is what to say where it was lost with its lease. */
+    static RangeResponse acquire(Claim claim, LeaseSession lease, Holding holding, ByteString value, String loss)
+            throws RpcFailure, CommandFailure, InterruptedException {
+        try {
+            RangeResponse own = claim.acquire(value);
+            holding.held();
+            if (own == null || lease.expired().isDone()) {
+                throw Exits.error(loss);
+            }
+            return own;
+        } catch (InterruptedException | RpcFailure e) {
+            boolean interrupted = Thread.interrupted(); // cleared, since what follows must wait again
+            boolean signalled = interrupted || holding.signalled();
+            if (!signalled) {
+                throw e;
+            }
+            claim.release(lease.ttlNanos());
+            throw Exits.error("context canceled");
+        }
+    }
+
+    private static ChildCommand child(Invocation call, Claim claim, List<String> words) throws InterruptedException {
+        Map<String, String> environment = new HashMap<>();
+        environment.put("ETCD_LOCK_KEY", RawText.of(claim.key().toByteArray()));
+        environment.put("ETCD_LOCK_REV", Long.toString(claim.revision()));
+        environment.putAll(call.console().environment()); // inherited ones win
+        return ChildCommand.run(words, environment, call.console());
+    }
+}

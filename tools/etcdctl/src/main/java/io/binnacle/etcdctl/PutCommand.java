@@ -1,0 +1,62 @@
+package io.binnacle.etcdctl;
+
+import com.google.protobuf.ByteString;
+import io.binnacle.api.etcdserverpb.PutRequest;
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.FlagValues;
+import io.binnacle.base.command.GoNumbers;
+import io.binnacle.base.command.Invocation;
+import java.io.IOException;
+import java.util.List;
+
+/** {@code put}. */
+final class PutCommand {
+    private PutCommand() {}
+
+    static void run(Invocation call) throws CommandFailure {
+        PutRequest request = request(call);
+        long nanos = call.flags().nanos("command-timeout");
+        try (Session session = Session.open(call)) {
+            session.printer().put(session.ask(Rpc.put(), request, nanos));
+        }
+    }
+
+    /** The request of such a command line; a missing value is read from standard input. */
+    static PutRequest request(Invocation call) throws CommandFailure {
+        List<String> arguments = call.arguments();
+        FlagValues flags = call.flags();
+        if (arguments.isEmpty()) {
+            throw noValue();
+        }
+        boolean keepValue = flags.bool("ignore-value");
+        if (keepValue && arguments.size() > 1) {
+            throw Exits.badArguments("put command needs only 1 argument when 'ignore-value' is set");
+        }
+        PutRequest.Builder request = PutRequest.newBuilder().setKey(KeyRanges.bytes(arguments.getFirst())).setIgnoreValue(keepValue);
+        if (!keepValue) {
+            request.setValue(arguments.size() > 1 ? KeyRanges.bytes(arguments.get(1)) : input(call));
+        }
+        try {
+            request.setLease(GoNumbers.parseInt(flags.string("lease"), 16));
+        } catch (GoNumbers.Malformed e) {
+            throw Exits.badArguments("bad lease ID (" + e.getMessage() + "), expecting ID in Hex");
+        }
+        return request.setPrevKv(flags.bool("prev-kv")).setIgnoreLease(flags.bool("ignore-lease")).build();
+    }
+
+    private static ByteString input(Invocation call) throws CommandFailure {
+        try {
+            ByteString value = ByteString.copyFrom(call.console().in().readAllBytes()); // one end is enough, on a terminal too
+            if (value.isEmpty()) {
+                throw noValue();
+            }
+            return value;
+        } catch (IOException e) {
+            throw noValue();
+        }
+    }
+
+    private static CommandFailure noValue() {
+        return Exits.badArguments("put command needs 1 argument and input from stdin or 2 arguments");
+    }
+}

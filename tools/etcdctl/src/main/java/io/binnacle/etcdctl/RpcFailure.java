@@ -1,0 +1,88 @@
+package io.binnacle.etcdctl;
+
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.client.Code;
+import io.binnacle.client.Status;
+
+/** A call that failed, with the words that Go's client has for it. */
+final class RpcFailure extends Exception {
+    private static final long serialVersionUID = 1;
+    private final Code code;
+    private final String description;
+    private final boolean untouched;
+
+    private RpcFailure(Status status) {
+        super(status.description(), null, false, false);
+        this.code = status.code();
+        this.description = status.description();
+        this.untouched = status.untouched();
+    }
+
+    RpcFailure(Code code, String description) {
+        this(new Status(code, description));
+    }
+
+    static RpcFailure of(Status status) {
+        return new RpcFailure(status);
+    }
+
+    Code code() {
+        return code;
+    }
+
+    String description() {
+        return description;
+    }
+
+    /** Whether the server has certainly not begun with what it was asked. */
+    boolean untouched() {
+        return untouched;
+    }
+
+    /** Whether it is this refusal of a server. */
+    boolean is(String text) {
+        return description.equals(text);
+    }
+
+    /** What the user reads: a server's own words alone, the rest in gRPC's form. */
+    String text() {
+        if (code == Code.DEADLINE_EXCEEDED) {
+            return "context deadline exceeded";
+        }
+        boolean known = description.startsWith("etcdserver: ") && !description.equals("etcdserver: permission not given");
+        return known ? description : raw();
+    }
+
+    /** gRPC's form. */
+    String raw() {
+        return "rpc error: code = " + code.shown() + " desc = " + description;
+    }
+
+    /** What the user could try next where there was no connection; empty where there was one. The error line itself is etcd's. */
+    String hint() {
+        if (!description.startsWith("latest balancer error")) {
+            return "";
+        }
+        if (description.contains("tls: certificate required")) {
+            return "the member wants a certificate of its clients: name one with --cert and --key";
+        }
+        if (description.contains("use SANs instead") || description.contains("any IP SANs")) {
+            return "the member's certificate must name the host in --endpoints as a subject alternative name: make it with subjectAltName=DNS:… or IP:…";
+        }
+        if (description.contains("handshake failed")) {
+            return "check --cacert, --cert and --key, and that the certificate is for the host in --endpoints";
+        }
+        if (description.contains("no such host")) {
+            return "check the host names in --endpoints";
+        }
+        if (description.contains("server preface")) {
+            return "something else listens there: check the ports in --endpoints, and whether they want https://";
+        }
+        return "check that a member listens there, or name another with --endpoints";
+    }
+
+    /** As the end of a command. */
+    CommandFailure exit(int exit) {
+        return CommandFailure.of(exit, text());
+    }
+}

@@ -1,0 +1,132 @@
+package io.binnacle.etcdctl;
+
+import com.google.protobuf.MessageLite;
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.FlagValues;
+import io.binnacle.base.command.Invocation;
+import java.util.List;
+
+/** A command's view of the world: its settings from flags and variables, its printer, its connection. One thread. */
+final class Session implements AutoCloseable {
+    private final Invocation call;
+    private final Printer printer;
+    private final ClientConfig config;
+    private final Client client;
+
+    private Session(Invocation call, Printer printer, ClientConfig config, Client client) {
+        this.call = call;
+        this.printer = printer;
+        this.config = config;
+        this.client = client;
+    }
+
+    /** Reads the settings and connects. */
+    static Session open(Invocation call) throws CommandFailure {
+        Settings settings = Settings.of(call, true);
+        try {
+            Client client = Client.connect(settings.config(), call.console(), new JsonLog(call.err(), "etcd-client"));
+            return new Session(call, settings.printer(), settings.config(), client);
+        } catch (RpcFailure e) {
+            throw e.exit(Exits.BAD_CONNECTION);
+        }
+    }
+
+    /**
+     * Settings without a connection.
+     *
+     * @param printer how to print
+     * @param config how to connect
+     */
+    record Settings(Printer printer, ClientConfig config) {
+        /** Reads flags and variables; {@code discovery} may replace the endpoints by those of DNS. */
+        static Settings of(Invocation call, boolean discovery) throws CommandFailure {
+            JsonLog log = new JsonLog(call.err(), "");
+            Environment.apply(call, log);
+            FlagValues flags = call.flags();
+            if (flags.bool("debug")) {
+                Environment.dump(call);
+            }
+            Printer printer = Printer.of(call);
+            TlsSettings tls = tls(call);
+            tls.check(call.console());
+            List<String> found = Discovery.endpoints(call); // the domain is asked, and may be unknown, where its answer does not count
+            List<String> endpoints = discovery ? found : flags.strings("endpoints");
+            List<String> trimmed = discovery ? endpoints.stream().map(String::strip).toList() : endpoints;
+            ClientConfig config = new ClientConfig(trimmed, tls, credentials(call), flags.nanos("dial-timeout"),
+                    flags.nanos("keepalive-time"), flags.nanos("keepalive-timeout"),
+                    (int) flags.number("max-request-bytes"), (int) flags.number("max-recv-bytes"), ClientConfig::thread);
+            return new Settings(printer, config);
+        }
+
+        private static TlsSettings tls(Invocation call) throws CommandFailure {
+            FlagValues flags = call.flags();
+            for (String name : List.of("cert", "key", "cacert")) {
+                if (flags.given(name) && flags.string(name).isEmpty()) {
+                    throw Exits.badArguments("empty string is passed to --" + name + " option");
+                }
+            }
+            boolean onlySecure = !flags.bool("insecure-discovery") && !flags.string("discovery-srv").isEmpty();
+            boolean configured = !flags.string("cert").isEmpty() || !flags.string("key").isEmpty() || !flags.string("cacert").isEmpty()
+                    || !flags.bool("insecure-transport") || flags.bool("insecure-skip-tls-verify") || onlySecure;
+            return new TlsSettings(configured, flags.string("cert"), flags.string("key"), flags.string("cacert"),
+                    flags.bool("insecure-skip-tls-verify"));
+        }
+
+        private static Credentials credentials(Invocation call) {
+            FlagValues flags = call.flags();
+            if (!flags.string("auth-jwt-token").isEmpty()) {
+                return new Credentials(flags.string("auth-jwt-token"), "", "");
+            }
+            return credentials(call, flags.string("user"), flags.string("password"), "Password: ");
+        }
+
+        /** A user as {@code name[:password]}; the password is asked for where it is nowhere. */
+        static Credentials credentials(Invocation call, String user, String password, String prompt) {
+            if (user.isEmpty()) {
+                return Credentials.NOBODY;
+            }
+            if (!password.isEmpty()) {
+                return new Credentials("", user, password);
+            }
+            int colon = user.indexOf(':');
+            return colon >= 0
+                    ? new Credentials("", user.substring(0, colon), user.substring(colon + 1))
+                    : new Credentials("", user, PasswordPrompt.ask(call.console(), prompt));
+        }
+    }
+
+    Invocation call() {
+        return call;
+    }
+
+    Printer printer() {
+        return printer;
+    }
+
+    Client client() {
+        return client;
+    }
+
+    ClientConfig config() {
+        return config;
+    }
+
+    /** One call; a failure ends the command with code 1. */
+    <Q extends MessageLite, R extends MessageLite> R ask(Method<Q, R> method, Q request, long nanos) throws CommandFailure {
+        return ask(method, request, nanos, Exits.ERROR);
+    }
+
+    /** One call; a failure ends the command with this code. */
+    <Q extends MessageLite, R extends MessageLite> R ask(Method<Q, R> method, Q request, long nanos, int exit) throws CommandFailure {
+        try {
+            return client.unary(method, request, nanos);
+        } catch (RpcFailure e) {
+            throw e.exit(exit);
+        }
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+}

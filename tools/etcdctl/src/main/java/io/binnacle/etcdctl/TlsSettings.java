@@ -1,0 +1,100 @@
+package io.binnacle.etcdctl;
+
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Console;
+import io.binnacle.base.pem.CertifiedKey;
+import io.binnacle.base.pem.OwnKey;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What is said about TLS.
+ *
+ * @param configured whether anything is: then endpoints without a scheme are secured
+ * @param certificate file of the client's certificate, or empty
+ * @param key file of its key, or empty
+ * @param authority file of trusted certificates, or empty for the system's
+ * @param unchecked whether the server's certificate is taken as it is
+ */
+record TlsSettings(boolean configured, String certificate, String key, String authority, boolean unchecked) {
+    /** Checks what can be checked without a server. */
+    void check(Console console) throws CommandFailure {
+        if (certificate.isEmpty() != key.isEmpty()) {
+            throw Exits.badArguments("KeyFile and CertFile must both be present[key: " + key + ", cert: " + certificate + "]");
+        }
+        for (String file : new String[] {certificate, key, authority}) {
+            if (!file.isEmpty() && !Files.isReadable(console.file(file))) {
+                String why = Files.exists(console.file(file)) ? "permission denied" : "no such file or directory";
+                throw Exits.badArguments("open " + file + ": " + why);
+            }
+        }
+    }
+
+    /** The context of connections. */
+    SSLContext context(Console console) throws CommandFailure {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            KeyManager[] keys = certificate.isEmpty() ? null : keys(console.file(certificate), console.file(key));
+            TrustManager[] trust = null; // the system's
+            if (unchecked) {
+                trust = new TrustManager[] {new TrustEverybody()};
+            } else if (!authority.isEmpty()) {
+                trust = trusted(console.file(authority));
+            }
+            context.init(keys, trust, null);
+            return context;
+        } catch (IOException | GeneralSecurityException e) {
+            throw Exits.badArguments("tls: " + e.getMessage());
+        }
+    }
+
+    private static KeyManager[] keys(Path certificate, Path key) throws IOException, CommandFailure {
+        try {
+            return new KeyManager[] {new OwnKey(CertifiedKey.of(CertifiedKey.read(certificate), CertifiedKey.read(key)))};
+        } catch (GeneralSecurityException e) {
+            throw Exits.badArguments(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** A file without any certificate trusts nobody, and is no error. */
+    private static TrustManager[] trusted(Path file) throws IOException, GeneralSecurityException {
+        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+        store.load(null, null);
+        CertificateFactory certificates = CertificateFactory.getInstance("X.509");
+        Matcher pem = Pattern.compile("-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----").matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
+        int count = 0;
+        while (pem.find()) {
+            Certificate one = certificate(certificates, pem.group());
+            if (one != null) {
+                store.setCertificateEntry("ca" + count++, one);
+            }
+        }
+        TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        factory.init(store);
+        return factory.getTrustManagers();
+    }
+
+    /** One certificate, null where it cannot be read: then it is not trusted. */
+    private static @Nullable Certificate certificate(CertificateFactory certificates, String pem) {
+        try {
+            return certificates.generateCertificate(new ByteArrayInputStream(pem.getBytes(StandardCharsets.ISO_8859_1)));
+        } catch (CertificateException e) {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package io.binnacle.etcdctl;
+
+import io.binnacle.api.etcdserverpb.ResponseHeader;
+import io.binnacle.api.etcdserverpb.WatchResponse;
+import io.binnacle.api.mvccpb.Event;
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.GoQuote;
+import io.binnacle.base.command.Invocation;
+import io.binnacle.base.command.Output;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Prints what a watch delivers, and runs the child command for each event. */
+final class WatchPrinter {
+    private static final String COMPACTED = "etcdserver: mvcc: required revision has been compacted";
+
+    private static final WatchResponse REFUSED =
+            WatchResponse.newBuilder().setHeader(ResponseHeader.getDefaultInstance()).setCanceled(true).build();
+
+    private final Invocation call;
+    private final Printer printer;
+    private final List<String> child;
+
+    WatchPrinter(Invocation call, Printer printer, List<String> child) {
+        this.call = call;
+        this.printer = printer;
+        this.child = List.copyOf(child);
+    }
+
+    /** Prints one reply; watches that share the output take turns. */
+    void print(WatchResponse reply) throws CommandFailure, InterruptedException {
+        synchronized (printer) {
+            boolean refused = reply.getCanceled() && reply.getCompactRevision() == 0;
+            if (reply.getCanceled()) {
+                call.err().line("watch was canceled (" + (refused ? reason(reply) : COMPACTED) + ")").flush();
+            } else if (reply.getEventsCount() == 0) {
+                call.out().line("progress notify: " + reply.getHeader().getRevision());
+            }
+            // A watch that was never made has no header: Go's client makes up that reply.
+            form(refused ? REFUSED : reply);
+            call.out().flush();
+            for (Event event : child.isEmpty() ? List.<Event>of() : reply.getEventsList()) {
+                run(event, reply.getHeader().getRevision());
+            }
+        }
+    }
+
+    private static String reason(WatchResponse reply) {
+        String reason = reply.getCancelReason();
+        return reason.isEmpty() ? "etcdserver: mvcc: required revision is a future revision" : reason;
+    }
+
+    private void form(WatchResponse reply) throws CommandFailure {
+        switch (printer.form()) {
+            case SIMPLE -> reply.getEventsList().forEach(this::simple);
+            case FIELDS -> {
+                printer.header(reply.getHeader());
+                for (Event event : reply.getEventsList()) {
+                    printer.field("Type", event.getType());
+                    if (event.hasPrevKv()) {
+                        printer.pair("Prev", event.getPrevKv());
+                    }
+                    printer.pair("", event.getKv());
+                }
+            }
+            case JSON -> json(reply);
+            case PROTOBUF -> printer.protobuf(reply.toBuilder().clearWatchId().clearCancelReason().clearFragment().build());
+            case TABLE -> throw printer.unsupported();
+        }
+    }
+
+    private void simple(Event event) {
+        call.out().line(event.getType().name());
+        if (event.hasPrevKv()) {
+            printer.simplePair(event.getPrevKv());
+        }
+        printer.simplePair(event.getKv());
+    }
+
+    private void json(WatchResponse reply) {
+        Output out = printer.out();
+        out.print("{\"Header\":" + JsonForm.of(reply.getHeader()) + ",\"Events\":" + (reply.getEventsCount() == 0 ? "null" : ""));
+        String before = "[";
+        for (Event event : reply.getEventsList()) {
+            out.print(before);
+            JsonForm.print(event, out);
+            before = ",";
+        }
+        out.line((reply.getEventsCount() == 0 ? "" : "]") + ",\"CompactRevision\":" + reply.getCompactRevision()
+                + ",\"Canceled\":" + reply.getCanceled() + ",\"Created\":" + reply.getCreated() + ",\"CancelReason\":\"\"}");
+    }
+
+    private void run(Event event, long revision) throws CommandFailure, InterruptedException {
+        Map<String, String> environment = new HashMap<>(call.console().environment());
+        environment.put("ETCD_WATCH_REVISION", Long.toString(revision));
+        environment.put("ETCD_WATCH_EVENT_TYPE", "\"" + event.getType() + "\"");
+        environment.put("ETCD_WATCH_KEY", GoQuote.quote(event.getKv().getKey().toByteArray()));
+        environment.put("ETCD_WATCH_VALUE", GoQuote.quote(event.getKv().getValue().toByteArray()));
+        ChildCommand run = ChildCommand.run(child, environment, call.console());
+        if (run.exit() != 0) {
+            String words = String.join(" ", child.stream().map(GoQuote::quote).toList());
+            call.err().line("command [" + words + "] error (" + run.error() + ")");
+            throw CommandFailure.silent(Exits.ERROR);
+        }
+    }
+}

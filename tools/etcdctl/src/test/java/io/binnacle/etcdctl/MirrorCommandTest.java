@@ -1,0 +1,139 @@
+package io.binnacle.etcdctl;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.binnacle.api.etcdserverpb.PutRequest;
+import io.binnacle.api.etcdserverpb.PutResponse;
+import io.binnacle.api.etcdserverpb.RangeRequest;
+import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.api.etcdserverpb.ResponseHeader;
+import io.binnacle.api.etcdserverpb.TxnRequest;
+import io.binnacle.api.etcdserverpb.TxnResponse;
+import io.binnacle.api.etcdserverpb.WatchResponse;
+import io.binnacle.api.mvccpb.Event;
+import io.binnacle.api.mvccpb.KeyValue;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.command.Console;
+import io.binnacle.base.command.Output;
+import io.binnacle.rpc.Call;
+import io.binnacle.rpc.CallKind;
+import io.binnacle.rpc.Code;
+import io.binnacle.rpc.RpcMethod;
+import io.binnacle.rpc.Status;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** {@code make-mirror} between clusters that take requests and replies of different sizes. */
+class MirrorCommandTest {
+    private static final int KEYS = 20;
+    private static final int VALUE_BYTES = 30_000;
+    private static final ResponseHeader HEADER = ResponseHeader.newBuilder().setRevision(21).build();
+
+    private final List<String> mirrored = Collections.synchronizedList(new ArrayList<>());
+    private final ByteArrayOutputStream said = new ByteArrayOutputStream();
+
+    private static KeyValue pair(int number) {
+        return KeyValue.newBuilder().setKey(key(number)).setValue(ByteString.copyFrom(new byte[VALUE_BYTES])).setModRevision(22).build();
+    }
+
+    private static ByteString key(int number) {
+        return ByteString.copyFromUtf8("k" + (char) ('a' + number));
+    }
+
+    /** Has all keys, then changes them all in one transaction, and has compacted what follows. */
+    private static List<RpcMethod> source() {
+        return List.of(
+                ScriptedMember.method("KV", "Range", CallKind.UNARY, (call, message) -> {
+                    RangeRequest request = RangeRequest.parseFrom(message.toByteArray());
+                    RangeResponse.Builder reply = RangeResponse.newBuilder().setHeader(HEADER);
+                    for (int number = 0; number < KEYS && request.getLimit() > 0; number++) {
+                        if (ByteString.unsignedLexicographicalComparator().compare(key(number), request.getKey()) < 0) continue;
+                        if (reply.getKvsCount() < request.getLimit()) reply.addKvs(pair(number));
+                        else reply.setMore(true);
+                    }
+                    call.reply(Bytes.of(reply.build().toByteArray()));
+                }),
+                ScriptedMember.method("Watch", "Watch", CallKind.BIDI, (call, _) -> {
+                    WatchResponse.Builder events = WatchResponse.newBuilder().setHeader(HEADER);
+                    for (int number = 0; number < KEYS; number++) events.addEvents(Event.newBuilder().setKv(pair(number)));
+                    call.send(Bytes.of(WatchResponse.newBuilder().setHeader(HEADER).setCreated(true).build().toByteArray()));
+                    call.send(Bytes.of(events.build().toByteArray()));
+                    call.send(Bytes.of(WatchResponse.newBuilder().setHeader(HEADER).setCanceled(true).setCompactRevision(30).build().toByteArray()));
+                }));
+    }
+
+    /** Takes requests of so many bytes, and transactions of so many changes. */
+    private List<RpcMethod> target(int bytesMax, int opsMax) {
+        return List.of(
+                ScriptedMember.method("KV", "Put", CallKind.UNARY, (call, message) -> {
+                    if (refused(call, message.length() > bytesMax, "etcdserver: request is too large")) return;
+                    mirrored.add("put " + PutRequest.parseFrom(message.toByteArray()).getKey().toStringUtf8());
+                    call.reply(Bytes.of(PutResponse.getDefaultInstance().toByteArray()));
+                }),
+                ScriptedMember.method("KV", "Txn", CallKind.UNARY, (call, message) -> {
+                    TxnRequest request = TxnRequest.parseFrom(message.toByteArray());
+                    if (refused(call, request.getSuccessCount() > opsMax, "etcdserver: too many operations in txn request")
+                            || refused(call, message.length() > bytesMax, "etcdserver: request is too large")) return;
+                    request.getSuccessList().forEach(op -> mirrored.add("txn " + op.getRequestPut().getKey().toStringUtf8()));
+                    call.reply(Bytes.of(TxnResponse.getDefaultInstance().toByteArray()));
+                }));
+    }
+
+    private static boolean refused(Call call, boolean yes, String why) {
+        if (yes) call.finish(new Status(Code.INVALID_ARGUMENT, why));
+        return yes;
+    }
+
+    private int mirror(int bytesMax, int opsMax, String... flags) throws Exception {
+        try (ScriptedMember from = new ScriptedMember(source()); ScriptedMember to = new ScriptedMember(target(bytesMax, opsMax))) {
+            List<String> line = new ArrayList<>(List.of("make-mirror", "--endpoints=" + from.address(), "--dest-insecure-transport", to.address()));
+            line.addAll(Arrays.asList(flags));
+            Output output = new Output(said);
+            int exit = Etcdctl.run(line, new Console(Map.of(), Path.of(""), InputStream.nullInputStream(), output, output, false));
+            output.flush();
+            return exit;
+        }
+    }
+
+    private static List<String> all(String how) throws IOException {
+        List<String> all = new ArrayList<>();
+        for (int number = 0; number < KEYS; number++) all.add(how + " " + key(number).toStringUtf8());
+        return all;
+    }
+
+    @Test
+    void pagesAndTransactionsGetAsSmallAsBothSidesWantThem() throws Exception {
+        mirror(4 * VALUE_BYTES, 7, "--max-recv-bytes=" + 25 * VALUE_BYTES, "--max-request-bytes=" + 20 * VALUE_BYTES);
+
+        List<String> expected = all("put");
+        expected.addAll(all("txn"));
+        assertThat(mirrored).isEqualTo(expected);
+        assertThat(said.toString(StandardCharsets.UTF_8)).endsWith("Error: etcdserver: mvcc: required revision has been compacted\n");
+    }
+
+    @Test
+    void aPageThatIsLongerThanWhatMayBeReceivedIsAskedForInParts() throws Exception {
+        mirror(2 * VALUE_BYTES, 128, "--max-recv-bytes=" + 3 * VALUE_BYTES, "--max-request-bytes=" + 2 * VALUE_BYTES);
+
+        assertThat(mirrored).startsWith(all("put").toArray(String[]::new));
+    }
+
+    @Test
+    void aKeyThatIsTooLargeForTheDestinationIsNamed() throws Exception {
+        assertThat(mirror(VALUE_BYTES, 128)).isEqualTo(1);
+
+        assertThat(mirrored).isEmpty();
+        assertThat(said.toString(StandardCharsets.UTF_8)).contains("bytes of \"ka\": raise its --max-request-bytes")
+                .endsWith("Error: etcdserver: request is too large\n");
+    }
+}

@@ -1,0 +1,83 @@
+package io.binnacle.etcdctl;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.base.command.Console;
+import io.binnacle.base.command.Output;
+import io.binnacle.rpc.Call;
+import io.binnacle.rpc.CallKind;
+import io.binnacle.rpc.CallReceiver;
+import io.binnacle.rpc.RpcMethod;
+import io.binnacle.rpc.Status;
+import io.binnacle.rpc.netty.RpcLoops;
+import io.binnacle.rpc.netty.RpcServer;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+
+/** A member that says what a test wants, and the client that talks to it. */
+final class ScriptedMember implements AutoCloseable {
+
+    private final ConcurrentLinkedQueue<Throwable> failures = new ConcurrentLinkedQueue<>();
+    private final RpcLoops loops = RpcLoops.start(1, "member", failures::add);
+    private final RpcServer server;
+    final Client client;
+
+    /** What a message is answered with. */
+    interface Answer {
+        void to(Call call, Bytes message) throws IOException;
+    }
+
+    ScriptedMember(List<RpcMethod> methods) throws Exception {
+        this(methods, Credentials.NOBODY);
+    }
+
+    ScriptedMember(List<RpcMethod> methods, Credentials who) throws Exception {
+        server = RpcServer.builder(loops).methods(methods).bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
+        server.serve();
+        Output err = new Output(new ByteArrayOutputStream());
+        ClientConfig config = new ClientConfig(List.of("127.0.0.1:" + server.port()), new TlsSettings(false, "", "", "", false), who,
+                TimeUnit.SECONDS.toNanos(2), TimeUnit.SECONDS.toNanos(2), TimeUnit.SECONDS.toNanos(6), 0, 0, ClientConfig::thread);
+        Console console = new Console(Map.of(), Path.of(""), new ByteArrayInputStream(new byte[0]), err, err, false);
+        client = Client.connect(config, console, new JsonLog(err, "etcd-client"));
+    }
+
+    String address() {
+        return "127.0.0.1:" + server.port();
+    }
+
+    static RpcMethod method(String service, String method, CallKind kind, Answer answer) {
+        return new RpcMethod("etcdserverpb." + service, method, kind, call -> {
+            if (kind != CallKind.UNARY) call.request(1);
+            return new CallReceiver() {
+                @Override
+                public void message(Bytes message) {
+                    try {
+                        answer.to(call, message);
+                    } catch (IOException malformed) {
+                        throw new AssertionError(malformed);
+                    }
+                }
+
+                @Override
+                public void cancelled(Status why) {}
+            };
+        });
+    }
+
+    @Override
+    public void close() {
+        client.close();
+        server.close();
+        loops.close();
+        assertThat(failures).isEmpty();
+    }
+}

@@ -1,0 +1,161 @@
+package io.binnacle.etcdctl;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.api.etcdserverpb.RangeRequest;
+import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.command.Console;
+import io.binnacle.base.command.Output;
+import io.binnacle.rpc.CallKind;
+import io.binnacle.rpc.CertificateMaker;
+import io.binnacle.rpc.CertificateMaker.Made;
+import io.binnacle.rpc.CertificateMaker.Subject;
+import io.binnacle.rpc.Metadata;
+import io.binnacle.rpc.TlsSettings;
+import io.binnacle.rpc.netty.RpcLoops;
+import io.binnacle.rpc.netty.RpcServer;
+import io.binnacle.rpc.netty.TlsEncryption;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Whom the certificate of a member is good for, and what is said of one that is not: as by etcd's own tool. */
+@Timeout(60)
+class ServerNameTest {
+    private static final String REFUSED = "latest balancer error: connection error: desc = \"transport: authentication handshake failed: "
+            + "tls: failed to verify certificate: x509: ";
+
+    private final Path folder;
+    private final RpcLoops loops = RpcLoops.start(1, "member", failure -> { throw new AssertionError(failure); });
+    private final Made authority;
+
+    ServerNameTest(@TempDir Path folder) throws Exception {
+        this.folder = folder;
+        this.authority = make(new Subject("", "authority", List.of(), true, List.of()), null, Duration.ofHours(1));
+    }
+
+    @BeforeEach
+    void trust() throws Exception {
+        Files.writeString(folder.resolve("ca.crt"), authority.certificatePem());
+    }
+
+    @AfterEach
+    void stop() {
+        loops.close();
+    }
+
+    private Console console() {
+        Output nowhere = new Output(OutputStream.nullOutputStream());
+        return new Console(Map.of(), folder, InputStream.nullInputStream(), nowhere, nowhere, false);
+    }
+
+    private static Made make(Subject subject, @Nullable Made issuer, Duration left) throws GeneralSecurityException {
+        Instant now = Instant.now();
+        return CertificateMaker.make(subject, "secp256r1", now.minus(Duration.ofHours(2)), now.plus(left), issuer, new SecureRandom());
+    }
+
+    /** What comes of a call to a member with a certificate of these names. */
+    private String call(String host, String commonName, String... names) throws Exception {
+        return call(host, 1, make(new Subject("", commonName, List.of(names), false, List.of(Subject.SERVER)), authority, Duration.ofHours(1)));
+    }
+
+    /** What comes of each of so many calls; if they are several, to a member that wants to see a certificate. */
+    private String call(String host, int runs, Made own) throws Exception {
+        Path certificate = Files.writeString(folder.resolve("server.crt"), own.certificatePem());
+        Path key = Files.writeString(folder.resolve("server.key"), own.keyPem());
+        TlsSettings tls = new TlsSettings(certificate, key, runs > 1, List.of(authority.certificate()), null, List.of(), List.of(), false,
+                List.of(), List.of("TLSv1.2", "TLSv1.3"), List.of("h2"), false);
+        Console console = console();
+        try (RpcServer server = RpcServer.builder(loops)
+                .methods(List.of(ScriptedMember.method("KV", "Range", CallKind.UNARY,
+                        (call, _) -> call.reply(Bytes.of(RangeResponse.getDefaultInstance().toByteArray())))))
+                .encryption(new TlsEncryption(tls, Thread::startVirtualThread, (_, _, _, _) -> {}))
+                .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))) {
+            server.serve();
+            ClientConfig config = new ClientConfig(List.of("https://" + host + ":" + server.port()),
+                    new io.binnacle.etcdctl.TlsSettings(true, "", "", "ca.crt", false), Credentials.NOBODY, 0, 0, 0, 0, 0, ClientConfig::thread);
+            String first = outcome(config, console);
+            for (int run = 1; run < runs; run++) assertThat(outcome(config, console)).isEqualTo(first);
+            return first;
+        }
+    }
+
+    private static String outcome(ClientConfig config, Console console) throws Exception {
+        try (Client client = Client.connect(config, console, new JsonLog(console.err(), "etcd-client"))) {
+            while (true) {
+                try {
+                    client.unary(Rpc.range(), RangeRequest.getDefaultInstance(), TimeUnit.MILLISECONDS.toNanos(100));
+                    return "served";
+                } catch (RpcFailure refused) {
+                    if (refused.description().startsWith("latest")) return refused.description(); // else there was no outcome yet
+                }
+            }
+        }
+    }
+
+    @Test
+    void aCommonNameIsNoName() throws Exception {
+        assertThat(call("localhost", "localhost")).isEqualTo(REFUSED + "certificate relies on legacy Common Name field, use SANs instead\"");
+        assertThat(call("localhost", "localhost", "127.0.0.1"))
+                .isEqualTo(REFUSED + "certificate is not valid for any names, but wanted to match localhost\"");
+    }
+
+    @Test
+    void anAddressIsAnAddressOnly() throws Exception {
+        assertThat(call("127.0.0.1", "member", "127.0.0.1")).isEqualTo("served");
+        assertThat(call("127.0.0.1", "127.0.0.1", "localhost"))
+                .isEqualTo(REFUSED + "cannot validate certificate for 127.0.0.1 because it doesn't contain any IP SANs\"");
+    }
+
+    @Test
+    void whatElseIsWrongIsSaidInTheSameWords() throws Exception {
+        Subject subject = new Subject("", "member", List.of("localhost"), false, List.of(Subject.SERVER));
+
+        assertThat(call("localhost", 1, make(subject, null, Duration.ofHours(1)))).isEqualTo(REFUSED + "certificate signed by unknown authority\"");
+        assertThat(call("localhost", 1, make(subject, authority, Duration.ofHours(-1))))
+                .startsWith(REFUSED + "certificate has expired or is not yet valid: ");
+    }
+
+    @Test
+    void aForgottenCertificateIsAskedForEachTime() throws Exception {
+        Made own = make(new Subject("", "member", List.of("localhost"), false, List.of(Subject.SERVER)), authority, Duration.ofHours(1));
+
+        assertThat(call("localhost", 10, own)).contains("remote error: tls: certificate required");
+    }
+
+    @Test
+    void theMemoryOfAMemberIsAskedForWithTheSameCertificates() throws Exception {
+        Made own = make(new Subject("", "member", List.of("localhost"), false, List.of(Subject.SERVER, Subject.CLIENT)), authority, Duration.ofHours(1));
+        Path certificate = Files.writeString(folder.resolve("server.crt"), own.certificatePem());
+        Path key = Files.writeString(folder.resolve("server.key"), own.keyPem());
+        TlsSettings tls = new TlsSettings(certificate, key, true, List.of(authority.certificate()), null, List.of(), List.of(), false,
+                List.of(), List.of("TLSv1.3"), List.of("h2", "http/1.1"), false);
+        try (RpcServer server = RpcServer.builder(loops)
+                .http(exchange -> exchange.respond(200, Metadata.EMPTY, Bytes.utf8("a 1\nprocess_resident_memory_bytes 1.5e+06\n")))
+                .encryption(new TlsEncryption(tls, Thread::startVirtualThread, (_, _, _, _) -> {}))
+                .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))) {
+            server.serve();
+            io.binnacle.etcdctl.TlsSettings shown = new io.binnacle.etcdctl.TlsSettings(true, "server.crt", "server.key", "ca.crt", false);
+            ClientConfig config = new ClientConfig(List.of("localhost:" + server.port()), shown, Credentials.NOBODY, 0, 0, 0, 0, 0, ClientConfig::thread);
+
+            assertThat(CheckDatascale.resident(console(), config)).isEqualTo(1.5e6);
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package io.binnacle.etcdutl;
+
+import io.binnacle.backend.Bucket;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Invocation;
+import io.binnacle.bolt.BoltException;
+import io.binnacle.bolt.BoltFile;
+import io.binnacle.bolt.BoltOptions;
+import io.binnacle.io.Disk;
+import io.binnacle.io.SystemDisk;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Opening of a database file that no process holds, with etcd's words for what can be wrong. */
+final class Database {
+    private static final long LOCK_POLL_MILLIS = 50;
+    private static final int CRASH_EXIT = 2;
+
+    private Database() {}
+
+    /** The file of a name, which must exist. */
+    static Path existing(Invocation call, String name) throws CommandFailure {
+        Path path = call.console().file(name);
+        if (!Files.exists(path)) {
+            throw CommandFailure.of(1, "stat " + name + ": no such file or directory");
+        }
+        return path;
+    }
+
+    /**
+     * Opens it and waits for its lock as long as {@code --timeout} says; 0 is without end.
+     *
+     * @throws BoltException if a page that opening reads breaks the format
+     */
+    static BoltFile open(Invocation call, Path path, String name, boolean readOnly, UtlLog log) throws CommandFailure, InterruptedException {
+        return open(new SystemDisk(), call, path, name, readOnly, log);
+    }
+
+    /** The same on a disk of one's own. */
+    static BoltFile open(Disk disk, Invocation call, Path path, String name, boolean readOnly, UtlLog log)
+            throws CommandFailure, InterruptedException {
+        long nanos = call.flags().nanos("timeout");
+        long end = System.nanoTime() + nanos;
+        while (true) {
+            try {
+                return BoltFile.open(disk, path, BoltOptions.defaults().withReadOnly(readOnly));
+            } catch (BoltException e) {
+                switch (e.kind()) {
+                    case LOCKED -> {
+                        if (nanos > 0 && System.nanoTime() > end) {
+                            throw locked(call, name, log);
+                        }
+                    }
+                    case INVALID_DATABASE, CHECKSUM_ERROR, VERSION_MISMATCH -> throw CommandFailure.of(1, String.valueOf(e.getMessage()));
+                    case CORRUPT_PAGE -> throw e;
+                    case TRUNCATED, DISK_FAILED, CLOSED -> throw CommandFailure.of(1, name + ": " + e.getMessage());
+                }
+            }
+            Thread.sleep(LOCK_POLL_MILLIS);
+        }
+    }
+
+    private static CommandFailure locked(Invocation call, String name, UtlLog log) {
+        log.line("panic", "failed to open database", "path", name, "error", "timeout");
+        call.err().line("panic: failed to open database").line("").line(name + " is held by a running member: stop it first");
+        return CommandFailure.silent(CRASH_EXIT);
+    }
+
+    /** A page that breaks the format: the place is named, the exit code is that of etcd's crash. */
+    static CommandFailure damaged(Invocation call, BoltException e) {
+        call.err().line("panic: " + e.getMessage());
+        return CommandFailure.silent(CRASH_EXIT);
+    }
+
+    /** Creates a bucket of the store, if it is absent, and puts a pair. */
+    static void put(io.binnacle.bolt.BoltWriter writer, Bucket bucket, Bytes key, Bytes value) {
+        writer.createBucket(bucket.bucketName());
+        writer.put(bucket.bucketName(), key, value);
+    }
+}

@@ -1,0 +1,69 @@
+package io.binnacle.etcdutl;
+
+import io.binnacle.backend.BackendConfig;
+import io.binnacle.backend.BoltBackend;
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Invocation;
+import io.binnacle.base.command.Output;
+import io.binnacle.base.command.TextTable;
+import io.binnacle.bolt.BoltException;
+import io.binnacle.io.SystemClock;
+import io.binnacle.io.SystemDisk;
+import io.binnacle.mvcc.HashAnswer;
+import io.binnacle.mvcc.KvRefusal;
+import io.binnacle.mvcc.MvccConfig;
+import io.binnacle.mvcc.MvccStore;
+import io.binnacle.mvcc.MvccView;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** {@code hashkv}: the hash that all members of a cluster agree on, from a file. */
+final class HashKv {
+    private HashKv() {}
+
+    static void run(Invocation call) throws CommandFailure, InterruptedException {
+        OutputFormat format = OutputFormat.of(call);
+        String name = call.arguments().getFirst();
+        Path path = Database.existing(call, name);
+        // The store's own opening waits for the lock without end; this one does not.
+        try (var _ = Database.open(call, path, name, false, new UtlLog(new Output(java.io.OutputStream.nullOutputStream()), ""))) {
+            call.err().flush();
+        } catch (BoltException e) {
+            throw Database.damaged(call, e);
+        }
+        HashAnswer answer = hash(path, name, call.flags().number("rev"));
+        switch (answer) {
+            case HashAnswer.Refused(KvRefusal why) -> throw CommandFailure.of(1, why == KvRefusal.COMPACTED
+                    ? "mvcc: required revision has been compacted" : "mvcc: required revision is a future revision");
+            case HashAnswer.Hash hash -> print(call.out(), format, hash);
+        }
+    }
+
+    private static HashAnswer hash(Path path, String name, long revision) throws CommandFailure, InterruptedException {
+        BackendConfig config = BackendConfig.defaults(() -> {}, () -> {}, _ -> {}); // nothing is written, so nobody need be woken
+        try (BoltBackend backend = BoltBackend.open(new SystemDisk(), path, config, new SystemClock(), () -> {})) {
+            MvccStore store = MvccStore.restore(backend, MvccConfig.DEFAULT, (_, _) -> {});
+            MvccView view = store.view();
+            try {
+                return store.hash(view, revision);
+            } finally {
+                view.release();
+            }
+        } catch (IOException | BoltException e) {
+            throw CommandFailure.of(1, name + ": " + e.getMessage());
+        }
+    }
+
+    private static void print(Output out, OutputFormat format, HashAnswer.Hash hash) throws CommandFailure {
+        String sum = Integer.toUnsignedString(hash.hash());
+        String at = Long.toString(hash.hashRevision());
+        String compacted = Long.toString(hash.compactRevision());
+        switch (format) {
+            case SIMPLE -> out.line(sum + ", " + at + ", " + compacted);
+            case JSON -> out.line("{\"hash\":" + sum + ",\"hashRevision\":" + at + ",\"compactRevision\":" + compacted + "}");
+            case FIELDS -> out.line("\"Hash\" : " + sum).line("\"Hash revision\" : " + at).line("\"Compact revision\" : " + compacted);
+            case TABLE -> out.print(new TextTable("hash", "hash revision", "compact revision").row(sum, at, compacted).text());
+            case PROTOBUF -> throw OutputFormat.noProtobuf();
+        }
+    }
+}

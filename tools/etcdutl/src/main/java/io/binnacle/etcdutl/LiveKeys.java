@@ -1,0 +1,79 @@
+package io.binnacle.etcdutl;
+
+import io.binnacle.base.Bytes;
+import java.nio.ByteBuffer;
+import java.security.DigestException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+
+/**
+ * Counts which keys there are after all their changes. Of each key it keeps 128 bits of its SHA-256, a fraction of what the key itself would
+ * take; that two have the same ones does not happen. One thread.
+ */
+final class LiveKeys {
+    private static final int SUM_BYTES = 32;
+
+    private final MessageDigest digest;
+    private final byte[] sum = new byte[SUM_BYTES];
+    private final ByteBuffer numbers = ByteBuffer.wrap(sum);
+    /** Pairs: half a sum, and the other half whose lowest bit says whether the key is there. Zeros are an empty place. */
+    private long[] table = new long[1 << 12];
+    private int known;
+    private int live;
+
+    LiveKeys() {
+        try {
+            digest = MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+
+    /** A key was written, or deleted. */
+    void change(Bytes key, boolean there) {
+        digest.update(key.array(), key.offset(), key.length());
+        try {
+            digest.digest(sum, 0, SUM_BYTES);
+        } catch (DigestException e) {
+            throw new IllegalStateException("there is room for it", e);
+        }
+        long first = numbers.getLong(0) | 1; // never an empty place
+        long second = numbers.getLong(8) & ~1L;
+        int at = place(table, first, second);
+        if (table[at] == 0) {
+            known++;
+            table[at] = first;
+            table[at + 1] = second;
+        }
+        live += (there ? 1 : 0) - (int) (table[at + 1] & 1);
+        table[at + 1] = second | (there ? 1 : 0);
+        if (known > table.length / 3) { // two thirds of the places
+            grow();
+        }
+    }
+
+    private static int place(long[] table, long first, long second) {
+        int at = (int) (second >>> 1) & (table.length - 2);
+        while (table[at] != 0 && (table[at] != first || (table[at + 1] & ~1L) != second)) {
+            at = (at + 2) & (table.length - 2);
+        }
+        return at;
+    }
+
+    private void grow() {
+        long[] larger = new long[Math.multiplyExact(table.length, 2)];
+        for (int from = 0; from < table.length; from += 2) {
+            if (table[from] != 0) {
+                int at = place(larger, table[from], table[from + 1] & ~1L);
+                larger[at] = table[from];
+                larger[at + 1] = table[from + 1];
+            }
+        }
+        table = larger;
+    }
+
+    /** How many are there. */
+    int count() {
+        return live;
+    }
+}

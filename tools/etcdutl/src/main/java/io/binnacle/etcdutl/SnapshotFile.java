@@ -1,0 +1,132 @@
+package io.binnacle.etcdutl;
+
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Invocation;
+import io.binnacle.base.command.ProgressBar;
+import io.binnacle.io.Disk;
+import io.binnacle.io.DiskFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import java.util.StringJoiner;
+
+/** A file made by {@code snapshot save}: a database, and behind it the SHA-256 of it; or a plain database without that. */
+final class SnapshotFile implements AutoCloseable {
+    private static final int SUM_BYTES = 32;
+    /** Databases are made of pages, so only a sum leaves this remainder. */
+    private static final int BLOCK_BYTES = 512;
+    private static final int COPY_BYTES = 1 << 20;
+
+    private final FileChannel file;
+    private final String name;
+    private final long bytes;
+
+    private SnapshotFile(FileChannel file, String name, long bytes) {
+        this.file = file;
+        this.name = name;
+        this.bytes = bytes;
+    }
+
+    static SnapshotFile open(Invocation call, String name) throws CommandFailure, IOException {
+        Path path = call.console().file(name);
+        FileChannel file;
+        try {
+            file = FileChannel.open(path);
+        } catch (NoSuchFileException e) {
+            throw CommandFailure.of(1, "open " + name + ": no such file or directory");
+        }
+        return new SnapshotFile(file, name, file.size());
+    }
+
+    private boolean hasSum() {
+        return bytes % BLOCK_BYTES == SUM_BYTES;
+    }
+
+    /** How many bytes the database has. */
+    long contentBytes() {
+        return hasSum() ? bytes - SUM_BYTES : bytes;
+    }
+
+    /** Refuses what cannot be a snapshot, before anything is made. */
+    void check(boolean skipSum) throws CommandFailure {
+        if (bytes < SUM_BYTES) {
+            throw CommandFailure.of(1, "seek " + name + ": invalid argument");
+        }
+        if (!hasSum() && !skipSum) {
+            throw CommandFailure.of(1, "snapshot missing hash but --skip-hash-check=false");
+        }
+    }
+
+    /** Copies the database and compares its sum, in pieces of bounded size; the copy is durable then. */
+    void copyTo(Disk disk, Path target, boolean skipSum, ProgressBar progress) throws IOException, CommandFailure {
+        boolean compared = hasSum() && !skipSum;
+        MessageDigest digest = sha256();
+        try (DiskFile copy = disk.open(target, Disk.Open.CREATE_NEW);
+                EarlySync early = new EarlySync(disk.open(target, Disk.Open.WRITE));
+                Beside sums = new Beside("sum")) {
+            ByteBuffer piece = ByteBuffer.allocate(COPY_BYTES);
+            ByteBuffer summed = ByteBuffer.allocate(COPY_BYTES);
+            long content = contentBytes();
+            for (long at = 0; at < content; ) {
+                piece.clear().limit((int) Math.min(COPY_BYTES, content - at));
+                int read = file.read(piece, at);
+                if (read < 0) {
+                    throw new IOException(name + " became shorter while it was read");
+                }
+                piece.flip();
+                if (compared) {
+                    ByteBuffer bytes = piece.duplicate();
+                    sums.begin(() -> digest.update(bytes)); // and the other buffer is free again
+                }
+                copy.write(at, piece);
+                at += read;
+                progress.add(read);
+                early.grown(at);
+                ByteBuffer next = summed;
+                summed = piece;
+                piece = next;
+            }
+            if (compared) {
+                sums.await();
+                compare(digest.digest());
+            }
+            copy.sync();
+        }
+    }
+
+    private void compare(byte[] got) throws IOException, CommandFailure {
+        ByteBuffer sum = ByteBuffer.allocate(SUM_BYTES);
+        for (int read = 0; sum.hasRemaining() && read >= 0; ) { // a read may give less than asked for
+            read = file.read(sum, contentBytes() + sum.position());
+        }
+        if (!Arrays.equals(sum.array(), got)) {
+            throw CommandFailure.of(1, "expected sha256 " + decimals(sum.array()) + ", got " + decimals(got));
+        }
+    }
+
+    private static String decimals(byte[] sum) {
+        StringJoiner text = new StringJoiner(" ", "[", "]");
+        for (byte b : sum) {
+            text.add(Integer.toString(b & 0xff));
+        }
+        return text.toString();
+    }
+
+    private static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        file.close();
+    }
+}

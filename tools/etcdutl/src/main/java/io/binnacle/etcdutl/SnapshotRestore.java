@@ -1,0 +1,168 @@
+package io.binnacle.etcdutl;
+
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.FlagValues;
+import io.binnacle.base.command.GoQuote;
+import io.binnacle.base.command.Invocation;
+import io.binnacle.base.command.ProgressBar;
+import io.binnacle.bolt.BoltException;
+import io.binnacle.io.SystemDisk;
+import io.binnacle.wal.WalException;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** {@code snapshot restore}: makes the directory of a new member out of a snapshot. What fails leaves nothing behind. */
+final class SnapshotRestore {
+    private static final int BAD_ARGUMENTS = 128;
+
+    private final Invocation call;
+    private final FlagValues flags;
+    private final UtlLog log;
+    private final List<Path> made = new ArrayList<>();
+
+    private SnapshotRestore(Invocation call) {
+        this.call = call;
+        this.flags = call.flags();
+        this.log = new UtlLog(call.err(), "etcdutl/snapshot");
+    }
+
+    static void run(Invocation call) throws CommandFailure, InterruptedException {
+        new SnapshotRestore(call).run();
+    }
+
+    private void run() throws CommandFailure, InterruptedException {
+        if (call.arguments().size() != 1) {
+            throw CommandFailure.of(BAD_ARGUMENTS, "snapshot restore requires exactly one argument");
+        }
+        OutputFormat.of(call);
+        long bump = flags.number("bump-revision");
+        if (bump != 0 != flags.bool("mark-compacted")) {
+            throw CommandFailure.of(BAD_ARGUMENTS, "--mark-compacted required if --revision-bump > 0");
+        }
+        String name = flags.string("name");
+        InitialCluster cluster = InitialCluster.of(
+                flags.string("initial-cluster"), flags.string("initial-cluster-token"), name, flags.string("initial-advertise-peer-urls"));
+        String dataDir = flags.string("data-dir").isEmpty() ? name + ".etcd" : flags.string("data-dir");
+        String walDir = flags.string("wal-dir").isEmpty() ? joined(dataDir, "member/wal") : flags.string("wal-dir");
+        checkAbsent(dataDir, walDir);
+        String source = call.arguments().getFirst();
+        Object[] fields = {"path", source, "wal-dir", walDir, "data-dir", dataDir, "snap-dir", joined(dataDir, "member/snap"),
+            "initial-memory-map-size", Long.toUnsignedString(flags.number("initial-memory-map-size")).transform(RawNumber::new)};
+        log.info("restoring snapshot", fields);
+        boolean done = false;
+        try {
+            restore(source, dataDir, walDir, cluster, bump);
+            done = true;
+        } catch (FileSystemException e) {
+            throw CommandFailure.of(1, e.getFile() + ": " + e.getReason());
+        } catch (IOException | BoltException | WalFailure e) {
+            throw CommandFailure.of(1, reason(dataDir, String.valueOf(e.getMessage())));
+        } finally {
+            if (!done) {
+                removeMade();
+            }
+        }
+        log.info("restored snapshot", fields);
+    }
+
+    /** The system's words for a full disk name no file. */
+    private static String reason(String dataDir, String message) {
+        return message.endsWith("No space left on device") ? "write " + dataDir + ": no space left on device" : message;
+    }
+
+    /** A number that the log prints as it is. */
+    private record RawNumber(String digits) {
+        @Override
+        public String toString() {
+            return digits;
+        }
+    }
+
+    /** The log could not be made. */
+    private static final class WalFailure extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        WalFailure(Exception cause) {
+            super(cause.getMessage(), cause);
+        }
+    }
+
+    private static String joined(String directory, String rest) {
+        String base = directory.endsWith("/") ? directory.substring(0, directory.length() - 1) : directory;
+        return base.equals(".") ? rest : base + "/" + rest;
+    }
+
+    private void checkAbsent(String dataDir, String walDir) throws CommandFailure {
+        Path data = call.console().file(dataDir);
+        if (Files.exists(data)) {
+            try (Stream<Path> entries = Files.list(data)) {
+                if (entries.findAny().isPresent()) {
+                    throw notEmpty(dataDir);
+                }
+            } catch (IOException e) {
+                throw notEmpty(dataDir);
+            }
+        }
+        if (!flags.string("wal-dir").isEmpty() && Files.exists(call.console().file(walDir))) {
+            throw CommandFailure.of(1, "wal-dir " + GoQuote.quote(walDir) + " exists");
+        }
+    }
+
+    private static CommandFailure notEmpty(String dataDir) {
+        return CommandFailure.of(1, "data-dir " + GoQuote.quote(dataDir) + " not empty or could not be read");
+    }
+
+    private void restore(String source, String dataDir, String walDir, InitialCluster cluster, long bump)
+            throws IOException, CommandFailure, InterruptedException {
+        try (SnapshotFile file = SnapshotFile.open(call, source)) {
+            file.check(flags.bool("skip-hash-check"));
+            SystemDisk disk = new SystemDisk();
+            Path snap = directory(disk, call.console().file(joined(dataDir, "member/snap")));
+            Path db = snap.resolve("db");
+            ProgressBar progress = new ProgressBar(call.console(), flags.string("progress"), "restoring", file.contentBytes(), System::nanoTime);
+            file.copyTo(disk, db, flags.bool("skip-hash-check"), progress);
+            progress.end();
+            Path wal = call.console().file(walDir).toAbsolutePath();
+            directory(disk, Objects.requireNonNull(wal.getParent()));
+            made.add(wal);
+            made.add(wal.resolveSibling(wal.getFileName() + ".tmp"));
+            RestoredMember member = new RestoredMember(call, disk, log, cluster, flags.string("name"));
+            member.rewriteDatabase(db, bump);
+            member.writeLog(wal, snap);
+            member.setIndex(db);
+        } catch (WalException e) {
+            throw new WalFailure(e);
+        }
+    }
+
+    /** Makes a directory with those above it and remembers the topmost that was not there. */
+    private Path directory(SystemDisk disk, Path directory) throws IOException {
+        Path absolute = directory.toAbsolutePath();
+        Path top = null;
+        for (Path at = absolute; at != null && !Files.exists(at); at = at.getParent()) {
+            top = at;
+        }
+        if (top != null) {
+            made.add(top);
+        }
+        disk.createDirectories(absolute);
+        return absolute;
+    }
+
+    private void removeMade() {
+        SystemDisk disk = new SystemDisk();
+        for (Path path : made) {
+            try {
+                disk.deleteTree(path);
+            } catch (IOException e) {
+                call.err().line("could not remove " + path + ": " + e.getMessage());
+            }
+        }
+    }
+}

@@ -1,9 +1,0 @@
-/**
- * {@code etcdutl}: work on the files of a member that is not running, and on snapshot files.
- *
- * <p>Entry point: {@link io.binnacle.utl.Etcdutl}. Owning thread: the one that runs the program. Must not know: the network.
- */
-@NullMarked
-package io.binnacle.utl;
-
-import org.jspecify.annotations.NullMarked;
