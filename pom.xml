@@ -32,6 +32,7 @@
     <module>server/etcd</module>
     <module>tools/etcdctl</module>
     <module>tools/etcdutl</module>
+    <module>proof/lint</module>
     <module>proof/sim</module>
     <module>proof/prove</module>
     <module>proof/jetcd</module>
@@ -295,41 +296,14 @@
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <fork>true</fork>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
             <compilerArgs>
               <!-- protobuf and grpc are automatic modules, and constructors are written where they do something. -->
-              <arg>-Xlint:all,-requires-automatic,-requires-transitive-automatic,-missing-explicit-ctor,-processing,-serial</arg>
+              <arg>-Xlint:all,-requires-automatic,-requires-transitive-automatic,-missing-explicit-ctor,-processing,-serial,-path</arg>
               <arg>-Werror</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <!-- javac's own switch for Error Prone on this JDK; generated sources are not ours to mend. -->
-              <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:MissingSummary:OFF -Xep:InvalidParam:OFF -Xep:EffectivelyPrivate:OFF -Xep:RefactorSwitch:OFF -Xep:UnusedVariable:ERROR</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-              <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
               <!-- Each module has a compiler of its own, which ends before the second JIT has paid: a third of the build's time. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
+              <arg>-J-Xmn256m</arg>
             </compilerArgs>
           </configuration>
         </plugin>
@@ -366,42 +340,9 @@
           </executions>
         </plugin>
         <plugin>
-          <groupId>com.diffplug.spotless</groupId>
-          <artifactId>spotless-maven-plugin</artifactId>
-          <version>2.46.1</version>
-          <configuration>
-            <java>
-              <includes>
-                <include>src/**/*.java</include>
-              </includes>
-              <importOrder>
-                <order>\#,</order>
-              </importOrder>
-              <removeUnusedImports>
-                <engine>cleanthat-javaparser-unnecessaryimport</engine>
-              </removeUnusedImports>
-              <trimTrailingWhitespace/>
-              <endWithNewline/>
-            </java>
-          </configuration>
-          <executions>
-            <execution>
-              <phase>process-sources</phase>
-              <goals>
-                <goal>check</goal>
-              </goals>
-            </execution>
-          </executions>
-        </plugin>
-        <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
           <version>3.10.2</version>
-        </plugin>
-        <plugin>
-          <groupId>de.thetaphi</groupId>
-          <artifactId>forbiddenapis</artifactId>
-          <version>3.10</version>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -414,36 +355,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
       </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-      </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- What bin/ builds on first use: somebody who wants to run it need not wait for the linter, which takes most of the time. -->
-    <profile>
-      <id>unlinted</id>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-compiler-plugin</artifactId>
-              <configuration>
-                <annotationProcessorPaths combine.self="override"/>
-                <compilerArgs combine.self="override">
-                  <arg>-Xlint:none</arg>
-                  <arg>-J-XX:TieredStopAtLevel=1</arg>
-                  <arg>-J-XX:+UseSerialGC</arg>
-                </compilerArgs>
-                <proc>none</proc>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
-    </profile>
-  </profiles>
 </project>

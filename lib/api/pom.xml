@@ -64,9 +64,9 @@
               <compilerArgs combine.self="override">
                 <arg>-Xlint:none</arg>
                 <arg>-nowarn</arg>
+                <arg>-J-XX:TieredStopAtLevel=1</arg>
+                <arg>-J-XX:+UseSerialGC</arg>
               </compilerArgs>
-              <annotationProcessorPaths combine.self="override"/>
-              <proc>none</proc>
             </configuration>
           </execution>
         </executions>
