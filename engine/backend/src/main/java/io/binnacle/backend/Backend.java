@@ -18,7 +18,10 @@ public interface Backend extends AutoCloseable {
     /** The longest key that a bucket takes. */
     int KEY_BYTES_MAX = BoltWriter.KEY_BYTES_MAX;
 
-    /** Sets a key of 1 to {@link #KEY_BYTES_MAX} bytes. Seen by the next {@link #view()}; durable some time after the next {@link #entryApplied}. */
+    /**
+     * Sets a key of 1 to {@link #KEY_BYTES_MAX} bytes. Seen by the next {@link #view()}; durable some time after the
+     * next {@link #entryApplied}.
+     */
     void put(Bucket bucket, Bytes key, Bytes value);
 
     /** Removes a key; one that is absent is no error. */
@@ -71,7 +74,8 @@ public interface Backend extends AutoCloseable {
      *
      * @param opened nothing was written to it and nobody else uses it; it ends here
      * @param fileKey what tells its file from all others
-     * @return whether this one stands on what {@code opened} held; else {@code file} was another by then, and was opened anew
+     * @return whether this one stands on what {@code opened} held; else {@code file} was another by then, and was
+     *     opened anew
      */
     default boolean replace(Path file, Backend opened, Object fileKey) {
         opened.close();
@@ -110,9 +114,9 @@ public interface Backend extends AutoCloseable {
     long consistentTerm();
 
     /**
-     * Changes with each commit, from which on new views stand on the newer state of the file. Whoever keeps a view takes
-     * a new one then: pages and buffers of the older state are held until the last view of it is released. Stays 0 where
-     * views do not stand on a file. Any thread.
+     * Changes with each commit, from which on new views stand on the newer state of the file. Whoever keeps a view
+     * takes a new one then: pages and buffers of the older state are held until the last view of it is released. Stays
+     * 0 where views do not stand on a file. Any thread.
      */
     default long fileStates() {
         return 0;

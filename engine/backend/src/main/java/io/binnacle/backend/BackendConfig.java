@@ -35,7 +35,9 @@ public record BackendConfig(
     /** Checks the ranges. */
     public BackendConfig {
         if (uncommittedBytesMax <= 0) throw new IllegalArgumentException("uncommitted bytes " + uncommittedBytesMax);
-        if (sealBytes <= 0 || sealBytes > uncommittedBytesMax) throw new IllegalArgumentException("seal bytes " + sealBytes);
+        if (sealBytes <= 0 || sealBytes > uncommittedBytesMax) {
+            throw new IllegalArgumentException("seal bytes " + sealBytes);
+        }
         if (sealWrites <= 0) throw new IllegalArgumentException("seal writes " + sealWrites);
         if (sealNanos <= 0) throw new IllegalArgumentException("seal nanos " + sealNanos);
         if (commitBytesMax <= 0) throw new IllegalArgumentException("commit bytes " + commitBytesMax);
@@ -44,37 +46,97 @@ public record BackendConfig(
 
     /** 64 MiB uncommitted, buffers of 4 MiB or 100 ms, commits of 8 MiB, growth as with etcd's 10 GiB mapping. */
     public static BackendConfig defaults(Waker committerWaker, Waker committed, Consumer<Throwable> fatal) {
-        return new BackendConfig(64L << 20, 4L << 20, Long.MAX_VALUE, 100_000_000L, 8L << 20, 10L << 30, false, 256,
-                committerWaker, committed, fatal);
+        return new BackendConfig(
+                64L << 20,
+                4L << 20,
+                Long.MAX_VALUE,
+                100_000_000L,
+                8L << 20,
+                10L << 30,
+                false,
+                256,
+                committerWaker,
+                committed,
+                fatal);
     }
 
     /** The same with other bounds of the buffers, in bytes. */
     public BackendConfig withBytes(long uncommittedMax, long seal, long commitMax) {
-        return new BackendConfig(uncommittedMax, seal, sealWrites, sealNanos, commitMax, initialMapBytes, freelistSync,
-                defragmentPages, committerWaker, committed, fatal);
+        return new BackendConfig(
+                uncommittedMax,
+                seal,
+                sealWrites,
+                sealNanos,
+                commitMax,
+                initialMapBytes,
+                freelistSync,
+                defragmentPages,
+                committerWaker,
+                committed,
+                fatal);
     }
 
     /** The same with another time, in nanoseconds, after which a buffer is handed over. */
     public BackendConfig withSealNanos(long nanos) {
-        return new BackendConfig(uncommittedBytesMax, sealBytes, sealWrites, nanos, commitBytesMax, initialMapBytes, freelistSync,
-                defragmentPages, committerWaker, committed, fatal);
+        return new BackendConfig(
+                uncommittedBytesMax,
+                sealBytes,
+                sealWrites,
+                nanos,
+                commitBytesMax,
+                initialMapBytes,
+                freelistSync,
+                defragmentPages,
+                committerWaker,
+                committed,
+                fatal);
     }
 
     /** The same with another number of writes after which a buffer is handed over. */
     public BackendConfig withSealWrites(long writes) {
-        return new BackendConfig(uncommittedBytesMax, sealBytes, writes, sealNanos, commitBytesMax, initialMapBytes, freelistSync,
-                defragmentPages, committerWaker, committed, fatal);
+        return new BackendConfig(
+                uncommittedBytesMax,
+                sealBytes,
+                writes,
+                sealNanos,
+                commitBytesMax,
+                initialMapBytes,
+                freelistSync,
+                defragmentPages,
+                committerWaker,
+                committed,
+                fatal);
     }
 
     /** The same with another mapping to start with, and the list of free pages stored or not. */
     public BackendConfig withFile(long initialMap, boolean syncFreelist) {
-        return new BackendConfig(uncommittedBytesMax, sealBytes, sealWrites, sealNanos, commitBytesMax, initialMap, syncFreelist,
-                defragmentPages, committerWaker, committed, fatal);
+        return new BackendConfig(
+                uncommittedBytesMax,
+                sealBytes,
+                sealWrites,
+                sealNanos,
+                commitBytesMax,
+                initialMap,
+                syncFreelist,
+                defragmentPages,
+                committerWaker,
+                committed,
+                fatal);
     }
 
     /** The same with other steps of defragmentation, in pages. */
     public BackendConfig withDefragmentPages(int pages) {
-        return new BackendConfig(uncommittedBytesMax, sealBytes, sealWrites, sealNanos, commitBytesMax, initialMapBytes, freelistSync,
-                pages, committerWaker, committed, fatal);
+        return new BackendConfig(
+                uncommittedBytesMax,
+                sealBytes,
+                sealWrites,
+                sealNanos,
+                commitBytesMax,
+                initialMapBytes,
+                freelistSync,
+                pages,
+                committerWaker,
+                committed,
+                fatal);
     }
 }

@@ -14,7 +14,10 @@ public record BackendCounts(Histogram commits, Histogram fills, Histogram writes
 
     /** None yet. */
     public static BackendCounts none() {
-        return new BackendCounts(Histogram.doubling(0.001, 14), Histogram.doubling(0.001, 14), Histogram.doubling(0.001, 14),
+        return new BackendCounts(
+                Histogram.doubling(0.001, 14),
+                Histogram.doubling(0.001, 14),
+                Histogram.doubling(0.001, 14),
                 Histogram.doubling(0.1, 13));
     }
 }

@@ -26,7 +26,8 @@ public interface BackendView {
     void release();
 
     /** The value of a key; null if there is none. */
-    @Nullable Bytes get(Bucket bucket, Bytes key);
+    @Nullable
+    Bytes get(Bucket bucket, Bytes key);
 
     /**
      * Visits the pairs with {@code from <= key < to} in ascending order of keys, until the visitor has enough.
@@ -58,6 +59,7 @@ public interface BackendView {
     @FunctionalInterface
     interface RevisionReader {
         /** The encoded {@code KeyValue} stored under the revision; null if there is none. */
-        @Nullable Bytes value(long main, long sub);
+        @Nullable
+        Bytes value(long main, long sub);
     }
 }

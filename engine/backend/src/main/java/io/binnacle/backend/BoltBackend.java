@@ -46,8 +46,8 @@ public final class BoltBackend implements Backend {
     }
 
     /**
-     * Opens a database, or makes an empty one with etcd's buckets; what it holds is durable then. Waits as long as another process holds
-     * its lock.
+     * Opens a database, or makes an empty one with etcd's buckets; what it holds is durable then. Waits as long as
+     * another process holds its lock.
      *
      * @param stillLocked called once when that took 10 s
      * @throws BoltException if the file is not a database, is damaged where it is read at open, or the disk failed
@@ -67,7 +67,8 @@ public final class BoltBackend implements Backend {
     }
 
     /**
-     * Opens a database that was received and need not be durable yet, to read it; {@link #replace(Path, Backend, Object)} takes it over.
+     * Opens a database that was received and need not be durable yet, to read it; {@link #replace(Path, Backend,
+     * Object)} takes it over.
      *
      * @throws BoltException if the file is not a database, is damaged where it is read at open, or another has it open
      */
@@ -94,9 +95,7 @@ public final class BoltBackend implements Backend {
      */
     private static void create(Disk disk, Path path, BackendConfig config) throws IOException {
         Path scratch = path.resolveSibling(path.getFileName() + SCRATCH_SUFFIX);
-        if (disk.exists(scratch)) {
-            removeScratch(disk, scratch);
-        }
+        if (disk.exists(scratch)) removeScratch(disk, scratch);
         try (BoltFile _ = openWithBuckets(disk, scratch, config)) {
             if (disk.exists(path)) {
                 disk.delete(scratch); // the other process was faster
@@ -107,7 +106,9 @@ public final class BoltBackend implements Backend {
         }
     }
 
-    /** Removes what a crash left; leaves it if another process is at work on it, which the open that follows will meet. */
+    /**
+     * Removes what a crash left; leaves it if another process is at work on it, which the open that follows will meet.
+     */
     private static void removeScratch(Disk disk, Path scratch) throws IOException {
         try (DiskFile left = disk.open(scratch, Disk.Open.WRITE)) {
             if (left.tryLock(DiskFile.Lock.FLOCK_EXCLUSIVE)) disk.delete(scratch);
@@ -208,7 +209,8 @@ public final class BoltBackend implements Backend {
             syncReceived(file);
             disk.rename(file, path);
             disk.syncDirectory(directory(path));
-            // Judged by the name it has from now on: until then another transfer of the same snapshot may have taken the old one.
+            // Judged by the name it has from now on: until then another transfer of the same snapshot may have taken
+            // the old one.
             Generation kept = opened != null && disk.fileKey(path).equals(fileKey) ? opened.entered() : null;
             Generation next = kept == null ? new Generation(openFile(disk, path, config)) : kept;
             Generation old = committer.generation();
@@ -220,7 +222,8 @@ public final class BoltBackend implements Backend {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while a commit ended before " + file + " could replace " + path, e);
+            throw new IllegalStateException(
+                    "interrupted while a commit ended before " + file + " could replace " + path, e);
         } finally {
             if (claimed) queue.idle();
         }

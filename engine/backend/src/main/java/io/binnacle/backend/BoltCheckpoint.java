@@ -20,7 +20,11 @@ final class BoltCheckpoint extends HoldingCheckpoint<FilePin> {
 
     @Override
     void hold(FilePin committed) {
-        Check.that(committed.index() == index(), "checkpoint of entry %d got a file of entry %d", index(), committed.index());
+        Check.that(
+                committed.index() == index(),
+                "checkpoint of entry %d got a file of entry %d",
+                index(),
+                committed.index());
         Check.that(committed.acquire(), "the newest file state ended");
     }
 

@@ -35,9 +35,8 @@ public enum Bucket {
     /** How many there are. */
     static final int COUNT = values().length;
 
-    private static final List<Bucket> BY_NAME = Stream.of(values())
-            .sorted(Comparator.comparing(Bucket::bucketName))
-            .toList();
+    private static final List<Bucket> BY_NAME =
+            Stream.of(values()).sorted(Comparator.comparing(Bucket::bucketName)).toList();
 
     @SuppressWarnings("ImmutableEnumChecker") // Bytes is immutable, but room base has no annotation to say so
     private final Bytes bucketName;

@@ -25,6 +25,7 @@ final class BufferQueue {
     private final AtomicInteger openCheckpoints = new AtomicInteger();
     /** Written by the apply thread alone, as {@link #committedBytes} is by the committer. */
     private final AtomicLong writtenBytes = new AtomicLong();
+
     private final AtomicLong committedBytes = new AtomicLong();
     private WriteBuffer active;
     /** Whether something was written since the last entry ended; set by the apply thread only. */
@@ -73,7 +74,8 @@ final class BufferQueue {
             Check.that(index >= active.lastIndex(), "entry %d ends after entry %d", index, active.lastIndex());
             active.entryEnded(index, term);
             entryOpen = false;
-            boolean handedOver = active.bytes() >= config.sealBytes() || active.writes() >= config.sealWrites() || isDue(nowNanos);
+            boolean handedOver =
+                    active.bytes() >= config.sealBytes() || active.writes() >= config.sealWrites() || isDue(nowNanos);
             wake = handedOver || (!deadlineKnown && !active.isEmpty());
             if (wake) deadlineKnown = true;
             if (handedOver) seal();
@@ -177,7 +179,10 @@ final class BufferQueue {
         if (closing != null) closing.run();
     }
 
-    /** When a buffer must be sealed, on the monotonic clock; never while an entry is under way, whose end wakes the committer. */
+    /**
+     * When a buffer must be sealed, on the monotonic clock; never while an entry is under way, whose end wakes the
+     * committer.
+     */
     synchronized long nextDeadlineNanos() {
         if (entryOpen) deadlineKnown = false;
         if (ended || entryOpen || active.isEmpty()) return Long.MAX_VALUE;

@@ -9,8 +9,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns sealed buffers into transactions of the file, one or several buffers each, always with the index and term of the
- * last entry they cover; between them it takes the steps of a defragmentation. The only one who writes to the file.
+ * Turns sealed buffers into transactions of the file, one or several buffers each, always with the index and term of
+ * the last entry they cover; between them it takes the steps of a defragmentation. The only one who writes to the file.
  */
 final class Committer implements Agent {
 

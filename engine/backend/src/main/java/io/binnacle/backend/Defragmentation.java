@@ -9,8 +9,8 @@ import io.binnacle.io.Clock;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A defragmentation step by step, each one an ordinary write transaction of bounded size. A page that an older view still
- * holds cannot be filled again; while there are such views it waits for them, up to a bound. Steps belong to the
+ * A defragmentation step by step, each one an ordinary write transaction of bounded size. A page that an older view
+ * still holds cannot be filled again; while there are such views it waits for them, up to a bound. Steps belong to the
  * committer; the rest is for all threads.
  */
 final class Defragmentation implements DefragmentJob {
@@ -21,8 +21,12 @@ final class Defragmentation implements DefragmentJob {
     private static final long GROWTH_BYTES = 1 << 20;
     /** What one step gives back to the file system. */
     private static final long CUT_BYTES_MAX = 8 << 20;
-    /** What one transaction frees is free two later, since views stand on the newest: so some steps show no gain at once. */
+    /**
+     * What one transaction frees is free two later, since views stand on the newest: so some steps show no gain at
+     * once.
+     */
     private static final int IDLE_STEPS = 8;
+
     private static final long RETRY_NANOS = 50_000_000L;
     /** How long it waits for older views without moving a page. */
     private static final long STALL_NANOS = 10_000_000_000L;
@@ -196,8 +200,11 @@ final class Defragmentation implements DefragmentJob {
             movedAtNanos = now;
         } else if (++idleSteps > IDLE_STEPS) {
             idleSteps = 0;
-            if (generation.hasOlderPins() && now - movedAtNanos < STALL_NANOS) nextStepNanos = now + RETRY_NANOS;
-            else phase = Phase.SETTLE;
+            if (generation.hasOlderPins() && now - movedAtNanos < STALL_NANOS) {
+                nextStepNanos = now + RETRY_NANOS;
+            } else {
+                phase = Phase.SETTLE;
+            }
             return false;
         }
         nextStepNanos = Long.MIN_VALUE;

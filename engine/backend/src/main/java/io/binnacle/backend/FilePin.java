@@ -57,7 +57,8 @@ final class FilePin {
     }
 
     /** Null if the file has none of that name. */
-    @Nullable BoltBucket bucket(Bucket bucket) {
+    @Nullable
+    BoltBucket bucket(Bucket bucket) {
         return buckets[bucket.slot()];
     }
 

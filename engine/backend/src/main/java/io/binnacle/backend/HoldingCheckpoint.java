@@ -4,8 +4,8 @@ import io.binnacle.base.Check;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A checkpoint's course, whatever it holds once it is ready: it waits, is ready or has failed, and is closed, of which each happens at
- * most once. Safe for all threads.
+ * A checkpoint's course, whatever it holds once it is ready: it waits, is ready or has failed, and is closed, of which
+ * each happens at most once. Safe for all threads.
  */
 abstract class HoldingCheckpoint<H> implements Checkpoint {
     private final long index;

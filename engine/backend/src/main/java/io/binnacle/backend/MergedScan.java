@@ -49,7 +49,10 @@ final class MergedScan {
 
     private void advance(int at) {
         Head head = heads.get(at);
-        if (head.source.advance()) head.key = head.source.key();
-        else heads.remove(at);
+        if (head.source.advance()) {
+            head.key = head.source.key();
+        } else {
+            heads.remove(at);
+        }
     }
 }

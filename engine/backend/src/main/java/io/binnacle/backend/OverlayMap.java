@@ -28,6 +28,7 @@ final class OverlayMap {
         final boolean leaf;
         /** The capture period in which the node was made: in a later one it is copied before it changes. */
         final int period;
+
         int count;
         final Bytes[] keys;
         final Object[] slots;
@@ -54,8 +55,11 @@ final class OverlayMap {
             int high = count - 1;
             while (low <= high) {
                 int middle = (low + high) >>> 1;
-                if (keys[middle].compareTo(key) <= 0) low = middle + 1;
-                else high = middle - 1;
+                if (keys[middle].compareTo(key) <= 0) {
+                    low = middle + 1;
+                } else {
+                    high = middle - 1;
+                }
             }
             return high;
         }
@@ -106,13 +110,15 @@ final class OverlayMap {
     }
 
     /** Everything so far, never to change; null while there is nothing. */
-    @Nullable Node capture() {
+    @Nullable
+    Node capture() {
         period++;
         return root;
     }
 
     /** What is stored for a key now. */
-    @Nullable Bytes get(Bytes key) {
+    @Nullable
+    Bytes get(Bytes key) {
         return find(root, key);
     }
 
@@ -150,8 +156,11 @@ final class OverlayMap {
             return null;
         }
         Node right = node.splitAt(index == WIDTH ? WIDTH - 1 : WIDTH / 2);
-        if (index <= node.count) node.insert(index, key, slot);
-        else right.insert(index - node.count, key, slot);
+        if (index <= node.count) {
+            node.insert(index, key, slot);
+        } else {
+            right.insert(index - node.count, key, slot);
+        }
         return right;
     }
 }

@@ -16,7 +16,10 @@ sealed interface PairSource {
     /** The value here, or {@link OverlayMap#TOMBSTONE}. */
     Bytes value();
 
-    /** Visits the pair here and those behind it with keys below {@code to}, if that is not null, until the visitor has enough. */
+    /**
+     * Visits the pair here and those behind it with keys below {@code to}, if that is not null, until the visitor has
+     * enough.
+     */
     default void rest(@Nullable Bytes to, BackendView.ScanVisitor visitor) {
         do {
             Bytes key = key();

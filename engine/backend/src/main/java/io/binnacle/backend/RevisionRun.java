@@ -19,6 +19,7 @@ final class RevisionRun {
         final long[] mains = new long[CHUNK];
         /** Sub number times two, plus one for a tombstone: ordered as the keys are. */
         final long[] marks = new long[CHUNK];
+
         final @Nullable Bytes[] values = new @Nullable Bytes[CHUNK];
     }
 
@@ -89,7 +90,8 @@ final class RevisionRun {
         }
 
         /** The value of a key, null if it is not here. */
-        @Nullable Bytes find(Bytes key) {
+        @Nullable
+        Bytes find(Bytes key) {
             if (count == 0 || !RevisionKey.is(key)) return null;
             long main = RevisionKey.main(key);
             long sub = RevisionKey.sub(key);
@@ -97,12 +99,14 @@ final class RevisionRun {
         }
 
         /** The value of a revision that is not a tombstone, null if it is not here. */
-        @Nullable Bytes findPut(long main, long sub) {
+        @Nullable
+        Bytes findPut(long main, long sub) {
             return count == 0 || sub < 0 || sub > SUB_MAX ? null : find(main, sub << 1);
         }
 
         private @Nullable Bytes find(long main, long mark) {
-            if (main < chunks[0].mains[0] || main > chunks[(count - 1) >> CHUNK_BITS].mains[(count - 1) & (CHUNK - 1)]) {
+            if (main < chunks[0].mains[0]
+                    || main > chunks[(count - 1) >> CHUNK_BITS].mains[(count - 1) & (CHUNK - 1)]) {
                 return null;
             }
             int at = lowerBound(main, mark);
@@ -118,8 +122,11 @@ final class RevisionRun {
             int high = count;
             while (low < high) {
                 int middle = (low + high) >>> 1;
-                if (key(middle).compareTo(key) < 0) low = middle + 1;
-                else high = middle;
+                if (key(middle).compareTo(key) < 0) {
+                    low = middle + 1;
+                } else {
+                    high = middle;
+                }
             }
             return low;
         }
@@ -132,8 +139,11 @@ final class RevisionRun {
                 Chunk chunk = chunks[middle >> CHUNK_BITS];
                 int slot = middle & (CHUNK - 1);
                 boolean less = chunk.mains[slot] < main || (chunk.mains[slot] == main && chunk.marks[slot] < mark);
-                if (less) low = middle + 1;
-                else high = middle;
+                if (less) {
+                    low = middle + 1;
+                } else {
+                    high = middle;
+                }
             }
             return low;
         }

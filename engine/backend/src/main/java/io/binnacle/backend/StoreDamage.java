@@ -4,8 +4,9 @@ import io.binnacle.bolt.BoltException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells what a request provokes, which ends that request alone, from a database that is damaged or that the disk refuses to read: every
- * request after it would fail on the same page, so the member ends and leaves its clients to the others.
+ * Tells what a request provokes, which ends that request alone, from a database that is damaged or that the disk
+ * refuses to read: every request after it would fail on the same page, so the member ends and leaves its clients to the
+ * others.
  */
 public final class StoreDamage {
 

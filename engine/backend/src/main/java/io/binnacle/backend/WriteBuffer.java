@@ -37,7 +37,9 @@ final class WriteBuffer {
     long write(Bucket bucket, Bytes key, Bytes value) {
         Check.that(!key.isEmpty(), "an empty key cannot be stored");
         OverlayMap overlay = overlays[bucket.slot()];
-        boolean toRun = bucket == Bucket.KEY && !OverlayMap.isTombstone(value) && run.accepts(key)
+        boolean toRun = bucket == Bucket.KEY
+                && !OverlayMap.isTombstone(value)
+                && run.accepts(key)
                 && (overlay == null || overlay.get(key) == null);
         if (toRun) {
             run.append(key, value);
@@ -120,13 +122,15 @@ final class WriteBuffer {
         }
 
         /** A value, {@link OverlayMap#TOMBSTONE}, or null if this layer knows nothing of the key. */
-        @Nullable Bytes find(Bucket bucket, Bytes key) {
+        @Nullable
+        Bytes find(Bucket bucket, Bytes key) {
             Bytes overlaid = OverlayMap.find(roots[bucket.slot()], key);
             return overlaid != null || bucket != Bucket.KEY ? overlaid : run.find(key);
         }
 
         /** The same for a revision of bucket {@link Bucket#KEY} that is not a tombstone. */
-        @Nullable Bytes findRevision(long main, long sub) {
+        @Nullable
+        Bytes findRevision(long main, long sub) {
             OverlayMap.Node root = roots[Bucket.KEY.slot()];
             Bytes overlaid = root == null ? null : OverlayMap.find(root, RevisionKey.put(main, sub));
             return overlaid != null ? overlaid : run.findPut(main, sub);

@@ -69,7 +69,9 @@ class BoltBackendCrashTest {
         }
 
         private void settle(BoltBackend real, Checkpoint checkpoint) throws Exception {
-            while (checkpoint.state() == Checkpoint.State.WAITING) real.committer().doWork();
+            while (checkpoint.state() == Checkpoint.State.WAITING) {
+                real.committer().doWork();
+            }
             assertThat(Stores.contents(checkpoint, Bucket.KEY))
                     .isEqualTo(Stores.contents(states.getLast(), Bucket.KEY, Bytes.EMPTY, null));
             checkpoint.close();
@@ -84,7 +86,8 @@ class BoltBackendCrashTest {
                 view.release();
             }
             BoltOptions readOnly = BoltOptions.defaults().withReadOnly(true);
-            try (BoltFile file = BoltFile.open(disk, DATABASE, readOnly); BoltSnapshot snapshot = file.snapshot()) {
+            try (BoltFile file = BoltFile.open(disk, DATABASE, readOnly);
+                    BoltSnapshot snapshot = file.snapshot()) {
                 assertThat(file.check(snapshot)).as(story).isEmpty();
             }
         }
@@ -123,8 +126,11 @@ class BoltBackendCrashTest {
                 Life life = new Life(seed);
                 life.run(seed, at, fault);
                 assertThat(fatal).hasSizeLessThanOrEqualTo(1);
-                if (powerLoss) life.disk.powerLoss(new Random(seed * 31 + at));
-                else life.disk.processCrash();
+                if (powerLoss) {
+                    life.disk.powerLoss(new Random(seed * 31 + at));
+                } else {
+                    life.disk.processCrash();
+                }
                 life.assertWhatIsLeft("seed " + seed + ", fault at mutation " + at);
             }
         }

@@ -78,13 +78,18 @@ class BoltBackendModelTest {
     }
 
     private static void compareCheckpoint(BoltBackend real, ModelBackend model) throws Exception {
-        try (Checkpoint expected = model.checkpoint(); Checkpoint actual = real.checkpoint()) {
-            while (actual.state() == Checkpoint.State.WAITING) assertThat(real.committer().doWork()).isPositive();
+        try (Checkpoint expected = model.checkpoint();
+                Checkpoint actual = real.checkpoint()) {
+            while (actual.state() == Checkpoint.State.WAITING) {
+                assertThat(real.committer().doWork()).isPositive();
+            }
             model.commit(Integer.MAX_VALUE);
             assertThat(actual.state()).isEqualTo(Checkpoint.State.READY);
             assertThat(actual.index()).isEqualTo(expected.index()).isEqualTo(real.consistentIndex());
             for (Bucket bucket : Bucket.values()) {
-                assertThat(Stores.contents(actual, bucket)).as("%s", bucket).isEqualTo(Stores.contents(expected, bucket));
+                assertThat(Stores.contents(actual, bucket))
+                        .as("%s", bucket)
+                        .isEqualTo(Stores.contents(expected, bucket));
             }
             assertThat(hash(actual)).isEqualTo(hash(expected));
         }
@@ -98,7 +103,8 @@ class BoltBackendModelTest {
     }
 
     private void checkFile() {
-        try (BoltFile file = BoltFile.open(disk, Stores.database(directory), BoltOptions.defaults().withReadOnly(true));
+        try (BoltFile file = BoltFile.open(
+                        disk, Stores.database(directory), BoltOptions.defaults().withReadOnly(true));
                 BoltSnapshot snapshot = file.snapshot()) {
             assertThat(file.check(snapshot)).isEmpty();
             assertThat(snapshot.bucket(Bytes.utf8("key"))).isNotNull();

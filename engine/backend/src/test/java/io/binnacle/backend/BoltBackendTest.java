@@ -27,7 +27,8 @@ class BoltBackendTest {
     private final ManualClock clock = new ManualClock();
     private final List<Throwable> fatal = new ArrayList<>();
     private int wakes;
-    private final BackendConfig config = BackendConfig.defaults(() -> wakes++, () -> {}, fatal::add).withFile(0, false);
+    private final BackendConfig config =
+            BackendConfig.defaults(() -> wakes++, () -> {}, fatal::add).withFile(0, false);
 
     private final Path directory;
     private BoltBackend backend;
@@ -65,9 +66,18 @@ class BoltBackendTest {
     void aFreshFileHasTheBucketsOfEtcd() {
         try (Checkpoint checkpoint = backend.checkpoint()) {
             assertThat(checkpoint.state()).isEqualTo(Checkpoint.State.READY);
-            assertThat(checkpoint.bucketNames().stream().map(Bytes::toUtf8)).containsExactly(
-                    "alarm", "auth", "authRoles", "authUsers", "cluster", "key", "lease", "members", "members_removed",
-                    "meta");
+            assertThat(checkpoint.bucketNames().stream().map(Bytes::toUtf8))
+                    .containsExactly(
+                            "alarm",
+                            "auth",
+                            "authRoles",
+                            "authUsers",
+                            "cluster",
+                            "key",
+                            "lease",
+                            "members",
+                            "members_removed",
+                            "meta");
         }
     }
 
@@ -105,7 +115,9 @@ class BoltBackendTest {
         backend.put(Bucket.KEY, RevisionKey.put(3, 0), Bytes.utf8("half"));
         clock.advanceMillis(1000);
         assertThat(backend.committer().doWork()).isZero();
-        assertThat(backend.committer().nextDeadlineNanos()).as("it can only wait").isEqualTo(Long.MAX_VALUE);
+        assertThat(backend.committer().nextDeadlineNanos())
+                .as("it can only wait")
+                .isEqualTo(Long.MAX_VALUE);
 
         backend.put(Bucket.KEY, RevisionKey.put(3, 1), Bytes.utf8("whole"));
         backend.entryApplied(2, 3);
@@ -266,7 +278,8 @@ class BoltBackendTest {
         Object fileKey = disk.fileKey(directory.resolve("tmp1"));
         Files.move(directory.resolve("tmp1"), directory.resolve("received"));
 
-        assertThat(backend.replace(directory.resolve("received"), opened, fileKey)).isTrue();
+        assertThat(backend.replace(directory.resolve("received"), opened, fileKey))
+                .isTrue();
 
         assertThat(backend.appliedIndex()).isEqualTo(70);
         assertThat(backend.openStates()).isEqualTo(1);
@@ -314,7 +327,8 @@ class BoltBackendTest {
         assertThat(job.bytesBefore()).isEqualTo(before);
         assertThat(job.bytesAfter()).isEqualTo(backend.sizeBytes()).isLessThan(before / 8);
         assertThat(Files.size(directory.resolve("db"))).isLessThan(before / 4);
-        assertThat(Stores.contents(backend.view(), Bucket.KEY, Bytes.EMPTY, null)).hasSize(100);
+        assertThat(Stores.contents(backend.view(), Bucket.KEY, Bytes.EMPTY, null))
+                .hasSize(100);
     }
 
     @Test
@@ -323,7 +337,9 @@ class BoltBackendTest {
         backend.committer().onClose();
         for (int index = 1; index < 4000; index++) {
             if (index % 5 != 0) backend.delete(Bucket.KEY, RevisionKey.put(index + 1, 0)); // holes in every page
-            if (index % 9 == 0) backend.put(Bucket.LEASE, Bytes.utf8("lease" + index % 997), Bytes.utf8("l".repeat(90)));
+            if (index % 9 == 0) {
+                backend.put(Bucket.LEASE, Bytes.utf8("lease" + index % 997), Bytes.utf8("l".repeat(90)));
+            }
         }
         backend.entryApplied(4000, 3);
         backend.committer().onClose();

@@ -48,8 +48,11 @@ class BoltBackendThreadsTest {
             long turns = 0;
             try {
                 while (!stop.get()) {
-                    if (work.getAsInt() > 0) turns++;
-                    else LockSupport.parkNanos(100_000);
+                    if (work.getAsInt() > 0) {
+                        turns++;
+                    } else {
+                        LockSupport.parkNanos(100_000);
+                    }
                 }
                 done.complete(turns);
             } catch (RuntimeException | AssertionError e) { // handed to the test's thread

@@ -49,14 +49,20 @@ final class History {
         for (int deletes = choice.nextInt(4); deletes > 0; deletes--) {
             long old = 2 + choice.nextLong(main + 1);
             int sub = choice.nextInt(5);
-            backend.delete(Bucket.KEY, choice.nextInt(8) == 0 ? RevisionKey.tombstone(old, sub) : RevisionKey.put(old, sub));
+            backend.delete(
+                    Bucket.KEY, choice.nextInt(8) == 0 ? RevisionKey.tombstone(old, sub) : RevisionKey.put(old, sub));
         }
-        if (choice.nextInt(50) == 0) backend.put(Bucket.KEY, RevisionKey.put(2 + choice.nextLong(main), 1), value(choice));
+        if (choice.nextInt(50) == 0) {
+            backend.put(Bucket.KEY, RevisionKey.put(2 + choice.nextLong(main), 1), value(choice));
+        }
         for (int changes = choice.nextInt(4); changes > 0; changes--) {
             Bucket bucket = SMALL.get(choice.nextInt(SMALL.size()));
             Bytes key = Bytes.utf8("k" + choice.nextInt(200));
-            if (choice.nextInt(3) == 0) backend.delete(bucket, key);
-            else backend.put(bucket, key, value(choice));
+            if (choice.nextInt(3) == 0) {
+                backend.delete(bucket, key);
+            } else {
+                backend.put(bucket, key, value(choice));
+            }
         }
     }
 

@@ -86,9 +86,7 @@ class ModelBackendTest {
     }
 
     private static int hash(StoreHash hash, int step) {
-        while (hash.step(step)) {
-            assertThat(step).isPositive();
-        }
+        while (hash.step(step)) assertThat(step).isPositive();
         return hash.value();
     }
 

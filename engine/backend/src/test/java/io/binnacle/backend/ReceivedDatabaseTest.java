@@ -24,7 +24,9 @@ class ReceivedDatabaseTest {
     private final SimDisk disk = new SimDisk(new Random(1));
     private final ManualClock clock = new ManualClock();
     private final List<Throwable> fatal = new ArrayList<>();
-    private final BackendConfig config = BackendConfig.defaults(() -> {}, () -> {}, fatal::add).withFile(0, false).withDefragmentPages(4);
+    private final BackendConfig config = BackendConfig.defaults(() -> {}, () -> {}, fatal::add)
+            .withFile(0, false)
+            .withDefragmentPages(4);
 
     ReceivedDatabaseTest() throws IOException {
         disk.createDirectories(Check.present(DATABASE.getParent()));
@@ -68,7 +70,9 @@ class ReceivedDatabaseTest {
                 return null;
             });
 
-            assertThat(backend.replace(RECEIVED, opened, disk.fileKey(RECEIVED))).as("%s", moment).isFalse();
+            assertThat(backend.replace(RECEIVED, opened, disk.fileKey(RECEIVED)))
+                    .as("%s", moment)
+                    .isFalse();
 
             assertHolds(backend, "second");
             backend.put(Bucket.AUTH, KEY, Bytes.utf8("after"));
@@ -76,7 +80,9 @@ class ReceivedDatabaseTest {
             backend.committer().onClose();
             backend.close();
             try (BoltBackend again = open(DATABASE)) {
-                assertThat(again.consistentIndex()).as("what was committed is in the file that has the name").isEqualTo(71);
+                assertThat(again.consistentIndex())
+                        .as("what was committed is in the file that has the name")
+                        .isEqualTo(71);
                 assertHolds(again, "after");
             }
             disk.delete(DATABASE);
@@ -107,7 +113,8 @@ class ReceivedDatabaseTest {
 
             backend.replace(RECEIVED);
 
-            assertThat(job.state()).isEqualTo(state == DefragmentJob.State.RUNNING ? DefragmentJob.State.FAILED : state);
+            assertThat(job.state())
+                    .isEqualTo(state == DefragmentJob.State.RUNNING ? DefragmentJob.State.FAILED : state);
             assertThat(backend.defragmenting()).isFalse();
             for (int step = 0; step < 5; step++) {
                 backend.committer().doWork();

@@ -58,8 +58,10 @@ final class Stores {
             int sub = random.nextInt(6);
             Bytes key = RevisionKey.put(main, sub);
             assertThat(actual.get(Bucket.KEY, key)).isEqualTo(expected.get(Bucket.KEY, key));
-            assertThat(actual.revisions().value(main, sub)).isEqualTo(expected.revisions().value(main, sub));
-            Bytes to = random.nextBoolean() ? null : RevisionKey.tombstone(main + random.nextInt(20), random.nextInt(3));
+            assertThat(actual.revisions().value(main, sub))
+                    .isEqualTo(expected.revisions().value(main, sub));
+            Bytes to =
+                    random.nextBoolean() ? null : RevisionKey.tombstone(main + random.nextInt(20), random.nextInt(3));
             assertThat(contents(actual, Bucket.KEY, key, to)).isEqualTo(contents(expected, Bucket.KEY, key, to));
             Bucket bucket = Bucket.byName().get(random.nextInt(Bucket.COUNT));
             Bytes from = Bytes.utf8("k" + random.nextInt(300));

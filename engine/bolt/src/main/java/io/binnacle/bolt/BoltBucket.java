@@ -11,6 +11,7 @@ public final class BoltBucket {
     private final long hwm;
     /** 0 for an inline bucket. */
     private final long root;
+
     private final @Nullable Page inline;
 
     BoltBucket(Pages pages, long hwm, long root, @Nullable Page inline) {
@@ -33,7 +34,9 @@ public final class BoltBucket {
         MemorySegment wanted = MemorySegment.ofArray(key.array());
         Page page = leafFor(wanted, key.offset(), key.length());
         int index = page.search(wanted, key.offset(), key.length());
-        return index < 0 || page.isBucket(index) ? null : page.memory.asSlice(page.valueAt(index), page.valueLength(index));
+        return index < 0 || page.isBucket(index)
+                ? null
+                : page.memory.asSlice(page.valueAt(index), page.valueLength(index));
     }
 
     /** A cursor before the first key; for one thread. */
@@ -42,8 +45,8 @@ public final class BoltBucket {
     }
 
     /**
-     * A cursor before the first key, for one thread that reads most keys and values on its way. They share arrays with their neighbours: who
-     * keeps a few of many copies them.
+     * A cursor before the first key, for one thread that reads most keys and values on its way. They share arrays with
+     * their neighbours: who keeps a few of many copies them.
      */
     public BoltCursor scan() {
         return new BoltCursor(this, BoltCursor.Copies.PAGE);

@@ -21,6 +21,7 @@ public final class BoltCursor {
     private int depth;
     /** The leaf page of the current key; null when there is none. */
     private @Nullable Page leaf;
+
     private int index;
     private final Copies copies;
     private @Nullable Page imaged;
@@ -145,8 +146,13 @@ public final class BoltCursor {
     /** The order of the key here and another one: negative if this is less. Copies nothing. */
     public int compareKey(Bytes other) {
         Page page = here();
-        return Page.compare(page.memory, page.keyAt(index), page.keyLength(index),
-                MemorySegment.ofArray(other.array()), other.offset(), other.length());
+        return Page.compare(
+                page.memory,
+                page.keyAt(index),
+                page.keyLength(index),
+                MemorySegment.ofArray(other.array()),
+                other.offset(),
+                other.length());
     }
 
     /** Whether the value is a nested bucket. */
@@ -167,9 +173,7 @@ public final class BoltCursor {
     /** Goes on over leaf ends, and over empty leaves, until there is a key or no page. */
     private boolean settle(boolean forward) {
         Page page = leaf;
-        while (page != null && (index < 0 || index >= page.count)) {
-            page = neighbour(forward);
-        }
+        while (page != null && (index < 0 || index >= page.count)) page = neighbour(forward);
         leaf = page;
         return page != null;
     }

@@ -11,7 +11,9 @@ public final class BoltException extends RuntimeException {
 
     /** What went wrong. */
     public enum Kind {
-        /** Neither meta page starts with bbolt's magic, or the file is too short to hold them: {@code invalid database}. */
+        /**
+         * Neither meta page starts with bbolt's magic, or the file is too short to hold them: {@code invalid database}.
+         */
         INVALID_DATABASE("invalid database"),
         /** The meta pages have another format version: {@code version mismatch}. */
         VERSION_MISMATCH("version mismatch"),

@@ -42,11 +42,13 @@ public final class BoltFile implements AutoCloseable {
     private final List<BoltSnapshot> older = new ArrayList<>();
     /** Snapshots not yet ended; at 0 the closed file's resources go. */
     private final AtomicInteger snapshots = new AtomicInteger(1);
+
     private volatile BoltSnapshot newest;
     private volatile long fileBytes;
     private volatile long freePages;
     /** Free ones, and those that only older snapshots reach. */
     private volatile long deadPages;
+
     private volatile @Nullable BoltException failure;
     private volatile boolean closed;
     /** Whether the newest meta page is on the disk for certain; the writer's. */
@@ -82,7 +84,8 @@ public final class BoltFile implements AutoCloseable {
             Path directory = path.getParent();
             if (!existed && directory != null) disk.syncDirectory(directory);
             source = file.pages();
-            source.committedLength(Math.min(found.fileBytes(), found.newest().hwm() * found.newest().pageSize()));
+            source.committedLength(Math.min(
+                    found.fileBytes(), found.newest().hwm() * found.newest().pageSize()));
             BoltFile bolt = new BoltFile(options, file, source, found);
             bolt.start();
             opened = bolt;
@@ -95,9 +98,10 @@ public final class BoltFile implements AutoCloseable {
     }
 
     /**
-     * Makes the state that was found at opening durable, which it is not where a process ended in a commit: then only the cache may have
-     * its meta page, and the disk one whose pages count as free by now. A sync alone does not help, since one that has failed leaves the
-     * page clean. The first commit does this too; whoever lets go of a log because of what the file holds must not wait for that.
+     * Makes the state that was found at opening durable, which it is not where a process ended in a commit: then only
+     * the cache may have its meta page, and the disk one whose pages count as free by now. A sync alone does not help,
+     * since one that has failed leaves the page clean. The first commit does this too; whoever lets go of a log because
+     * of what the file holds must not wait for that.
      */
     public void confirm() {
         checkUsable();
@@ -187,7 +191,8 @@ public final class BoltFile implements AutoCloseable {
     /**
      * Cuts the file where no meta page and no pinned snapshot reaches. Between write transactions only.
      *
-     * @param bytesMax how much to cut at most; a file system that must tell its disk of freed space holds up syncs of all files meanwhile
+     * @param bytesMax how much to cut at most; a file system that must tell its disk of freed space holds up syncs of
+     *     all files meanwhile
      * @return bytes given back to the file system, less than {@code bytesMax} when nothing more can be
      */
     public long shrink(long bytesMax) {
@@ -197,7 +202,9 @@ public final class BoltFile implements AutoCloseable {
             long end = newest.meta().hwm();
             end = Math.max(end, FileOpening.otherMetaEnd(file, newest.meta()));
             older.removeIf(snapshot -> !snapshot.pinned(false));
-            for (BoltSnapshot snapshot : older) end = Math.max(end, snapshot.meta().hwm());
+            for (BoltSnapshot snapshot : older) {
+                end = Math.max(end, snapshot.meta().hwm());
+            }
             long before = fileBytes;
             long length = Math.max(end * pages.pageSize, before - bytesMax);
             if (length >= before) return 0;
@@ -231,7 +238,9 @@ public final class BoltFile implements AutoCloseable {
 
     void checkUsable() {
         BoltException failed = failure;
-        if (failed != null) throw new BoltException(DISK_FAILED, "refused since an earlier failure: " + failed.getMessage(), failed);
+        if (failed != null) {
+            throw new BoltException(DISK_FAILED, "refused since an earlier failure: " + failed.getMessage(), failed);
+        }
         if (closed) throw new BoltException(CLOSED, file.path() + " is closed", null);
     }
 
@@ -360,7 +369,8 @@ public final class BoltFile implements AutoCloseable {
     }
 
     private BoltException fail(Exception cause) {
-        Throwable root = cause instanceof UncheckedIOException && cause.getCause() instanceof IOException inner ? inner : cause;
+        Throwable root =
+                cause instanceof UncheckedIOException && cause.getCause() instanceof IOException inner ? inner : cause;
         BoltException failed = BoltException.disk("commit to " + file.path(), root);
         failure = failed;
         return failed;

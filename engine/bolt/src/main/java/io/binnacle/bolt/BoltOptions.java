@@ -6,7 +6,8 @@ package io.binnacle.bolt;
  * @param pageSize bytes per page of a file that is created now, a power of two from 1024 to 65536; an existing file
  *     keeps its own, and this is the last guess when its first meta page is damaged
  * @param freelistType how free pages are chosen
- * @param freelistSync whether each commit stores the list of free pages; etcd's default is not to, and to rebuild it at open
+ * @param freelistSync whether each commit stores the list of free pages; etcd's default is not to, and to rebuild it at
+ *     open
  * @param initialMapBytes the smallest size bbolt would map, which decides how the file grows; 0 for none
  * @param readOnly whether to take the shared lock and refuse writers
  * @param noSync whether to leave out every sync: for throw-away files only
@@ -27,7 +28,9 @@ public record BoltOptions(
             throw new IllegalArgumentException("page size " + pageSize);
         }
         if (initialMapBytes < 0) throw new IllegalArgumentException("initial map size " + initialMapBytes);
-        if (!(fillPercent >= 0.1 && fillPercent <= 1.0)) throw new IllegalArgumentException("fill percent " + fillPercent);
+        if (!(fillPercent >= 0.1 && fillPercent <= 1.0)) {
+            throw new IllegalArgumentException("fill percent " + fillPercent);
+        }
     }
 
     /** What bbolt does when told nothing, with the freelist in memory only, as etcd runs it. */

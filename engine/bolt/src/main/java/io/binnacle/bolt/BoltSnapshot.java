@@ -81,8 +81,8 @@ public final class BoltSnapshot implements AutoCloseable {
     }
 
     /**
-     * Copies bytes of a stand-alone database file that holds exactly this state: both meta pages are its own, the second
-     * with the transaction before (formats as bbolt's {@code Tx.WriteTo}), the other pages are verbatim.
+     * Copies bytes of a stand-alone database file that holds exactly this state: both meta pages are its own, the
+     * second with the transaction before (formats as bbolt's {@code Tx.WriteTo}), the other pages are verbatim.
      *
      * @param offset in the image
      * @param target filled until it is full or the image ends
@@ -102,7 +102,8 @@ public final class BoltSnapshot implements AutoCloseable {
         long piece = Math.min(lengthBytes() - at, target.remaining());
         if (piece <= 0) return;
         MemorySegment source = pages.bytes(at, piece);
-        MemorySegment.copy(source, ValueLayout.JAVA_BYTE, 0, MemorySegment.ofBuffer(target), ValueLayout.JAVA_BYTE, 0, piece);
+        MemorySegment.copy(
+                source, ValueLayout.JAVA_BYTE, 0, MemorySegment.ofBuffer(target), ValueLayout.JAVA_BYTE, 0, piece);
         target.position(target.position() + (int) piece);
     }
 

@@ -27,6 +27,7 @@ public final class BoltWriter {
     private final Freelist freelist;
     /** The committed state this transaction starts from. */
     private final Meta base;
+
     private final long txid;
     private long hwm;
     private final TxBucket root;
@@ -37,6 +38,7 @@ public final class BoltWriter {
     private final List<NodePage> placed = new ArrayList<>();
     /** Old high-water mark if {@link #relocate} lowered it. */
     private long trimmedFrom;
+
     private boolean open = true;
     private boolean changed;
 
@@ -47,7 +49,8 @@ public final class BoltWriter {
         this.base = base;
         this.txid = base.txid() + 1;
         this.hwm = base.hwm();
-        this.root = new TxBucket(this, base.root(), base.sequence(), file.options().fillPercent());
+        this.root =
+                new TxBucket(this, base.root(), base.sequence(), file.options().fillPercent());
     }
 
     /** The id this transaction will have. */
@@ -122,8 +125,9 @@ public final class BoltWriter {
 
     /**
      * One step of online defragmentation, to be called before anything else is changed in this transaction: drops free
-     * pages at the end of the file from the high-water mark, and marks live pages near the end to be rewritten into free
-     * pages below. The file itself is cut by {@link BoltFile#shrink} once no meta page and no snapshot needs the end.
+     * pages at the end of the file from the high-water mark, and marks live pages near the end to be rewritten into
+     * free pages below. The file itself is cut by {@link BoltFile#shrink} once no meta page and no snapshot needs the
+     * end.
      *
      * @param maxPages pages to move at most, without the pages above them in their trees
      */
@@ -273,7 +277,8 @@ public final class BoltWriter {
         if (loaded != null) return loaded;
         if (!root.isBucket(name)) return null;
         Bytes value = Objects.requireNonNull(root.get(name, true));
-        loaded = TxBucket.of(this, value, fillPercents.getOrDefault(name, file.options().fillPercent()));
+        loaded = TxBucket.of(
+                this, value, fillPercents.getOrDefault(name, file.options().fillPercent()));
         buckets.put(name, loaded);
         return loaded;
     }
@@ -289,7 +294,8 @@ public final class BoltWriter {
     }
 
     private static void checkKey(Bytes key) {
-        if (key.isEmpty() || key.length() > KEY_BYTES_MAX) throw new IllegalArgumentException("key of " + key.length() + " bytes");
+        if (key.isEmpty() || key.length() > KEY_BYTES_MAX) {
+            throw new IllegalArgumentException("key of " + key.length() + " bytes");
+        }
     }
-
 }

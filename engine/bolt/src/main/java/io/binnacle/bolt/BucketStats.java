@@ -40,8 +40,15 @@ public record BucketStats(
     }
 
     private BucketStats plusChild(BucketStats child) {
-        return new BucketStats(false, Math.max(depth, child.depth + 1), keys + child.keys,
-                branchPages + child.branchPages, branchOverflow + child.branchOverflow, branchInuseBytes + child.branchInuseBytes,
-                leafPages + child.leafPages, leafOverflow + child.leafOverflow, leafInuseBytes + child.leafInuseBytes);
+        return new BucketStats(
+                false,
+                Math.max(depth, child.depth + 1),
+                keys + child.keys,
+                branchPages + child.branchPages,
+                branchOverflow + child.branchOverflow,
+                branchInuseBytes + child.branchInuseBytes,
+                leafPages + child.leafPages,
+                leafOverflow + child.leafOverflow,
+                leafInuseBytes + child.leafInuseBytes);
     }
 }

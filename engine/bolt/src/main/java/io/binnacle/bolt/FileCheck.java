@@ -11,8 +11,12 @@ final class FileCheck {
 
     private static final int FINDINGS_MAX = 1000;
 
-    /** Keys of a subtree: at least {@code from}, below {@code to}; null for no bound. A key is a page and an index in it. */
-    private record Bounds(@Nullable Page from, int fromIndex, @Nullable Page to, int toIndex) {}
+    /**
+     * Keys of a subtree: at least {@code from}, below {@code to}; null for no bound. A key is a page and an index in
+     * it.
+     */
+    private record Bounds(
+            @Nullable Page from, int fromIndex, @Nullable Page to, int toIndex) {}
 
     private static final Bounds UNBOUNDED = new Bounds(null, 0, null, 0);
 
@@ -71,7 +75,10 @@ final class FileCheck {
         for (int index = 0; index < page.count; index++) {
             if (!page.leaf) {
                 boolean last = index == page.count - 1;
-                tree(page.child(index), new Bounds(page, index, last ? bounds.to() : page, last ? bounds.toIndex() : index + 1), depth + 1);
+                tree(
+                        page.child(index),
+                        new Bounds(page, index, last ? bounds.to() : page, last ? bounds.toIndex() : index + 1),
+                        depth + 1);
             } else if (page.isBucket(index)) {
                 bucket(page, index, depth);
             }
@@ -94,9 +101,13 @@ final class FileCheck {
     private void keysWithin(Page page, Bounds bounds) {
         if (page.count == 0) return;
         Page from = bounds.from();
-        if (from != null && compare(page, 0, from, bounds.fromIndex()) < 0) found(page.id, "first key is below its parent's");
+        if (from != null && compare(page, 0, from, bounds.fromIndex()) < 0) {
+            found(page.id, "first key is below its parent's");
+        }
         Page to = bounds.to();
-        if (to != null && compare(page, page.count - 1, to, bounds.toIndex()) >= 0) found(page.id, "last key is not below the next of its parent");
+        if (to != null && compare(page, page.count - 1, to, bounds.toIndex()) >= 0) {
+            found(page.id, "last key is not below the next of its parent");
+        }
     }
 
     private static int compare(Page a, int aIndex, Page b, int bIndex) {

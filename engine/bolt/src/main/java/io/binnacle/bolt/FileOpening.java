@@ -48,10 +48,15 @@ final class FileOpening {
         } else {
             newest = Meta.decode(secondSound ? second : first);
         }
-        if (newest.hwm() < 3 || newest.hwm() > Integer.MAX_VALUE) throw BoltException.corrupt(newest.txid() & 1, "counts " + newest.hwm() + " pages");
+        if (newest.hwm() < 3 || newest.hwm() > Integer.MAX_VALUE) {
+            throw BoltException.corrupt(newest.txid() & 1, "counts " + newest.hwm() + " pages");
+        }
         if (newest.hwm() * pageSize > fileBytes) {
-            throw new BoltException(TRUNCATED, "file ends at " + fileBytes + ", its meta counts " + newest.hwm()
-                    + " pages of " + pageSize + " bytes", null);
+            throw new BoltException(
+                    TRUNCATED,
+                    "file ends at " + fileBytes + ", its meta counts " + newest.hwm() + " pages of " + pageSize
+                            + " bytes",
+                    null);
         }
         return new Found(newest, fileBytes);
     }

@@ -21,10 +21,14 @@ final class Freelist {
     private int freeCount;
     /** Ascending by transaction. */
     private final List<Pending> pending = new ArrayList<>();
+
     private int pendingCount;
     /** For span length n: no free run of n pages or more starts below {@code hints[n]}. */
     private final int[] hints = new int[HINTS];
-    /** Lowest page added since the hints were last brought up to date: a run it completes starts less than a span before it. */
+    /**
+     * Lowest page added since the hints were last brought up to date: a run it completes starts less than a span before
+     * it.
+     */
     private int lowestAdded = Integer.MAX_VALUE;
     /** By first page of a span: the transaction of this open file that took it from the free ones, 0 if none. */
     private long[] allocatedBy = new long[0];
@@ -92,7 +96,9 @@ final class Freelist {
     /** Where {@link #allocate} would go, -1 for nowhere. */
     private int firstFit(int span) {
         if (lowestAdded != Integer.MAX_VALUE) {
-            for (int each = 1; each < HINTS; each++) hints[each] = Math.min(hints[each], Math.max(lowestAdded - each + 1, 0));
+            for (int each = 1; each < HINTS; each++) {
+                hints[each] = Math.min(hints[each], Math.max(lowestAdded - each + 1, 0));
+            }
             lowestAdded = Integer.MAX_VALUE;
         }
         int hint = Math.min(span, HINTS - 1);
@@ -157,7 +163,7 @@ final class Freelist {
     }
 
     private void releaseUpTo(long txid) {
-        for (Iterator<Pending> each = pending.iterator(); each.hasNext();) {
+        for (Iterator<Pending> each = pending.iterator(); each.hasNext(); ) {
             Pending one = each.next();
             if (one.txid > txid) break;
             for (int index = 0; index < one.count; index++) add(one.ids[index]);
@@ -169,7 +175,7 @@ final class Freelist {
     /** Frees pages that were both allocated and given up inside a gap between readers. */
     private void releaseGap(long begin, long end) {
         if (begin > end) return;
-        for (Iterator<Pending> each = pending.iterator(); each.hasNext();) {
+        for (Iterator<Pending> each = pending.iterator(); each.hasNext(); ) {
             Pending one = each.next();
             if (one.txid < begin || one.lastGapBegin == begin) continue;
             if (one.txid > end) break;

@@ -12,7 +12,10 @@ final class FreelistPage {
 
     private FreelistPage() {}
 
-    /** Pages that a list of {@code count} ids takes: one more than needed when it fits exactly, as bbolt's estimate has it. */
+    /**
+     * Pages that a list of {@code count} ids takes: one more than needed when it fits exactly, as bbolt's estimate has
+     * it.
+     */
     static int span(long count, int pageSize) {
         long size = Page.HEADER_BYTES + Long.BYTES * count + (count >= COUNT_OVERFLOW ? Long.BYTES : 0);
         return Math.toIntExact(size / pageSize + 1);
@@ -31,7 +34,9 @@ final class FreelistPage {
         if (id < 2 || id >= hwm) throw BoltException.corrupt(id, "freelist lies outside 2.." + hwm);
         var memory = pages.bytes(id * pages.pageSize, pages.pageSize);
         int flags = memory.get(Page.U16, 8) & 0xffff;
-        if (flags != Page.FREELIST) throw BoltException.corrupt(id, "invalid freelist page, page type is " + Integer.toHexString(flags));
+        if (flags != Page.FREELIST) {
+            throw BoltException.corrupt(id, "invalid freelist page, page type is " + Integer.toHexString(flags));
+        }
         memory = pages.bytes(id * pages.pageSize, (long) spanOf(pages, id, hwm) * pages.pageSize);
         long count = memory.get(Page.U16, 10) & 0xffff;
         long at = Page.HEADER_BYTES;
@@ -39,11 +44,15 @@ final class FreelistPage {
             count = memory.get(Page.U64, at);
             at += Long.BYTES;
         }
-        if (count < 0 || count > (memory.byteSize() - at) / Long.BYTES) throw BoltException.corrupt(id, "freelist of " + count + " ids does not fit");
+        if (count < 0 || count > (memory.byteSize() - at) / Long.BYTES) {
+            throw BoltException.corrupt(id, "freelist of " + count + " ids does not fit");
+        }
         BitSet ids = new BitSet();
         for (long index = 0; index < count; index++) {
             long free = memory.get(Page.U64, at + Long.BYTES * index);
-            if (free < 2 || free >= hwm) throw BoltException.corrupt(id, "freelist holds page " + Long.toUnsignedString(free));
+            if (free < 2 || free >= hwm) {
+                throw BoltException.corrupt(id, "freelist holds page " + Long.toUnsignedString(free));
+            }
             if (ids.get((int) free)) throw BoltException.corrupt(id, "freelist holds page " + free + " twice");
             ids.set((int) free);
         }
@@ -52,7 +61,9 @@ final class FreelistPage {
 
     /** Pages that a stored list covers. */
     static int spanOf(Pages pages, long id, long hwm) {
-        long span = 1 + Integer.toUnsignedLong(pages.bytes(id * pages.pageSize, pages.pageSize).get(Page.U32, 12));
+        long span = 1
+                + Integer.toUnsignedLong(
+                        pages.bytes(id * pages.pageSize, pages.pageSize).get(Page.U32, 12));
         if (id + span > hwm) throw BoltException.corrupt(id, "freelist reaches past " + hwm);
         return (int) span;
     }

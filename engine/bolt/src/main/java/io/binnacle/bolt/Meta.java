@@ -38,9 +38,15 @@ record Meta(int pageSize, long root, long sequence, long freelist, long hwm, lon
     /** Writes page header and meta into a page that begins at the buffer's index {@code at}. */
     void encode(ByteBuffer page, int at, long pageId) {
         page.order(ByteOrder.LITTLE_ENDIAN);
-        page.putLong(at, pageId).putShort(at + 8, (short) Page.META).putShort(at + 10, (short) 0).putInt(at + 12, 0);
+        page.putLong(at, pageId)
+                .putShort(at + 8, (short) Page.META)
+                .putShort(at + 10, (short) 0)
+                .putInt(at + 12, 0);
         int meta = at + AT;
-        page.putInt(meta, MAGIC).putInt(meta + 4, VERSION).putInt(meta + 8, pageSize).putInt(meta + 12, 0);
+        page.putInt(meta, MAGIC)
+                .putInt(meta + 4, VERSION)
+                .putInt(meta + 8, pageSize)
+                .putInt(meta + 12, 0);
         page.putLong(meta + 16, root).putLong(meta + 24, sequence).putLong(meta + 32, freelist);
         page.putLong(meta + 40, hwm).putLong(meta + 48, txid).putLong(meta + 56, checksum(page, meta));
     }
@@ -56,8 +62,13 @@ record Meta(int pageSize, long root, long sequence, long freelist, long hwm, lon
     /** Reads the meta of a page without {@link #flaw}. */
     static Meta decode(ByteBuffer page) {
         page.order(ByteOrder.LITTLE_ENDIAN);
-        return new Meta(page.getInt(AT + 8), page.getLong(AT + 16), page.getLong(AT + 24),
-                page.getLong(AT + 32), page.getLong(AT + 40), page.getLong(AT + 48));
+        return new Meta(
+                page.getInt(AT + 8),
+                page.getLong(AT + 16),
+                page.getLong(AT + 24),
+                page.getLong(AT + 32),
+                page.getLong(AT + 40),
+                page.getLong(AT + 48));
     }
 
     Meta withTxid(long other) {
@@ -66,9 +77,7 @@ record Meta(int pageSize, long root, long sequence, long freelist, long hwm, lon
 
     private static long checksum(ByteBuffer page, int from) {
         long hash = 0xcbf29ce484222325L;
-        for (int at = from; at < from + SUMMED_BYTES; at++) {
-            hash = (hash ^ (page.get(at) & 0xff)) * 0x100000001b3L;
-        }
+        for (int at = from; at < from + SUMMED_BYTES; at++) hash = (hash ^ (page.get(at) & 0xff)) * 0x100000001b3L;
         return hash;
     }
 }

@@ -20,8 +20,11 @@ final class Node {
     boolean leaf;
     /** The page it was loaded from and gives up when spilled, 0 for none. */
     long pageId;
+
     int pageSpan;
-    @Nullable Node parent;
+
+    @Nullable
+    Node parent;
     /** A key was deleted, so it may be too small. */
     boolean unbalanced;
     /** Merged away or emptied: no longer part of the tree. */
@@ -30,11 +33,13 @@ final class Node {
     private int count;
     /** Size as a page: header, elements, keys and values. */
     private long bytes = Page.HEADER_BYTES;
+
     private byte[][] keyArrays;
     /** Offset in the upper half, length in the lower. */
     private long[] keyRefs;
     /** Leaf: like {@link #keyRefs}; branch: page ids of children. */
     private long[] valueRefs;
+
     private byte[] @Nullable [] valueArrays; // leaf
     private byte[] flags; // leaf
     private @Nullable Node[] children; // branch: those loaded
@@ -95,7 +100,8 @@ final class Node {
         return valueRefs[index];
     }
 
-    @Nullable Node child(int index) {
+    @Nullable
+    Node child(int index) {
         return children[index];
     }
 
@@ -129,9 +135,13 @@ final class Node {
         while (low <= high) {
             int middle = (low + high) >>> 1;
             order = compare(middle, key);
-            if (order < 0) low = middle + 1;
-            else if (order > 0) high = middle - 1;
-            else return middle;
+            if (order < 0) {
+                low = middle + 1;
+            } else if (order > 0) {
+                high = middle - 1;
+            } else {
+                return middle;
+            }
         }
         return -low - 1;
     }
@@ -257,8 +267,11 @@ final class Node {
         sink.header(id, leaf ? Page.LEAF : Page.BRANCH, to - from, span - 1);
         long data = (long) Page.ELEMENT_BYTES * (to - from); // from the current element to its key
         for (int index = from; index < to; index++) {
-            if (leaf) sink.leafElement(flags[index], (int) data, keyLength(index), valueLength(index));
-            else sink.branchElement((int) data, keyLength(index), valueRefs[index]);
+            if (leaf) {
+                sink.leafElement(flags[index], (int) data, keyLength(index), valueLength(index));
+            } else {
+                sink.branchElement((int) data, keyLength(index), valueRefs[index]);
+            }
             data += elementBytes(index) - 2L * Page.ELEMENT_BYTES;
         }
         for (int index = from; index < to; index++) {
@@ -308,8 +321,8 @@ final class Node {
 
     private int compare(int index, Bytes key) {
         int at = (int) (keyRefs[index] >>> 32);
-        return Arrays.compareUnsigned(keyArrays[index], at, at + keyLength(index),
-                key.array(), key.offset(), key.offset() + key.length());
+        return Arrays.compareUnsigned(
+                keyArrays[index], at, at + keyLength(index), key.array(), key.offset(), key.offset() + key.length());
     }
 
     private static long ref(int offset, int length) {

@@ -26,12 +26,14 @@ final class Page {
     static final ValueLayout.OfInt U32 = ValueLayout.JAVA_INT_UNALIGNED.withOrder(ByteOrder.LITTLE_ENDIAN);
     static final ValueLayout.OfLong U64 = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.LITTLE_ENDIAN);
     /** Eight key bytes as one number that orders as they do. */
-    private static final ValueLayout.OfLong ORDERED_BYTES = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
+    private static final ValueLayout.OfLong ORDERED_BYTES =
+            ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
 
     final MemorySegment memory;
     final long base;
     /** 0 for an inline page. */
     final long id;
+
     final boolean leaf;
     final int count;
     /** How many pages it covers, at least 1. */
@@ -54,7 +56,10 @@ final class Page {
         int length = valueLength - BUCKET_HEADER_BYTES;
         if (length < HEADER_BYTES) throw BoltException.corrupt(holder, "inline bucket of " + valueLength + " bytes");
         int flags = memory.get(U16, base + 8) & 0xffff;
-        if (flags != LEAF) throw BoltException.corrupt(holder, "inline bucket has unexpected type/flags: " + Integer.toHexString(flags));
+        if (flags != LEAF) {
+            throw BoltException.corrupt(
+                    holder, "inline bucket has unexpected type/flags: " + Integer.toHexString(flags));
+        }
         Page page = new Page(memory, base, 0, true, memory.get(U16, base + 10) & 0xffff, 1);
         new PageCheck().check(page, length, holder, Long.MAX_VALUE);
         return page;
@@ -115,9 +120,13 @@ final class Page {
             long place = memory.get(U64, element); // pos and key length lie side by side
             long at = element(middle) + (place & 0xffffffffL);
             int order = compare(memory, at, (int) (place >>> 32), key, keyAt, keyLength);
-            if (order < 0) low = middle + 1;
-            else if (order > 0) high = middle - 1;
-            else return middle;
+            if (order < 0) {
+                low = middle + 1;
+            } else if (order > 0) {
+                high = middle - 1;
+            } else {
+                return middle;
+            }
         }
         return -low - 1;
     }
@@ -138,7 +147,8 @@ final class Page {
             if (x != y) return Long.compareUnsigned(x, y);
         }
         for (; index < common; index++) {
-            int order = (a.get(ValueLayout.JAVA_BYTE, aAt + index) & 0xff) - (b.get(ValueLayout.JAVA_BYTE, bAt + index) & 0xff);
+            int order = (a.get(ValueLayout.JAVA_BYTE, aAt + index) & 0xff)
+                    - (b.get(ValueLayout.JAVA_BYTE, bAt + index) & 0xff);
             if (order != 0) return order;
         }
         return Integer.compare(aLength, bLength);

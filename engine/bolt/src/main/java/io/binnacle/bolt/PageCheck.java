@@ -5,8 +5,8 @@ import java.lang.foreign.MemorySegment;
 /**
  * Checks what a page says of its elements, so that everything else may trust the offsets. For one thread at a time.
  *
- * <p>Works on a copy of the page in plain words: who opens a database checks every page of it, in a process so young that little is compiled
- * yet, and there an array is read many times faster than a memory segment.
+ * <p>Works on a copy of the page in plain words: who opens a database checks every page of it, in a process so young
+ * that little is compiled yet, and there an array is read many times faster than a memory segment.
  */
 final class PageCheck {
 
@@ -34,14 +34,16 @@ final class PageCheck {
         for (int index = 0; index < page.count; index++) {
             long first = words[2 * index + 2];
             long second = words[2 * index + 3];
-            long keyAt = Page.HEADER_BYTES + (long) index * Page.ELEMENT_BYTES + (page.leaf ? first >>> 32 : first & LOW);
+            long keyAt =
+                    Page.HEADER_BYTES + (long) index * Page.ELEMENT_BYTES + (page.leaf ? first >>> 32 : first & LOW);
             long keyLength = page.leaf ? second & LOW : first >>> 32;
             long valueLength = page.leaf ? second >>> 32 : 0;
             if (keyAt < table || keyAt + keyLength + valueLength > length) {
                 throw BoltException.corrupt(name, "element " + index + " lies outside");
             }
             if (!page.leaf && (second < 2 || second >= hwm)) {
-                throw BoltException.corrupt(name, "element " + index + " points to page " + Long.toUnsignedString(second));
+                throw BoltException.corrupt(
+                        name, "element " + index + " points to page " + Long.toUnsignedString(second));
             }
             boolean bucket = page.leaf && (first & Page.BUCKET_ELEMENT) != 0;
             buckets |= bucket;

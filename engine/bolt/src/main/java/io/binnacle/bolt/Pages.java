@@ -18,7 +18,10 @@ final class Pages {
 
     final int pageSize;
     private final PageSource source;
-    /** A bit per page id: structure checked. Replaced by a longer one as the file grows; a lost bit costs one more check. */
+    /**
+     * A bit per page id: structure checked. Replaced by a longer one as the file grows; a lost bit costs one more
+     * check.
+     */
     private volatile AtomicLongArray checked = new AtomicLongArray(WORDS_MIN);
 
     /** One that nobody uses, with its memory. */

@@ -9,7 +9,9 @@ package io.binnacle.bolt;
  */
 public record RelocateResult(int pagesMoved, long endBefore, long endAfter) {
 
-    /** Nothing was moved and nothing dropped: further steps only help after snapshots were closed or data was deleted. */
+    /**
+     * Nothing was moved and nothing dropped: further steps only help after snapshots were closed or data was deleted.
+     */
     public boolean finished() {
         return pagesMoved == 0 && endBefore == endAfter;
     }

@@ -56,7 +56,8 @@ final class Relocation {
             lowest = Math.max(packedEnd, highest(live, unused));
             visit(new Place(new Move(null, Bytes.EMPTY, base.root(), 1), null));
         }
-        candidates.sort(Comparator.comparingLong((Place place) -> place.move().pageId()).reversed());
+        candidates.sort(
+                Comparator.comparingLong((Place place) -> place.move().pageId()).reversed());
         List<Move> chosen = new ArrayList<>();
         Set<Long> rewritten = new HashSet<>();
         int moved = 0;
@@ -72,7 +73,10 @@ final class Relocation {
         return chosen;
     }
 
-    /** Where the {@code live} highest pages in use begin: told from the others, so that a visit of the trees loads no more than those. */
+    /**
+     * Where the {@code live} highest pages in use begin: told from the others, so that a visit of the trees loads no
+     * more than those.
+     */
     private long highest(long live, BitSet unused) {
         int at = (int) hwm;
         for (long count = 0; count < live && at > 0; count++) at = unused.previousClearBit(at - 1);

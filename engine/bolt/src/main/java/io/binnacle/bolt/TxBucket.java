@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One bucket inside the open transaction: its pages as committed, and the nodes that were loaded for change. Owned by
- * the writer's thread. What decides page numbers here is bbolt's: which nodes are loaded, merged, split, in which order.
+ * the writer's thread. What decides page numbers here is bbolt's: which nodes are loaded, merged, split, in which
+ * order.
  */
 final class TxBucket {
 
@@ -25,9 +26,11 @@ final class TxBucket {
     private double fillPercent;
     /** Root page as committed, 0 for an inline bucket; the new one after {@link #spill()}. */
     private long root;
+
     private final long sequence;
     /** The content of an inline bucket until its node is loaded. */
     private @Nullable Page inline;
+
     private @Nullable Node rootNode;
 
     // What locate() found: in a node or else in a page.
@@ -44,10 +47,16 @@ final class TxBucket {
 
     /** A bucket as its value in the root bucket says. */
     static TxBucket of(BoltWriter tx, Bytes value, double fillPercent) {
-        if (value.length() < Page.BUCKET_HEADER_BYTES) throw BoltException.corrupt(0, "bucket value of " + value.length() + " bytes");
-        ByteBuffer header = ByteBuffer.wrap(value.array(), value.offset(), value.length()).slice().order(ByteOrder.LITTLE_ENDIAN);
+        if (value.length() < Page.BUCKET_HEADER_BYTES) {
+            throw BoltException.corrupt(0, "bucket value of " + value.length() + " bytes");
+        }
+        ByteBuffer header = ByteBuffer.wrap(value.array(), value.offset(), value.length())
+                .slice()
+                .order(ByteOrder.LITTLE_ENDIAN);
         TxBucket bucket = new TxBucket(tx, header.getLong(0), header.getLong(8), fillPercent);
-        if (bucket.root == 0) bucket.inline = Page.inline(MemorySegment.ofArray(value.array()), value.offset(), value.length(), 0);
+        if (bucket.root == 0) {
+            bucket.inline = Page.inline(MemorySegment.ofArray(value.array()), value.offset(), value.length(), 0);
+        }
         return bucket;
     }
 
@@ -72,10 +81,13 @@ final class TxBucket {
     }
 
     /** The value of a key, null if it is absent or of the other kind. */
-    @Nullable Bytes get(Bytes key, boolean bucket) {
+    @Nullable
+    Bytes get(Bytes key, boolean bucket) {
         if (!locate(key) || foundBucket() != bucket) return null;
         Node node = foundNode;
-        return node != null ? node.value(foundIndex) : Objects.requireNonNull(foundPage).value(foundIndex);
+        return node != null
+                ? node.value(foundIndex)
+                : Objects.requireNonNull(foundPage).value(foundIndex);
     }
 
     /** Whether the key is there and its value is a bucket. */
@@ -89,7 +101,9 @@ final class TxBucket {
         if (index < 0) {
             leaf.insert(-index - 1, key, value, flag);
         } else {
-            if (leaf.isBucket(index) != (flag != 0)) throw new IllegalArgumentException("key " + key + " holds a bucket or a value, not both");
+            if (leaf.isBucket(index) != (flag != 0)) {
+                throw new IllegalArgumentException("key " + key + " holds a bucket or a value, not both");
+            }
             leaf.set(index, value, flag);
         }
     }
@@ -97,14 +111,18 @@ final class TxBucket {
     /** Removes a key; an absent one loads and changes nothing. */
     boolean delete(Bytes key, boolean bucket) {
         if (!locate(key)) return false;
-        if (foundBucket() != bucket) throw new IllegalArgumentException("key " + key + " holds a bucket or a value, not both");
+        if (foundBucket() != bucket) {
+            throw new IllegalArgumentException("key " + key + " holds a bucket or a value, not both");
+        }
         Node leaf = leafFor(key);
         leaf.remove(leaf.search(key));
         leaf.unbalanced = true;
         return true;
     }
 
-    /** Loads the nodes from the root down to a page that holds the key, so that they are written elsewhere at commit. */
+    /**
+     * Loads the nodes from the root down to a page that holds the key, so that they are written elsewhere at commit.
+     */
     void loadPath(Bytes key, long pageId) {
         Node node = rootNode();
         while (node.pageId != pageId && !node.leaf) node = child(node, node.childFor(key));
@@ -210,8 +228,12 @@ final class TxBucket {
         tx.free(node);
         root = 0;
         byte[] value = new byte[Page.BUCKET_HEADER_BYTES + (int) node.bytes()];
-        ByteBuffer out = ByteBuffer.wrap(value).order(ByteOrder.LITTLE_ENDIAN).putLong(0).putLong(sequence);
-        out.putLong(0).putShort((short) Page.LEAF).putShort((short) node.count()).putInt(0);
+        ByteBuffer out =
+                ByteBuffer.wrap(value).order(ByteOrder.LITTLE_ENDIAN).putLong(0).putLong(sequence);
+        out.putLong(0)
+                .putShort((short) Page.LEAF)
+                .putShort((short) node.count())
+                .putInt(0);
         int data = Page.ELEMENT_BYTES * node.count();
         for (int index = 0; index < node.count(); index++) {
             out.putInt(0).putInt(data).putInt(node.keyLength(index)).putInt(node.valueLength(index));

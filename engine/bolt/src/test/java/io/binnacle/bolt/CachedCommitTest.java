@@ -14,14 +14,20 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A commit that only the cache has: the process ended before its meta page was durable, and the machine went on until much later. */
+/**
+ * A commit that only the cache has: the process ended before its meta page was durable, and the machine went on until
+ * much later.
+ */
 final class CachedCommitTest {
 
     private static final Path DB = Path.of("/d/db");
     private static final Bytes BUCKET = Bytes.utf8("b");
     private static final int KEYS = 300;
 
-    /** A sync that fails leaves the page in the cache and forgets that it was never written; a killed process leaves it dirty. */
+    /**
+     * A sync that fails leaves the page in the cache and forgets that it was never written; a killed process leaves it
+     * dirty.
+     */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void whatIsGoneOnFromIsThereAfterThePowerFailed(boolean syncFails) throws IOException {
@@ -51,7 +57,8 @@ final class CachedCommitTest {
             disk.powerLoss(random);
 
             disk.faults(_ -> null);
-            try (BoltFile left = BoltFile.open(disk, DB, BoltOptions.defaults()); BoltSnapshot snapshot = left.snapshot()) {
+            try (BoltFile left = BoltFile.open(disk, DB, BoltOptions.defaults());
+                    BoltSnapshot snapshot = left.snapshot()) {
                 assertThat(left.check(snapshot)).as("seed %d", seed).isEmpty();
                 assertThat(value(left)).as("seed %d", seed).isIn(confirmed ? "three" : "two", "three", "four");
             }
@@ -85,7 +92,9 @@ final class CachedCommitTest {
         try (BoltSnapshot snapshot = file.snapshot()) {
             BoltBucket bucket = Objects.requireNonNull(snapshot.bucket(BUCKET));
             String value = Objects.requireNonNull(bucket.get(Bytes.utf8("k0"))).toUtf8();
-            for (int key = 0; key < KEYS; key++) assertThat(bucket.get(Bytes.utf8("k" + key))).isEqualTo(Bytes.utf8(value));
+            for (int key = 0; key < KEYS; key++) {
+                assertThat(bucket.get(Bytes.utf8("k" + key))).isEqualTo(Bytes.utf8(value));
+            }
             return value;
         }
     }

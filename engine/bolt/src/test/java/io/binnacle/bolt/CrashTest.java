@@ -86,7 +86,8 @@ final class CrashTest {
     }
 
     @SuppressWarnings("NonApiType") // the model is sorted maps throughout
-    private static void change(BoltWriter writer, Map<Bytes, TreeMap<Bytes, Bytes>> next, SplittableRandom random, boolean shrinking) {
+    private static void change(
+            BoltWriter writer, Map<Bytes, TreeMap<Bytes, Bytes>> next, SplittableRandom random, boolean shrinking) {
         Bytes name = Bytes.utf8("bucket" + random.nextInt(2));
         writer.createBucket(name);
         TreeMap<Bytes, Bytes> bucket = next.computeIfAbsent(name, absent -> new TreeMap<>());
@@ -104,7 +105,10 @@ final class CrashTest {
         }
     }
 
-    /** Of the acts recorded since the last mark, only the last, the sync of the meta page, made this transaction certain. */
+    /**
+     * Of the acts recorded since the last mark, only the last, the sync of the meta page, made this transaction
+     * certain.
+     */
     private void mark(long txid) {
         while (durable.size() < disk.acts.size()) {
             boolean last = durable.size() == disk.acts.size() - 1;
@@ -136,25 +140,34 @@ final class CrashTest {
         }
         for (int at = 0; at < bytes.length(); at += SECTOR_BYTES) {
             if (random.nextBoolean()) continue;
-            System.arraycopy(bytes.array(), bytes.offset() + at, next, (int) position + at, Math.min(SECTOR_BYTES, bytes.length() - at));
+            System.arraycopy(
+                    bytes.array(),
+                    bytes.offset() + at,
+                    next,
+                    (int) position + at,
+                    Math.min(SECTOR_BYTES, bytes.length() - at));
         }
         return next;
     }
 
     private void verify(byte[] image, BoltOptions options, long certain, String where) {
         MemoryDisk after = MemoryDisk.holding(DB, image);
-        try (BoltFile file = BoltFile.open(after, DB, options.withReadOnly(true)); BoltSnapshot snapshot = file.snapshot()) {
+        try (BoltFile file = BoltFile.open(after, DB, options.withReadOnly(true));
+                BoltSnapshot snapshot = file.snapshot()) {
             assertThat(snapshot.txid()).as(where).isBetween(certain, certain + 1);
             assertThat(file.check(snapshot)).as(where).isEmpty();
             TreeMap<Bytes, TreeMap<Bytes, Bytes>> expected = Objects.requireNonNull(states.get(snapshot.txid()));
             TreeMap<Bytes, TreeMap<Bytes, Bytes>> found = new TreeMap<>();
             for (Bytes name : snapshot.bucketNames()) {
                 TreeMap<Bytes, Bytes> pairs = new TreeMap<>();
-                BoltCursor cursor = Objects.requireNonNull(snapshot.bucket(name)).cursor();
+                BoltCursor cursor =
+                        Objects.requireNonNull(snapshot.bucket(name)).cursor();
                 for (boolean more = cursor.first(); more; more = cursor.next()) pairs.put(cursor.key(), cursor.value());
                 found.put(name, pairs);
             }
-            assertThat(found.equals(expected)).as(where + " content of " + snapshot.txid()).isTrue();
+            assertThat(found.equals(expected))
+                    .as(where + " content of " + snapshot.txid())
+                    .isTrue();
         }
         if (image.length > 0 && (where.hashCode() & 7) == 0) goesOn(after, options);
     }

@@ -24,7 +24,8 @@ final class DamagedFileTest {
             "db-truncated-to-8192", "file ends at 8192, its meta counts",
             "db-key-root-page-zeroed", "page 9: self identifies as 0",
             "db-root-page-wrong-flags", "page 10: has unexpected type/flags: 8");
-    private static final List<String> SURVIVALS = List.of("db-empty-file", "db-meta0-bad-checksum", "db-meta1-bad-checksum");
+    private static final List<String> SURVIVALS =
+            List.of("db-empty-file", "db-meta0-bad-checksum", "db-meta1-bad-checksum");
 
     @Test
     void recordedDamageIsSurvivedOrRefusedByName() throws IOException {
@@ -36,12 +37,15 @@ final class DamagedFileTest {
             cases++;
             MemoryDisk disk = MemoryDisk.holding(DB, damaged(recorded));
             if (refusal == null) {
-                try (BoltFile file = BoltFile.open(disk, DB, BoltOptions.defaults()); BoltSnapshot snapshot = file.snapshot()) {
+                try (BoltFile file = BoltFile.open(disk, DB, BoltOptions.defaults());
+                        BoltSnapshot snapshot = file.snapshot()) {
                     assertThat(file.check(snapshot)).as(name).isEmpty();
                 }
             } else {
-                assertThatThrownBy(() -> BoltFile.open(disk, DB, BoltOptions.defaults())).as(name)
-                        .isInstanceOf(BoltException.class).hasMessageContaining(refusal);
+                assertThatThrownBy(() -> BoltFile.open(disk, DB, BoltOptions.defaults()))
+                        .as(name)
+                        .isInstanceOf(BoltException.class)
+                        .hasMessageContaining(refusal);
             }
         }
         assertThat(cases).isEqualTo(REFUSALS.size() + SURVIVALS.size());
@@ -50,12 +54,15 @@ final class DamagedFileTest {
     @Test
     void anyFlippedByteIsReadOrRefusedButNeverEndsInAnotherError() throws IOException {
         MemoryDisk disk = new MemoryDisk();
-        BoltFile written = BoltFile.open(disk, DB, BoltOptions.defaults().withPageSize(1024).withFreelistSync(true));
+        BoltFile written = BoltFile.open(
+                disk, DB, BoltOptions.defaults().withPageSize(1024).withFreelistSync(true));
         BoltWriter writer = written.begin();
         writer.createBucket(Bytes.utf8("b"));
         writer.createBucket(Bytes.utf8("inline"));
         writer.put(Bytes.utf8("inline"), Bytes.utf8("k"), Bytes.utf8("v"));
-        for (int key = 0; key < 200; key++) writer.put(Bytes.utf8("b"), Bytes.utf8("key" + key), Bytes.utf8("value" + key));
+        for (int key = 0; key < 200; key++) {
+            writer.put(Bytes.utf8("b"), Bytes.utf8("key" + key), Bytes.utf8("value" + key));
+        }
         writer.commit();
         byte[] sound = disk.bytes(DB);
         int end = (int) written.sizeBytes();
@@ -63,7 +70,8 @@ final class DamagedFileTest {
         for (int at = 2048; at < end; at++) {
             byte[] bytes = Arrays.copyOf(sound, sound.length);
             bytes[at] ^= (byte) 0x81;
-            try (BoltFile file = BoltFile.open(MemoryDisk.holding(DB, bytes), DB, BoltOptions.defaults()); BoltSnapshot snapshot = file.snapshot()) {
+            try (BoltFile file = BoltFile.open(MemoryDisk.holding(DB, bytes), DB, BoltOptions.defaults());
+                    BoltSnapshot snapshot = file.snapshot()) {
                 file.check(snapshot);
                 for (Bytes name : snapshot.bucketNames()) {
                     BoltBucket bucket = snapshot.bucket(name);
@@ -77,11 +85,15 @@ final class DamagedFileTest {
     }
 
     private static byte[] damaged(JsonNode recorded) throws IOException {
-        byte[] bytes = Golden.bytes(Golden.etcd().resolve("data").resolve(recorded.get("base").asText()).resolve("files/member/snap/db"));
+        byte[] bytes = Golden.bytes(Golden.etcd()
+                .resolve("data")
+                .resolve(recorded.get("base").asText())
+                .resolve("files/member/snap/db"));
         for (JsonNode edit : recorded.get("edits")) {
             int at = edit.path("offset").asInt();
             switch (edit.get("op").asText()) {
-                case "truncate" -> bytes = Arrays.copyOf(bytes, edit.get("length").asInt());
+                case "truncate" ->
+                    bytes = Arrays.copyOf(bytes, edit.get("length").asInt());
                 case "zero" -> Arrays.fill(bytes, at, at + edit.get("length").asInt(), (byte) 0);
                 case "xor" -> bytes[at] ^= (byte) edit.get("mask").asInt();
                 case "write" -> {

@@ -34,11 +34,16 @@ final class FailureTest {
                 assertThat(e.kind()).isEqualTo(BoltException.Kind.DISK_FAILED);
                 assertThat(e).hasRootCauseInstanceOf(IOException.class).hasMessageContaining("no space left on device");
             }
-            assertThatThrownBy(file::begin).isInstanceOf(BoltException.class).hasMessageContaining("no space left on device");
-            assertThatThrownBy(file::snapshot).isInstanceOf(BoltException.class).hasMessageContaining("no space left on device");
+            assertThatThrownBy(file::begin)
+                    .isInstanceOf(BoltException.class)
+                    .hasMessageContaining("no space left on device");
+            assertThatThrownBy(file::snapshot)
+                    .isInstanceOf(BoltException.class)
+                    .hasMessageContaining("no space left on device");
             assertThatThrownBy(() -> pinned.bucket(BUCKET)).isInstanceOf(BoltException.class);
             disk.operationsUntilFailure = -1;
-            try (BoltFile again = BoltFile.open(disk, DB, BoltOptions.defaults()); BoltSnapshot snapshot = again.snapshot()) {
+            try (BoltFile again = BoltFile.open(disk, DB, BoltOptions.defaults());
+                    BoltSnapshot snapshot = again.snapshot()) {
                 assertThat(again.check(snapshot)).isEmpty();
                 assertThat(again.txid()).isBetween(2L, 3L);
                 long keys = Objects.requireNonNull(snapshot.bucket(BUCKET)).keyCount();
@@ -67,10 +72,13 @@ final class FailureTest {
         BoltFile file = BoltFile.open(new MemoryDisk(), DB, BoltOptions.defaults());
         BoltWriter writer = file.begin();
         assertThatThrownBy(file::begin).isInstanceOf(IllegalStateException.class);
-        assertThatThrownBy(() -> writer.put(BUCKET, Bytes.utf8("k"), Bytes.EMPTY)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> writer.put(BUCKET, Bytes.utf8("k"), Bytes.EMPTY))
+                .isInstanceOf(IllegalArgumentException.class);
         writer.createBucket(BUCKET);
-        assertThatThrownBy(() -> writer.put(BUCKET, Bytes.EMPTY, Bytes.EMPTY)).isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> writer.put(BUCKET, Bytes.of(new byte[32769]), Bytes.EMPTY)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> writer.put(BUCKET, Bytes.EMPTY, Bytes.EMPTY))
+                .isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> writer.put(BUCKET, Bytes.of(new byte[32769]), Bytes.EMPTY))
+                .isInstanceOf(IllegalArgumentException.class);
         writer.rollback();
         assertThatThrownBy(() -> writer.createBucket(BUCKET)).isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(writer::commit).isInstanceOf(IllegalStateException.class);

@@ -42,7 +42,8 @@ final class Golden {
     /** A file, unpacked if only {@code name.gz} exists. */
     static byte[] bytes(Path file) throws IOException {
         Path packed = file.resolveSibling(file.getFileName() + ".gz");
-        try (InputStream in = Files.exists(file) ? Files.newInputStream(file) : new GZIPInputStream(Files.newInputStream(packed))) {
+        try (InputStream in =
+                Files.exists(file) ? Files.newInputStream(file) : new GZIPInputStream(Files.newInputStream(packed))) {
             return in.readAllBytes();
         }
     }

@@ -37,7 +37,8 @@ final class GoldenFilesTest {
     void aStoredFreelistOfMoreThan65535IdsIsRead() throws IOException {
         byte[] bytes = Golden.bytes(Golden.etcd().resolve("bolt").resolve("freelist-65535.db"));
         MemoryDisk disk = MemoryDisk.holding(DB, bytes);
-        try (BoltFile file = BoltFile.open(disk, DB, BoltOptions.defaults().withFreelistSync(true)); BoltSnapshot snapshot = file.snapshot()) {
+        try (BoltFile file = BoltFile.open(disk, DB, BoltOptions.defaults().withFreelistSync(true));
+                BoltSnapshot snapshot = file.snapshot()) {
             assertThat(file.pageSize()).isEqualTo(1024);
             assertThat(file.check(snapshot)).isEmpty();
             assertThat(file.checkFreelist()).isEmpty();
@@ -63,7 +64,8 @@ final class GoldenFilesTest {
         for (String version : List.of("3.6.14", "3.7.1")) {
             byte[] saved = Golden.bytes(Golden.etcd().resolve("snapshots").resolve("history-" + version + ".snapshot"));
             byte[] database = Arrays.copyOf(saved, saved.length - 32); // a SHA-256 follows
-            try (BoltFile file = BoltFile.open(MemoryDisk.holding(DB, database), DB, BoltOptions.defaults()); BoltSnapshot snapshot = file.snapshot()) {
+            try (BoltFile file = BoltFile.open(MemoryDisk.holding(DB, database), DB, BoltOptions.defaults());
+                    BoltSnapshot snapshot = file.snapshot()) {
                 assertThat(file.check(snapshot)).isEmpty();
                 assertThat(image(snapshot, 1000)).isEqualTo(database);
             }
@@ -72,7 +74,7 @@ final class GoldenFilesTest {
 
     static byte[] image(BoltSnapshot snapshot, int piece) {
         byte[] image = new byte[(int) snapshot.lengthBytes()];
-        for (int at = 0; at < image.length;) {
+        for (int at = 0; at < image.length; ) {
             ByteBuffer target = ByteBuffer.allocate(Math.min(piece, image.length - at));
             snapshot.copyTo(at, target);
             assertThat(target.hasRemaining()).isFalse();
@@ -88,12 +90,19 @@ final class GoldenFilesTest {
         int buckets = 0;
         for (boolean readOnly : List.of(true, false)) {
             BoltOptions options = BoltOptions.defaults().withReadOnly(readOnly);
-            try (BoltFile file = BoltFile.open(MemoryDisk.holding(DB, bytes), DB, options); BoltSnapshot snapshot = file.snapshot()) {
+            try (BoltFile file = BoltFile.open(MemoryDisk.holding(DB, bytes), DB, options);
+                    BoltSnapshot snapshot = file.snapshot()) {
                 String where = directory.getFileName().toString();
                 assertThat(file.check(snapshot)).as(where).isEmpty();
-                assertThat(snapshot.txid()).as(where).isEqualTo(expected.get("txid").asLong());
-                assertThat(file.sizeBytes()).as(where).isEqualTo(expected.get("size").asLong());
-                assertThat(snapshot.bucketNames()).as(where).hasSize(expected.get("buckets").size());
+                assertThat(snapshot.txid())
+                        .as(where)
+                        .isEqualTo(expected.get("txid").asLong());
+                assertThat(file.sizeBytes())
+                        .as(where)
+                        .isEqualTo(expected.get("size").asLong());
+                assertThat(snapshot.bucketNames())
+                        .as(where)
+                        .hasSize(expected.get("buckets").size());
                 for (JsonNode bucket : expected.get("buckets")) {
                     compare(where, file, snapshot, bucket);
                     buckets++;
@@ -114,21 +123,38 @@ final class GoldenFilesTest {
             digest.update(cursor.key().toByteArray());
             digest.update(cursor.value().toByteArray());
             if (pairs != null) {
-                assertThat(HexFormat.of().formatHex(cursor.key().toByteArray())).isEqualTo(pairs.get(keys).get(0).asText());
+                assertThat(HexFormat.of().formatHex(cursor.key().toByteArray()))
+                        .isEqualTo(pairs.get(keys).get(0).asText());
             }
             assertThat(bucket.get(cursor.key())).isEqualTo(cursor.value());
             keys++;
         }
         String as = where + " " + name.toUtf8();
-        assertThat(HexFormat.of().formatHex(digest.digest())).as(as).isEqualTo(expected.get("sha256OfPairs").asText());
+        assertThat(HexFormat.of().formatHex(digest.digest()))
+                .as(as)
+                .isEqualTo(expected.get("sha256OfPairs").asText());
         BucketStats stats = Objects.requireNonNull(file.stats(snapshot, name));
-        assertThat(stats.keys()).as(as).isEqualTo(expected.get("keys").asLong()).isEqualTo(keys).isEqualTo(bucket.keyCount());
+        assertThat(stats.keys())
+                .as(as)
+                .isEqualTo(expected.get("keys").asLong())
+                .isEqualTo(keys)
+                .isEqualTo(bucket.keyCount());
         assertThat(stats.inline()).as(as).isEqualTo(expected.get("inline").asBoolean());
         assertThat(stats.depth()).as(as).isEqualTo(expected.get("depth").asInt());
-        assertThat(stats.leafPages()).as(as).isEqualTo(expected.path("leafPages").asLong());
-        assertThat(stats.leafOverflow()).as(as).isEqualTo(expected.path("leafOverflow").asLong());
-        assertThat(stats.leafInuseBytes()).as(as).isEqualTo(expected.path("leafInuse").asLong());
-        assertThat(stats.branchPages()).as(as).isEqualTo(expected.path("branchPages").asLong());
-        assertThat(stats.branchInuseBytes()).as(as).isEqualTo(expected.path("branchInuse").asLong());
+        assertThat(stats.leafPages())
+                .as(as)
+                .isEqualTo(expected.path("leafPages").asLong());
+        assertThat(stats.leafOverflow())
+                .as(as)
+                .isEqualTo(expected.path("leafOverflow").asLong());
+        assertThat(stats.leafInuseBytes())
+                .as(as)
+                .isEqualTo(expected.path("leafInuse").asLong());
+        assertThat(stats.branchPages())
+                .as(as)
+                .isEqualTo(expected.path("branchPages").asLong());
+        assertThat(stats.branchInuseBytes())
+                .as(as)
+                .isEqualTo(expected.path("branchInuse").asLong());
     }
 }

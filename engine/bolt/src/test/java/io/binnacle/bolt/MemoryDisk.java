@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Files in memory, as far as bolt needs them; records writes and syncs, and fails when told to. For one thread of writes. */
+/**
+ * Files in memory, as far as bolt needs them; records writes and syncs, and fails when told to. For one thread of
+ * writes.
+ */
 final class MemoryDisk implements Disk {
 
     /** What was done to a file, in order. */
@@ -49,7 +52,9 @@ final class MemoryDisk implements Disk {
         }
 
         void resize(long to) {
-            if (to > bytes.length) bytes = Arrays.copyOf(bytes, (int) Math.max(to, Math.min(bytes.length * 3L / 2, 1 << 30)));
+            if (to > bytes.length) {
+                bytes = Arrays.copyOf(bytes, (int) Math.max(to, Math.min(bytes.length * 3L / 2, 1 << 30)));
+            }
             if (to < length) Arrays.fill(bytes, (int) to, (int) length, (byte) 0);
             length = to;
         }
@@ -102,7 +107,9 @@ final class MemoryDisk implements Disk {
 
     @Override
     public List<String> list(Path directory) {
-        return files.keySet().stream().map(path -> path.getFileName().toString()).toList();
+        return files.keySet().stream()
+                .map(path -> path.getFileName().toString())
+                .toList();
     }
 
     @Override

@@ -36,7 +36,9 @@ final class ModelTest {
         int rounds = Seeds.count(300);
         for (int round = 0; round < rounds; round++) {
             transaction(file, random);
-            assertThat(file.checkFreelist()).as("seed " + seed + " round " + round).isEmpty();
+            assertThat(file.checkFreelist())
+                    .as("seed " + seed + " round " + round)
+                    .isEmpty();
             readers(file, random, seed);
             if (random.nextInt(8) == 0) file.shrink(random.nextBoolean() ? Long.MAX_VALUE : 8192);
             if (random.nextInt(25) == 0) {
@@ -65,7 +67,8 @@ final class ModelTest {
         committed = next;
     }
 
-    private static void operation(BoltWriter writer, TreeMap<Bytes, TreeMap<Bytes, Bytes>> next, SplittableRandom random) {
+    private static void operation(
+            BoltWriter writer, TreeMap<Bytes, TreeMap<Bytes, Bytes>> next, SplittableRandom random) {
         Bytes name = Bytes.utf8("bucket" + random.nextInt(4));
         if (random.nextInt(60) == 0) {
             writer.deleteBucket(name);
@@ -87,7 +90,8 @@ final class ModelTest {
             case 6, 7, 8 -> assertThat(writer.delete(name, key)).isEqualTo(bucket.remove(key) != null);
             case 9 -> {
                 Map<Bytes, Bytes> range = bucket.tailMap(key, true);
-                List<Bytes> doomed = range.keySet().stream().limit(random.nextInt(60)).toList();
+                List<Bytes> doomed =
+                        range.keySet().stream().limit(random.nextInt(60)).toList();
                 for (Bytes each : doomed) {
                     assertThat(writer.delete(name, each)).isTrue();
                     bucket.remove(each);
@@ -116,7 +120,8 @@ final class ModelTest {
     }
 
     private static void verify(Held one, SplittableRandom random) {
-        assertThat(one.snapshot().bucketNames()).containsExactlyElementsOf(one.state().keySet());
+        assertThat(one.snapshot().bucketNames())
+                .containsExactlyElementsOf(one.state().keySet());
         one.state().forEach((name, pairs) -> {
             BoltBucket bucket = Objects.requireNonNull(one.snapshot().bucket(name));
             BoltCursor cursor = bucket.cursor();

@@ -22,7 +22,8 @@ final class ReadersTest {
 
     @Test
     void readersSeeWholeTransactionsOnlyWhileTheWriterReusesPages() throws Exception {
-        BoltFile file = BoltFile.open(new MemoryDisk(), Path.of("/readers/db"), BoltOptions.defaults().withPageSize(1024));
+        BoltFile file = BoltFile.open(
+                new MemoryDisk(), Path.of("/readers/db"), BoltOptions.defaults().withPageSize(1024));
         write(file, 0);
         AtomicBoolean done = new AtomicBoolean();
         try (ExecutorService readers = Executors.newFixedThreadPool(2)) {
@@ -31,7 +32,9 @@ final class ReadersTest {
             int rounds = Seeds.count(400);
             for (int round = 1; round <= rounds; round++) write(file, round);
             done.set(true);
-            for (Future<Integer> reader : running) assertThat(reader.get(30, TimeUnit.SECONDS)).isPositive();
+            for (Future<Integer> reader : running) {
+                assertThat(reader.get(30, TimeUnit.SECONDS)).isPositive();
+            }
         }
         assertThat(file.checkFreelist()).isEmpty();
         write(file, 0); // nobody reads any more: this one may reuse all that earlier ones left
@@ -52,7 +55,8 @@ final class ReadersTest {
         int snapshots = 0;
         do {
             try (BoltSnapshot snapshot = file.snapshot()) {
-                BoltCursor cursor = Objects.requireNonNull(snapshot.bucket(BUCKET)).cursor();
+                BoltCursor cursor =
+                        Objects.requireNonNull(snapshot.bucket(BUCKET)).cursor();
                 int keys = 0;
                 Bytes expected = null;
                 for (boolean more = cursor.first(); more; more = cursor.next()) {

@@ -45,7 +45,8 @@ final class RelocationTest {
         file.shrink(Long.MAX_VALUE);
 
         sound(file, model);
-        System.out.println("relocation by " + pagesPerStep + ": " + before + " to " + file.fileBytes() + " bytes, live " + live + ", " + steps + " steps");
+        System.out.println("relocation by " + pagesPerStep + ": " + before + " to " + file.fileBytes() + " bytes, live "
+                + live + ", " + steps + " steps");
         assertThat(file.fileBytes()).isLessThan(live + live / 5 + 16 * 4096);
         try (BoltFile again = BoltFile.open(disk, DB, BoltOptions.defaults())) {
             sound(again, model);

@@ -33,7 +33,8 @@ final class TraceTest {
     void theTracesHave1027StepsTogether() throws IOException {
         int steps = 0;
         for (String name : List.of("append", "fill", "readers", "small-pages", "random")) {
-            steps += Golden.json(Golden.etcd().resolve("bolt").resolve(name + ".json")).size();
+            steps += Golden.json(Golden.etcd().resolve("bolt").resolve(name + ".json"))
+                    .size();
         }
         assertThat(steps).isEqualTo(1027);
     }
@@ -53,12 +54,21 @@ final class TraceTest {
             String where = name + " step " + steps;
             MemoryDisk.Content content = Objects.requireNonNull(disk.files.get(DB));
             Meta meta = newest(file);
-            assertThat(meta.txid()).as(where + " txid").isEqualTo(step.get("txid").asLong());
-            assertThat(meta.root()).as(where + " root").isEqualTo(step.get("root").asLong());
-            assertThat(Long.toUnsignedString(meta.freelist())).as(where + " freelist").isEqualTo(step.get("freelist").asText());
+            assertThat(meta.txid())
+                    .as(where + " txid")
+                    .isEqualTo(step.get("txid").asLong());
+            assertThat(meta.root())
+                    .as(where + " root")
+                    .isEqualTo(step.get("root").asLong());
+            assertThat(Long.toUnsignedString(meta.freelist()))
+                    .as(where + " freelist")
+                    .isEqualTo(step.get("freelist").asText());
             assertThat(meta.hwm()).as(where + " hwm").isEqualTo(step.get("hwm").asLong());
-            assertThat(content.length).as(where + " file size").isEqualTo(step.get("fileSize").asLong());
-            assertThat(Golden.sha256(content.bytes, (int) meta.hwm() * options.pageSize())).as(where + " bytes")
+            assertThat(content.length)
+                    .as(where + " file size")
+                    .isEqualTo(step.get("fileSize").asLong());
+            assertThat(Golden.sha256(content.bytes, (int) meta.hwm() * options.pageSize()))
+                    .as(where + " bytes")
                     .isEqualTo(step.get("sha256OfFirstHwmPages").asText());
             assertThat(file.checkFreelist()).as(where).isEmpty();
             steps++;
@@ -84,13 +94,18 @@ final class TraceTest {
                 writer = null;
             }
             switch (what) {
-                case "open" -> { }
+                case "open" -> {}
                 case "begin" -> {
                     writer = file.begin();
                     writer.createBucket(KEY);
                     writer.fillPercent(KEY, op.get(1).asDouble());
                 }
-                case "put" -> open(writer).put(KEY, hex(op.get(1).asText()), value(op.get(2).asInt(), op.get(3).asInt()));
+                case "put" ->
+                    open(writer)
+                            .put(
+                                    KEY,
+                                    hex(op.get(1).asText()),
+                                    value(op.get(2).asInt(), op.get(3).asInt()));
                 case "delete" -> open(writer).delete(KEY, hex(op.get(1).asText()));
                 case "open reader" -> readers.put(op.get(1).asInt(), file.snapshot());
                 case "close reader" -> {

@@ -10,4 +10,5 @@ package io.binnacle.mvcc;
  * @param hash of what it looked at
  * @param hashKept whether the hash is kept, to be compared with other members'
  */
-public record CompactionEnd(long revision, long previousRevision, long nanos, long deleted, int hash, boolean hashKept) {}
+public record CompactionEnd(
+        long revision, long previousRevision, long nanos, long deleted, int hash, boolean hashKept) {}

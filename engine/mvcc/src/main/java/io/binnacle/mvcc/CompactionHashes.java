@@ -36,8 +36,11 @@ public final class CompactionHashes {
     }
 
     /** The one that answers for a revision, null if there is none. */
-    @Nullable Stored find(long revision) {
-        for (Stored stored : newest) if (stored.revision == revision && stored.asBefore) return stored;
+    @Nullable
+    Stored find(long revision) {
+        for (Stored stored : newest) {
+            if (stored.revision == revision && stored.asBefore) return stored;
+        }
         return null;
     }
 }

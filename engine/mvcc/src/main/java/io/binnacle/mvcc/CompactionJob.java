@@ -20,7 +20,9 @@ public final class CompactionJob {
     private final List<Runnable> waiting = new ArrayList<>();
     private boolean finished;
 
-    /** {@code hashed}: whether the compaction before it has finished, so that the hash taken on the way means something. */
+    /**
+     * {@code hashed}: whether the compaction before it has finished, so that the hash taken on the way means something.
+     */
     CompactionJob(long revision, long previousRevision, boolean hashed) {
         this.revision = revision;
         this.previousRevision = previousRevision;

@@ -41,6 +41,7 @@ final class CompactionWork {
     private @Nullable CompactionJob waiting;
     /** Where the trimming of the index for the running job goes on; null when it is through. */
     private volatile @Nullable Bytes trimFrom;
+
     private @Nullable Found end;
     private long deleted;
 
@@ -52,8 +53,8 @@ final class CompactionWork {
     private final AtomicReference<@Nullable Found> found = new AtomicReference<>();
 
     /** Takes up the compaction that was under way when the store was last written to. */
-    CompactionWork(KeyIndex index, Backend backend, MvccConfig config, CompactionHashes hashes,
-            StoredKeys.Progress progress) {
+    CompactionWork(
+            KeyIndex index, Backend backend, MvccConfig config, CompactionHashes hashes, StoredKeys.Progress progress) {
         this.index = index;
         this.backend = backend;
         this.config = config;
@@ -86,7 +87,8 @@ final class CompactionWork {
     }
 
     /** The last job if it has not finished. */
-    @Nullable CompactionJob last() {
+    @Nullable
+    CompactionJob last() {
         return waiting != null ? waiting : running;
     }
 
@@ -124,9 +126,12 @@ final class CompactionWork {
         backend.put(Bucket.META, StoredKeys.FINISHED, RevisionKey.put(job.revision(), 0));
         finished = job.revision();
         if (job.hashed()) {
-            hashes.add(new CompactionHashes.Stored(job.revision(), scanned.hash, job.previousRevision(), scanned.hashAsBefore));
+            hashes.add(new CompactionHashes.Stored(
+                    job.revision(), scanned.hash, job.previousRevision(), scanned.hashAsBefore));
         }
-        config.compacted().accept(new CompactionEnd(job.revision(), job.previousRevision(), scanned.nanos, deleted, scanned.hash, job.hashed()));
+        config.compacted()
+                .accept(new CompactionEnd(
+                        job.revision(), job.previousRevision(), scanned.nanos, deleted, scanned.hash, job.hashed()));
         CompactionJob next = waiting;
         running = null;
         waiting = null;
@@ -139,12 +144,14 @@ final class CompactionWork {
     }
 
     /** Agent: the job to scan for, null if there is none or its last batch has not been taken. */
-    @Nullable CompactionJob toScan() {
+    @Nullable
+    CompactionJob toScan() {
         return found.get() == null ? scanning : null;
     }
 
     /** Agent: the newest view, to be acquired. */
-    @Nullable MvccView newest() {
+    @Nullable
+    MvccView newest() {
         return newest;
     }
 

@@ -89,8 +89,8 @@ final class Compactor implements Agent {
         long done = clock.nanoTime();
         counts.scanned(done - nanos, dead.size());
         if (last) counts.compacted(done - beganNanos, clock.wallMillis() / 1000);
-        work.hand(new CompactionWork.Found(next, dead, last, hash.value(), last && hash.isAsBefore(view.index()),
-                done - beganNanos));
+        work.hand(new CompactionWork.Found(
+                next, dead, last, hash.value(), last && hash.isAsBefore(view.index()), done - beganNanos));
         applyWaker.wake();
         if (last) job = null;
         return seen[0];

@@ -32,14 +32,17 @@ final class CompareCheck {
     }
 
     boolean allHold(List<Compare> compares) {
-        for (Compare compare : compares) if (!holds(compare)) return false;
+        for (Compare compare : compares) {
+            if (!holds(compare)) return false;
+        }
         return true;
     }
 
     private boolean holds(Compare compare) {
         if (compare.rangeEnd().isEmpty()) {
             return state.index().findLive(compare.key(), state.revision(), cell)
-                    ? holds(compare, cell) : holdsOfNothing(compare);
+                    ? holds(compare, cell)
+                    : holdsOfNothing(compare);
         }
         KeyRange range = KeyRange.of(compare.key(), compare.rangeEnd());
         IndexCursor cursor = state.index().cursor(range, state.revision());

@@ -44,7 +44,10 @@ final class DuplicateKeys {
         }
     }
 
-    /** A list that is looked through. Those around it wait in a chain: clients choose how deeply transactions are nested. */
+    /**
+     * A list that is looked through. Those around it wait in a chain: clients choose how deeply transactions are
+     * nested.
+     */
     private static final class OpenList {
         private final DuplicateKeys all = new DuplicateKeys();
         private final List<Op> ops;
@@ -56,12 +59,17 @@ final class DuplicateKeys {
         OpenList(List<Op> ops, @Nullable OpenList around) {
             this.ops = ops;
             this.around = around;
-            for (Op op : ops) if (op instanceof DeleteRange delete) all.addDeletion(delete);
+            for (Op op : ops) {
+                if (op instanceof DeleteRange delete) all.addDeletion(delete);
+            }
         }
 
         /** The next transaction in it, null if there is none. */
-        @Nullable Txn nextNested() {
-            while (next < ops.size()) if (ops.get(next++) instanceof Txn txn) return txn;
+        @Nullable
+        Txn nextNested() {
+            while (next < ops.size()) {
+                if (ops.get(next++) instanceof Txn txn) return txn;
+            }
             return null;
         }
     }
@@ -74,7 +82,9 @@ final class DuplicateKeys {
                 open = new OpenList(nested.success(), open);
                 continue;
             }
-            for (Op op : open.ops) if (op instanceof Put put) open.all.addPut(put.key());
+            for (Op op : open.ops) {
+                if (op instanceof Put put) open.all.addPut(put.key());
+            }
             OpenList around = open.around;
             if (around == null) return;
             if (around.success == null) {

@@ -88,14 +88,17 @@ public final class KvExecutor {
     }
 
     /**
-     * About how many keys {@link #range} will visit, in logarithmic time: for deciding where to do it. Keys that are deleted now do not count,
-     * though a walk over the past meets them.
+     * About how many keys {@link #range} will visit, in logarithmic time: for deciding where to do it. Keys that are
+     * deleted now do not count, though a walk over the past meets them.
      */
     public static long keysToVisit(MvccView view, Range request) {
         boolean past = request.revision() > 0 && request.revision() != view.revision();
         if (request.rangeEnd().isEmpty() || (request.countOnly() && !past)) return 1;
         long live = view.index().countLive(KeyRange.of(request.key(), request.rangeEnd()));
-        boolean cut = request.limit() > 0 && !past && RequestCheck.defaultOrdering(request) && !RequestCheck.filtered(request);
+        boolean cut = request.limit() > 0
+                && !past
+                && RequestCheck.defaultOrdering(request)
+                && !RequestCheck.filtered(request);
         return cut ? Math.min(request.limit(), live) : live;
     }
 
@@ -103,14 +106,18 @@ public final class KvExecutor {
     public static long keysToVisit(MvccView view, Txn request) {
         long guards = 0;
         for (Compare compare : request.compares()) {
-            guards += compare.rangeEnd().isEmpty() ? 1 : view.index().countLive(KeyRange.of(compare.key(), compare.rangeEnd()));
+            guards += compare.rangeEnd().isEmpty()
+                    ? 1
+                    : view.index().countLive(KeyRange.of(compare.key(), compare.rangeEnd()));
         }
         return guards + Math.max(keysToVisit(view, request.success()), keysToVisit(view, request.failure()));
     }
 
     private static long keysToVisit(MvccView view, List<Op> ops) {
         long keys = 0;
-        for (Op op : ops) if (op instanceof Range range) keys += keysToVisit(view, range);
+        for (Op op : ops) {
+            if (op instanceof Range range) keys += keysToVisit(view, range);
+        }
         return keys;
     }
 
@@ -122,14 +129,18 @@ public final class KvExecutor {
     /**
      * Reads a range. A long answer takes a hold of the view of its own and gives it back when closed.
      *
-     * @param wanted asked every few thousand keys whether anybody still waits; if not the outcome may be any, and is to be closed
+     * @param wanted asked every few thousand keys whether anybody still waits; if not the outcome may be any, and is to
+     *     be closed
      */
     public static Outcome range(MvccView view, Range request, BooleanSupplier wanted) {
         ViewReads state = new ViewReads(view, wanted);
         KvRefusal refusal = RangeRead.refusal(state, request);
         if (refusal != null) return new Outcome.Refused(refusal);
-        boolean plainGet = request.rangeEnd().isEmpty() && !request.countOnly() && !request.keysOnly()
-                && request.limit() >= 0 && !RequestCheck.filtered(request);
+        boolean plainGet = request.rangeEnd().isEmpty()
+                && !request.countOnly()
+                && !request.keysOnly()
+                && request.limit() >= 0
+                && !RequestCheck.filtered(request);
         if (plainGet) return Outcome.Done.read(view.revision(), get(state, request));
         return answer(state, List.of(new RangeBody.Part(Bytes.EMPTY, RangeRead.of(state, request))));
     }
@@ -154,7 +165,9 @@ public final class KvExecutor {
             }
             part.read().close();
         }
-        return fits ? Outcome.Done.read(state.revision(), new ResponseBody.Whole(out.take())) : new Outcome.Refused(KvRefusal.NO_SORT_MEMORY);
+        return fits
+                ? Outcome.Done.read(state.revision(), new ResponseBody.Whole(out.take()))
+                : new Outcome.Refused(KvRefusal.NO_SORT_MEMORY);
     }
 
     /** One key: neither order nor limit can matter. */
@@ -163,15 +176,18 @@ public final class KvExecutor {
         long at = request.revision() <= 0 ? state.revision() : request.revision();
         if (!state.index().findLive(request.key(), at, found)) return ResponseBody.empty();
         Bytes record = state.load(found);
-        ProtoWriter out = new ProtoWriter(ResponseWriter.rangePairLength(record.length())
-                + ResponseWriter.rangeTotalsLength(false, 1));
+        ProtoWriter out = new ProtoWriter(
+                ResponseWriter.rangePairLength(record.length()) + ResponseWriter.rangeTotalsLength(false, 1));
         ResponseWriter writer = new ResponseWriter(out);
         writer.rangePair(record);
         writer.rangeTotals(false, 1);
         return new ResponseBody.Whole(out.take());
     }
 
-    /** Carries out a transaction that {@link RequestCheck#readOnly} finds to only read, and that nobody gives up waiting for. */
+    /**
+     * Carries out a transaction that {@link RequestCheck#readOnly} finds to only read, and that nobody gives up waiting
+     * for.
+     */
     public static Outcome readTxn(MvccView view, Txn request) {
         return readTxn(view, request, () -> true);
     }
@@ -189,7 +205,9 @@ public final class KvExecutor {
         if (plan.ops().isEmpty()) return Outcome.Done.read(state.revision(), new ResponseBody.Whole(head.take()));
         List<RangeBody.Part> parts = new ArrayList<>(plan.ops().size());
         for (Op op : plan.ops()) {
-            if (!(op instanceof Range range)) throw new Check.BrokenInvariant("a reading transaction with another operation");
+            if (!(op instanceof Range range)) {
+                throw new Check.BrokenInvariant("a reading transaction with another operation");
+            }
             RangeRead read = RangeRead.of(state, range);
             writer.rangeResponse(header, read.bodyBytes());
             parts.add(new RangeBody.Part(head.toBytes(), read));
@@ -199,7 +217,9 @@ public final class KvExecutor {
         return answer(state, parts);
     }
 
-    /** The encoded pair of a key at a revision of the view, null if it does not exist then: for what is not a request. */
+    /**
+     * The encoded pair of a key at a revision of the view, null if it does not exist then: for what is not a request.
+     */
     public static @Nullable Bytes get(MvccView view, Bytes key, long revision) {
         KeyRevision found = new KeyRevision();
         return view.index().findLive(key, revision, found) ? new ViewReads(view).load(found) : null;

@@ -19,7 +19,11 @@ final class KvHash {
     /** Where the scan begins. */
     static final Bytes BEGIN = RevisionKey.put(0, 0);
 
-    private enum Survivors { UNKNOWN, NONE, SOME }
+    private enum Survivors {
+        UNKNOWN,
+        NONE,
+        SOME
+    }
 
     private final CRC32C crc = new CRC32C();
     private final long compactRevision;
@@ -27,10 +31,11 @@ final class KvHash {
     private final boolean compacting;
     private final KeyRevision cell = new KeyRevision();
     /**
-     * Whether any key survives at the revision. If none does, etcd leaves nothing out for not surviving, so its hash changes while a
-     * compaction deletes; this one is from the beginning what that becomes.
+     * Whether any key survives at the revision. If none does, etcd leaves nothing out for not surviving, so its hash
+     * changes while a compaction deletes; this one is from the beginning what that becomes.
      */
     private Survivors survivors = Survivors.UNKNOWN;
+
     private boolean leftOut;
 
     /**
@@ -71,16 +76,16 @@ final class KvHash {
     }
 
     /** Whether a record is its key's newest at the revision and a put; or a tombstone exactly there, if those count. */
-    static boolean survives(IndexView index, long revision, Bytes key, Bytes record, boolean tombstonesThere,
-            KeyRevision cell) {
+    static boolean survives(
+            IndexView index, long revision, Bytes key, Bytes record, boolean tombstonesThere, KeyRevision cell) {
         if (!index.find(KeyValue.key(record), revision, cell)) return false;
         if (cell.main() != RevisionKey.main(key) || cell.sub() != RevisionKey.sub(key)) return false;
         return !cell.tombstone() || (tombstonesThere && cell.main() == revision);
     }
 
     /**
-     * Of a hash that a compaction has taken: whether it is the same that was given for the revision before. Where every key was deleted by
-     * then and some exactly there, it is not: those count as surviving here alone.
+     * Of a hash that a compaction has taken: whether it is the same that was given for the revision before. Where every
+     * key was deleted by then and some exactly there, it is not: those count as surviving here alone.
      */
     boolean isAsBefore(IndexView index) {
         return !leftOut || index.cursor(KeyRange.ALL, revision).next();

@@ -3,8 +3,8 @@ package io.binnacle.mvcc;
 import io.binnacle.base.Bytes;
 
 /**
- * Leases as writes see them; the server keeps them. Apply thread only. A key is attached to at most one lease at a time:
- * the store detaches the old one before it attaches the new.
+ * Leases as writes see them; the server keeps them. Apply thread only. A key is attached to at most one lease at a
+ * time: the store detaches the old one before it attaches the new.
  */
 public interface LeaseBook {
 

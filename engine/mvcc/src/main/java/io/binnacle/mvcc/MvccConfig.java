@@ -14,8 +14,13 @@ import java.util.function.Consumer;
  * @param answerBytesMax the longest answer of a write that is held as a whole, and the memory of all reads that sort
  * @param limits bounds of the work between two turns of others, and the like
  */
-public record MvccConfig(int compactionBatchRevisions, long compactionPauseNanos, StoreCounts counts, Consumer<CompactionEnd> compacted,
-        long answerBytesMax, StoreLimits limits) {
+public record MvccConfig(
+        int compactionBatchRevisions,
+        long compactionPauseNanos,
+        StoreCounts counts,
+        Consumer<CompactionEnd> compacted,
+        long answerBytesMax,
+        StoreLimits limits) {
 
     /** What a message can hold, with some room for what stands around the answer. */
     private static final long MESSAGE_BYTES_MAX = Integer.MAX_VALUE - (1 << 16);
@@ -31,20 +36,33 @@ public record MvccConfig(int compactionBatchRevisions, long compactionPauseNanos
     }
 
     /** With an eighth of the heap for answers. */
-    public MvccConfig(int compactionBatchRevisions, long compactionPauseNanos, StoreCounts counts, Consumer<CompactionEnd> compacted) {
-        this(compactionBatchRevisions, compactionPauseNanos, counts, compacted,
+    public MvccConfig(
+            int compactionBatchRevisions,
+            long compactionPauseNanos,
+            StoreCounts counts,
+            Consumer<CompactionEnd> compacted) {
+        this(
+                compactionBatchRevisions,
+                compactionPauseNanos,
+                counts,
+                compacted,
                 Math.min(MESSAGE_BYTES_MAX, Runtime.getRuntime().maxMemory() / HEAP_PART));
     }
 
     /** With the limits of production. */
-    public MvccConfig(int compactionBatchRevisions, long compactionPauseNanos, StoreCounts counts, Consumer<CompactionEnd> compacted,
+    public MvccConfig(
+            int compactionBatchRevisions,
+            long compactionPauseNanos,
+            StoreCounts counts,
+            Consumer<CompactionEnd> compacted,
             long answerBytesMax) {
         this(compactionBatchRevisions, compactionPauseNanos, counts, compacted, answerBytesMax, StoreLimits.DEFAULT);
     }
 
     /** The same with other limits. */
     public MvccConfig with(StoreLimits others) {
-        return new MvccConfig(compactionBatchRevisions, compactionPauseNanos, counts, compacted, answerBytesMax, others);
+        return new MvccConfig(
+                compactionBatchRevisions, compactionPauseNanos, counts, compacted, answerBytesMax, others);
     }
 
     /** Checks the bounds. */

@@ -91,7 +91,8 @@ public final class MvccStore {
      */
     public MvccView view() {
         Check.that(!open, "a view inside of a transaction");
-        MvccView view = new MvccView(revision, compactRevision, index.view(), backend.view(), sortMemory, limits.wholeBytes());
+        MvccView view =
+                new MvccView(revision, compactRevision, index.view(), backend.view(), sortMemory, limits.wholeBytes());
         compaction.published(view);
         return view;
     }
@@ -192,12 +193,13 @@ public final class MvccStore {
         return Check.present(hash(view, at, () -> true));
     }
 
-    /** The same, null if {@code wanted}, which is asked every few thousand records, says that nobody waits for it any more. */
+    /**
+     * The same, null if {@code wanted}, which is asked every few thousand records, says that nobody waits for it any
+     * more.
+     */
     public @Nullable HashAnswer hash(MvccView view, long at, BooleanSupplier wanted) {
         CompactionHashes.Stored stored = hashes.find(at);
-        if (stored != null) {
-            return new HashAnswer.Hash(stored.hash(), at, stored.compactRevision(), view.revision());
-        }
+        if (stored != null) return new HashAnswer.Hash(stored.hash(), at, stored.compactRevision(), view.revision());
         if (at > 0 && at < view.compactRevision()) return new HashAnswer.Refused(KvRefusal.COMPACTED);
         if (at > view.revision()) return new HashAnswer.Refused(KvRefusal.FUTURE_REVISION);
         long resolved = at == 0 ? view.revision() : at;

@@ -16,7 +16,12 @@ public final class MvccView {
     private final SortMemory sortMemory;
     private final int wholeBytesMax;
 
-    MvccView(long revision, long compactRevision, IndexView index, BackendView backend, SortMemory sortMemory,
+    MvccView(
+            long revision,
+            long compactRevision,
+            IndexView index,
+            BackendView backend,
+            SortMemory sortMemory,
             int wholeBytesMax) {
         this.revision = revision;
         this.compactRevision = compactRevision;

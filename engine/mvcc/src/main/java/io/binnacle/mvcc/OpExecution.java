@@ -19,8 +19,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out operations of one entry that nothing speaks against any more, and writes their answers' bodies. An answer that
- * becomes too long is given up; all else is done as if nobody waited for it. For one request, on the thread of its transaction.
+ * Carries out operations of one entry that nothing speaks against any more, and writes their answers' bodies. An answer
+ * that becomes too long is given up; all else is done as if nobody waited for it. For one request, on the thread of its
+ * transaction.
  */
 final class OpExecution {
 
@@ -130,8 +131,11 @@ final class OpExecution {
         txn.countRanges(1);
         header(txn.revision());
         try (RangeRead read = RangeRead.of(txn, request)) {
-            if (!read.fits()) giveUp(read.bodyBytes());
-            else if (takes(read.bodyBytes())) read.write(out);
+            if (!read.fits()) {
+                giveUp(read.bodyBytes());
+            } else if (takes(read.bodyBytes())) {
+                read.write(out);
+            }
         }
     }
 

@@ -8,14 +8,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of a long answer of one or several ranges: values are read while the client drains, from the view that it holds.
- * Memory at any time: one piece and one value. A client may take its time, so whoever sends the body tells it of newer views
- * ({@link #moveTo}): an old one keeps the space of all that was deleted since.
+ * The body of a long answer of one or several ranges: values are read while the client drains, from the view that it
+ * holds. Memory at any time: one piece and one value. A client may take its time, so whoever sends the body tells it of
+ * newer views ({@link #moveTo}): an old one keeps the space of all that was deleted since.
  */
 public final class RangeBody implements ResponseBody {
 
     /** RangeResponse.kvs. */
     private static final int RANGE_PAIR_FIELD = 2;
+
     private static final int FIELD_HEAD_BYTES = 16;
 
     /** One range of the answer, and the bytes that come before it. */
@@ -63,8 +64,8 @@ public final class RangeBody implements ResponseBody {
     /**
      * Goes on from a newer view, which the caller holds, and lets the old one go.
      *
-     * @return false if it still holds what others could use: the old view, since what it reads is compacted in the newer one, or the
-     *     memory of an answer that was sorted
+     * @return false if it still holds what others could use: the old view, since what it reads is compacted in the
+     *     newer one, or the memory of an answer that was sorted
      */
     public boolean moveTo(MvccView newer) {
         if (closed) return true;

@@ -68,8 +68,8 @@ final class RangeRead implements AutoCloseable {
     }
 
     /**
-     * As {@link #of} for what needs no sorting, but does not count what lies beyond the limit, which also is the first pair that makes so
-     * many bytes.
+     * As {@link #of} for what needs no sorting, but does not count what lies beyond the limit, which also is the first
+     * pair that makes so many bytes.
      */
     static RangeRead piece(ReadState state, Range request, long bytesMax) {
         RangeRead read = new RangeRead(state, request, bytesMax);
@@ -82,14 +82,20 @@ final class RangeRead implements AutoCloseable {
             count = countAll();
             return;
         }
-        boolean sorted = request.sortTarget() != RequestCheck.TARGET_KEY
-                || request.sortOrder() == RequestCheck.ORDER_DESCEND;
-        if (sorted) findSorted();
-        else findInKeyOrder();
+        boolean sorted =
+                request.sortTarget() != RequestCheck.TARGET_KEY || request.sortOrder() == RequestCheck.ORDER_DESCEND;
+        if (sorted) {
+            findSorted();
+        } else {
+            findInKeyOrder();
+        }
         if (tooMuch) return;
         boolean all = !more && !RequestCheck.filtered(request) && !sorted;
-        if (all) count = pairsFound;
-        else if (counted) count = countAll();
+        if (all) {
+            count = pairsFound;
+        } else if (counted) {
+            count = countAll();
+        }
     }
 
     private long countAll() {
@@ -142,8 +148,10 @@ final class RangeRead implements AutoCloseable {
     /** As asked for; those that are equal in that stay in the order of their keys. */
     private Comparator<FirstPairs.Candidate> order() {
         Comparator<FirstPairs.Candidate> order = switch (request.sortTarget()) {
-            case TARGET_VERSION -> Comparator.comparingLong(pair -> pair.revision().version());
-            case TARGET_CREATE -> Comparator.comparingLong(pair -> pair.revision().create());
+            case TARGET_VERSION ->
+                Comparator.comparingLong(pair -> pair.revision().version());
+            case TARGET_CREATE ->
+                Comparator.comparingLong(pair -> pair.revision().create());
             case TARGET_MOD -> Comparator.comparingLong(pair -> pair.revision().main());
             case TARGET_VALUE -> Comparator.comparing(FirstPairs.Candidate::value);
             default -> Comparator.comparing(FirstPairs.Candidate::key);
@@ -173,8 +181,14 @@ final class RangeRead implements AutoCloseable {
 
     private static Bytes withoutValue(Bytes record) {
         KeyValue full = KeyValue.decode(record);
-        return new KeyValue(full.key(), full.createRevision(), full.modRevision(), full.version(), Bytes.EMPTY,
-                full.lease()).encoded();
+        return new KeyValue(
+                        full.key(),
+                        full.createRevision(),
+                        full.modRevision(),
+                        full.version(),
+                        Bytes.EMPTY,
+                        full.lease())
+                .encoded();
     }
 
     /** Keys alone come from the index, which does not know the lease. */
@@ -199,7 +213,8 @@ final class RangeRead implements AutoCloseable {
     }
 
     /** The pairs, before the first; null if only their number was asked for. */
-    @Nullable Pairs pairs() {
+    @Nullable
+    Pairs pairs() {
         if (pairs != null) pairs.rewind();
         return pairs;
     }

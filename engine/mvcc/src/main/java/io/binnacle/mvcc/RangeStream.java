@@ -34,6 +34,7 @@ public final class RangeStream {
     private final long requestBytesMax;
     /** Pairs that may still be sent; 0 or less: any number. */
     private long budget;
+
     private long chunkPairs;
     private Bytes nextKey;
     private long readRevision;
@@ -75,7 +76,8 @@ public final class RangeStream {
             if (request.revision() == 0) readRevision = headerRevision;
             first = false;
         }
-        RangeRead read = request.countOnly() ? RangeRead.of(state, chunk) : RangeRead.piece(state, chunk, 2 * requestBytesMax);
+        RangeRead read =
+                request.countOnly() ? RangeRead.of(state, chunk) : RangeRead.piece(state, chunk, 2 * requestBytesMax);
         sent += read.pairsFound();
         boolean budgetSpent = request.limit() > 0 && read.pairsFound() >= budget;
         boolean last = request.countOnly() || !read.more() || budgetSpent;
@@ -92,18 +94,36 @@ public final class RangeStream {
         return chunkPairs > 0 ? Math.min(chunkPairs, live) : live;
     }
 
-    /** In the order of keys, whatever else the request names without asking for an order: the next piece goes on behind the last key. */
+    /**
+     * In the order of keys, whatever else the request names without asking for an order: the next piece goes on behind
+     * the last key.
+     */
     private Range chunk() {
-        return new Range(nextKey, request.rangeEnd(), chunkPairs, readRevision, RequestCheck.ORDER_NONE,
-                RequestCheck.TARGET_KEY, request.serializable(), request.keysOnly(), request.countOnly(), 0, 0, 0, 0);
+        return new Range(
+                nextKey,
+                request.rangeEnd(),
+                chunkPairs,
+                readRevision,
+                RequestCheck.ORDER_NONE,
+                RequestCheck.TARGET_KEY,
+                request.serializable(),
+                request.keysOnly(),
+                request.countOnly(),
+                0,
+                0,
+                0,
+                0);
     }
 
     private Bytes body(RangeRead read) {
         ProtoWriter out = new ProtoWriter((int) read.pairsBytes());
         read.writePairs(out);
         long length = out.length();
-        if (length < requestBytesMax / 2) chunkPairs *= 2;
-        else if (length > 2 * requestBytesMax) chunkPairs /= 2;
+        if (length < requestBytesMax / 2) {
+            chunkPairs *= 2;
+        } else if (length > 2 * requestBytesMax) {
+            chunkPairs /= 2;
+        }
         chunkPairs = Math.max(1, chunkPairs);
         if (request.limit() > 0) {
             budget -= read.pairsFound();

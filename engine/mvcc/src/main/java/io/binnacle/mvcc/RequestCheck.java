@@ -27,8 +27,10 @@ public final class RequestCheck {
     /** A range needs a key, and an order and a sort target that exist. */
     public static @Nullable KvRefusal range(Range request) {
         if (request.key().isEmpty()) return KvRefusal.EMPTY_KEY;
-        boolean known = request.sortOrder() >= 0 && request.sortOrder() <= SORT_ORDER_LAST
-                && request.sortTarget() >= 0 && request.sortTarget() <= SORT_TARGET_LAST;
+        boolean known = request.sortOrder() >= 0
+                && request.sortOrder() <= SORT_ORDER_LAST
+                && request.sortTarget() >= 0
+                && request.sortTarget() <= SORT_TARGET_LAST;
         return known ? null : KvRefusal.INVALID_SORT_OPTION;
     }
 
@@ -47,8 +49,11 @@ public final class RequestCheck {
     }
 
     static boolean filtered(Range request) {
-        return (request.minModRevision() | request.maxModRevision()
-                | request.minCreateRevision() | request.maxCreateRevision()) != 0;
+        return (request.minModRevision()
+                        | request.maxModRevision()
+                        | request.minCreateRevision()
+                        | request.maxCreateRevision())
+                != 0;
     }
 
     /** A put needs a key, and neither value nor lease where the old one is to be kept. */
@@ -76,8 +81,8 @@ public final class RequestCheck {
     }
 
     /**
-     * A list of operations that is looked through, and the one to go on with afterwards. A chain and not the call stack, since clients choose
-     * how deeply transactions are nested.
+     * A list of operations that is looked through, and the one to go on with afterwards. A chain and not the call
+     * stack, since clients choose how deeply transactions are nested.
      */
     private static final class OpenList {
         private final List<Op> ops;
@@ -114,13 +119,17 @@ public final class RequestCheck {
     }
 
     private static int entries(Txn request) {
-        return Math.max(request.compares().size(), Math.max(request.success().size(), request.failure().size()));
+        return Math.max(
+                request.compares().size(),
+                Math.max(request.success().size(), request.failure().size()));
     }
 
     /** What speaks against a transaction, those within it aside. */
     private static @Nullable KvRefusal head(Txn request, int opsMax) {
         if (entries(request) > opsMax) return KvRefusal.TOO_MANY_OPS;
-        for (Compare compare : request.compares()) if (compare.key().isEmpty()) return KvRefusal.EMPTY_KEY;
+        for (Compare compare : request.compares()) {
+            if (compare.key().isEmpty()) return KvRefusal.EMPTY_KEY;
+        }
         return null;
     }
 
@@ -135,20 +144,26 @@ public final class RequestCheck {
     }
 
     private static boolean allRanges(List<Op> ops) {
-        for (Op op : ops) if (!(op instanceof Range)) return false;
+        for (Op op : ops) {
+            if (!(op instanceof Range)) return false;
+        }
         return true;
     }
 
     /**
-     * Of a read-only transaction: whether the local state will do, as all ranges in it say. One without any says nothing of the kind: whoever
-     * compares to learn whether a lock is still held must not hear of the past.
+     * Of a read-only transaction: whether the local state will do, as all ranges in it say. One without any says
+     * nothing of the kind: whoever compares to learn whether a lock is still held must not hear of the past.
      */
     public static boolean serializable(Txn request) {
-        return !(request.success().isEmpty() && request.failure().isEmpty()) && allSerializable(request.success()) && allSerializable(request.failure());
+        return !(request.success().isEmpty() && request.failure().isEmpty())
+                && allSerializable(request.success())
+                && allSerializable(request.failure());
     }
 
     private static boolean allSerializable(List<Op> ops) {
-        for (Op op : ops) if (op instanceof Range range && !range.serializable()) return false;
+        for (Op op : ops) {
+            if (op instanceof Range range && !range.serializable()) return false;
+        }
         return true;
     }
 }

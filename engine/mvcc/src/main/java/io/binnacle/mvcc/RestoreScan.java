@@ -11,8 +11,8 @@ import io.binnacle.io.ReadAhead;
 import io.binnacle.mvcc.index.KeyRevision;
 
 /**
- * Reads all records of the store in ascending order of revisions and hands on, in batches, what the index keeps of them. Worth a thread of
- * its own in a large store: adding them to the index takes about twice as long as reading them.
+ * Reads all records of the store in ascending order of revisions and hands on, in batches, what the index keeps of
+ * them. Worth a thread of its own in a large store: adding them to the index takes about twice as long as reading them.
  */
 final class RestoreScan implements ReadAhead.Reading<RestoreScan.Batch> {
 
@@ -73,7 +73,8 @@ final class RestoreScan implements ReadAhead.Reading<RestoreScan.Batch> {
         try {
             return read(revisionKey, record, sink);
         } catch (ProtoFormatException damaged) {
-            throw new IllegalStateException("bucket key, key " + revisionKey + " does not parse: " + damaged.getMessage(), damaged);
+            throw new IllegalStateException(
+                    "bucket key, key " + revisionKey + " does not parse: " + damaged.getMessage(), damaged);
         }
     }
 
@@ -83,7 +84,7 @@ final class RestoreScan implements ReadAhead.Reading<RestoreScan.Batch> {
         long version = 0;
         long lease = 0;
         reader.reset(record);
-        for (int tag; (tag = reader.next()) != 0;) {
+        for (int tag; (tag = reader.next()) != 0; ) {
             switch (tag) {
                 case KEY -> key = reader.bytes();
                 case CREATE_REVISION -> create = reader.varint();
@@ -100,8 +101,11 @@ final class RestoreScan implements ReadAhead.Reading<RestoreScan.Batch> {
         batch.leases[at] = lease;
         KeyRevision revision = new KeyRevision();
         batch.revisions[at] = revision;
-        if (RevisionKey.isTombstone(revisionKey)) revision.tombstone(main, sub);
-        else revision.put(main, sub, create, version, record.length(), lease != 0);
+        if (RevisionKey.isTombstone(revisionKey)) {
+            revision.tombstone(main, sub);
+        } else {
+            revision.put(main, sub, create, version, record.length(), lease != 0);
+        }
         if (batch.count < Batch.RECORDS) return true;
         Batch full = batch;
         batch = new Batch();

@@ -7,8 +7,11 @@ import io.binnacle.mvcc.index.KeyRevision;
 record RevisionFilter(long minMod, long maxMod, long minCreate, long maxCreate) {
 
     static RevisionFilter of(Range request) {
-        return new RevisionFilter(request.minModRevision(), request.maxModRevision(),
-                request.minCreateRevision(), request.maxCreateRevision());
+        return new RevisionFilter(
+                request.minModRevision(),
+                request.maxModRevision(),
+                request.minCreateRevision(),
+                request.maxCreateRevision());
     }
 
     boolean accepts(KeyRevision revision) {

@@ -4,8 +4,8 @@ import io.binnacle.base.Check;
 import java.util.concurrent.Semaphore;
 
 /**
- * The heap that reads may hold together for what has to be sorted before it is answered. Who finds no room is refused, so no number of
- * them exhausts the member. Safe for all threads.
+ * The heap that reads may hold together for what has to be sorted before it is answered. Who finds no room is refused,
+ * so no number of them exhausts the member. Safe for all threads.
  */
 final class SortMemory {
 

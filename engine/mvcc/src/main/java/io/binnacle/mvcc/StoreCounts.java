@@ -4,8 +4,8 @@ import io.binnacle.base.Histogram;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * What the store has done since the process began, whichever database it stands on. Safe for all threads. Units: milliseconds in the
- * histograms, bytes and counts elsewhere.
+ * What the store has done since the process began, whichever database it stands on. Safe for all threads. Units:
+ * milliseconds in the histograms, bytes and counts elsewhere.
  */
 public final class StoreCounts {
 

@@ -38,6 +38,7 @@ public final class StoredKeys {
     private final KeyIndex index;
     /** The lease that the newest record so far of each leased key names. */
     private final Map<Bytes, Long> leased = new HashMap<>();
+
     private long last;
     private final Progress progress;
 
@@ -95,7 +96,10 @@ public final class StoredKeys {
     private void add(Bytes key, KeyRevision revision, long lease) {
         last = revision.main();
         index.add(key, revision);
-        if (lease != 0 && !revision.tombstone()) leased.put(key.compact(), lease);
-        else if (!leased.isEmpty()) leased.remove(key);
+        if (lease != 0 && !revision.tombstone()) {
+            leased.put(key.compact(), lease);
+        } else if (!leased.isEmpty()) {
+            leased.remove(key);
+        }
     }
 }

@@ -44,7 +44,9 @@ record TxnPlan(boolean succeeded, List<Op> ops, List<TxnPlan> nested) {
     private static TxnPlan branch(Txn txn, CompareCheck compares) {
         boolean succeeded = compares.allHold(txn.compares());
         List<Op> ops = succeeded ? txn.success() : txn.failure();
-        for (Op op : ops) if (op instanceof Txn) return new TxnPlan(succeeded, ops, new ArrayList<>());
+        for (Op op : ops) {
+            if (op instanceof Txn) return new TxnPlan(succeeded, ops, new ArrayList<>());
+        }
         return new TxnPlan(succeeded, ops, FLAT);
     }
 
@@ -66,7 +68,8 @@ record TxnPlan(boolean succeeded, List<Op> ops, List<TxnPlan> nested) {
         }
 
         /** The next operation; null at the end of this transaction. */
-        @Nullable Op next() {
+        @Nullable
+        Op next() {
             return op == plan.ops.size() ? null : plan.ops.get(op++);
         }
 
@@ -76,7 +79,8 @@ record TxnPlan(boolean succeeded, List<Op> ops, List<TxnPlan> nested) {
         }
 
         /** Where it goes on behind this transaction; null behind the outermost. */
-        @Nullable Place around() {
+        @Nullable
+        Place around() {
             return around;
         }
 
@@ -86,7 +90,8 @@ record TxnPlan(boolean succeeded, List<Op> ops, List<TxnPlan> nested) {
     }
 
     /** The first reason, in execution order, why an operation on the path cannot be carried out on this state. */
-    @Nullable KvRefusal refusal(ReadState state, LeaseBook leases) {
+    @Nullable
+    KvRefusal refusal(ReadState state, LeaseBook leases) {
         @Nullable Place place = new Place(this);
         while (place != null) {
             Op op = place.next();
@@ -97,8 +102,11 @@ record TxnPlan(boolean succeeded, List<Op> ops, List<TxnPlan> nested) {
                 case null -> null;
             };
             if (refusal != null) return refusal;
-            if (op == null) place = place.around();
-            else if (op instanceof Txn) place = place.within();
+            if (op == null) {
+                place = place.around();
+            } else if (op instanceof Txn) {
+                place = place.within();
+            }
         }
         return null;
     }

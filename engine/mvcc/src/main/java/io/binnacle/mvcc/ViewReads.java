@@ -24,7 +24,10 @@ final class ViewReads implements ReadState {
         this(view, () -> true);
     }
 
-    /** {@code goOn} is asked every few thousand keys whether the answer is still wanted; it may let others run meanwhile. */
+    /**
+     * {@code goOn} is asked every few thousand keys whether the answer is still wanted; it may let others run
+     * meanwhile.
+     */
     ViewReads(MvccView view, BooleanSupplier goOn) {
         this.view = view;
         this.goOn = goOn;

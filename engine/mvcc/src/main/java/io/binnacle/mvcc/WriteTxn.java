@@ -166,8 +166,8 @@ public final class WriteTxn implements ReadState {
     }
 
     /**
-     * Takes the first live keys of a range, since the index may not change under a cursor; answers where the rest begins, null if there is
-     * none.
+     * Takes the first live keys of a range, since the index may not change under a cursor; answers where the rest
+     * begins, null if there is none.
      */
     private @Nullable Bytes slice(KeyRange range, List<Bytes> into) {
         IndexCursor cursor = index().cursor(range, Long.MAX_VALUE);

@@ -60,8 +60,12 @@ class CompactedPutTest {
         Bytes key = Bytes.utf8("b");
         Put put = new Put(key, Bytes.utf8("v"), 0, false, false, false);
         executor.put(put);
-        executor.txn(new Txn(List.of(), List.of(
-                new DeleteRange(Bytes.utf8("a"), Bytes.of(new byte[1]), false), put), List.of()), true);
+        executor.txn(
+                new Txn(
+                        List.of(),
+                        List.of(new DeleteRange(Bytes.utf8("a"), Bytes.of(new byte[1]), false), put),
+                        List.of()),
+                true);
 
         MvccView view = compacted(3);
 

@@ -47,7 +47,9 @@ class CompactionEndTest {
     void theEndOfACompactionIsToldOnceAlsoWhenItBeganBeforeARestart() throws Exception {
         MvccStore store = restored();
         KvExecutor executor = new KvExecutor(store, CompactedPutTest.NO_LEASES);
-        for (int value = 0; value < 6; value++) executor.put(new Put(Bytes.utf8("k"), Bytes.utf8("v" + value), 0, false, false, false));
+        for (int value = 0; value < 6; value++) {
+            executor.put(new Put(Bytes.utf8("k"), Bytes.utf8("v" + value), 0, false, false, false));
+        }
         store.compact(5); // revisions 2 to 7 are stored: 2, 3 and 4 go
         work(store, store.compactor(clock, () -> {}), 2);
         assertThat(ends).isEmpty();

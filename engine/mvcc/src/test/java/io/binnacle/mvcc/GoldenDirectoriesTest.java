@@ -48,6 +48,7 @@ class GoldenDirectoriesTest {
 
     @TempDir
     private @Nullable Path folder;
+
     private final ObjectMapper json = new ObjectMapper();
     private int keys;
     private int hashes;
@@ -57,7 +58,9 @@ class GoldenDirectoriesTest {
     void everyRecordedDirectoryHasTheKeysRevisionsAndHashesThatEtcdFound() throws Exception {
         List<Path> directories = new ArrayList<>();
         try (Stream<Path> all = Files.list(SharedFolder.file("golden/etcd/data"))) {
-            all.filter(directory -> Files.exists(directory.resolve("manifest.json"))).sorted().forEach(directories::add);
+            all.filter(directory -> Files.exists(directory.resolve("manifest.json")))
+                    .sorted()
+                    .forEach(directories::add);
         }
         assertThat(directories).hasSizeGreaterThanOrEqualTo(46);
 
@@ -72,8 +75,9 @@ class GoldenDirectoriesTest {
         Path database = restored(directory, manifest);
         if (database == null) return;
         BackendConfig config = BackendConfig.defaults(() -> {}, () -> {}, failure -> {
-            throw new AssertionError(failure);
-        }).withFile(1 << 24, false);
+                    throw new AssertionError(failure);
+                })
+                .withFile(1 << 24, false);
         try (Backend backend = BoltBackend.open(new SystemDisk(), database, config, CLOCK, () -> {})) {
             check(backend, manifest, directory.getFileName().toString());
         }
@@ -82,10 +86,17 @@ class GoldenDirectoriesTest {
 
     private void check(Backend backend, JsonNode manifest, String name) throws Exception {
         Set<String> attached = new TreeSet<>();
-        MvccStore store = MvccStore.restore(backend, new MvccConfig(1000, 0), (key, lease) ->
-                attached.add(HexFormat.of().formatHex(key.toByteArray()) + " " + HexFormat.of().toHexDigits(lease)));
-        assertThat(store.revision()).as(name).isEqualTo(manifest.get("currentRevision").asLong());
-        assertThat(store.compactRevision()).as(name).isEqualTo(manifest.get("compactRevision").asLong());
+        MvccStore store = MvccStore.restore(
+                backend,
+                new MvccConfig(1000, 0),
+                (key, lease) -> attached.add(HexFormat.of().formatHex(key.toByteArray()) + " "
+                        + HexFormat.of().toHexDigits(lease)));
+        assertThat(store.revision())
+                .as(name)
+                .isEqualTo(manifest.get("currentRevision").asLong());
+        assertThat(store.compactRevision())
+                .as(name)
+                .isEqualTo(manifest.get("compactRevision").asLong());
         Agent compactor = store.compactor(CLOCK, () -> {});
         CompactionJob unfinished = ((CompactionAnswer.Compacted) store.compact(-1)).unfinished();
         MvccView view = store.view();
@@ -104,9 +115,13 @@ class GoldenDirectoriesTest {
 
     private void checkHash(MvccStore store, MvccView view, JsonNode expected, String name) {
         long revision = expected.get("rev").asLong();
-        assertThat(store.hash(view, revision)).as("%s at %d", name, revision).isEqualTo(new HashAnswer.Hash(
-                (int) expected.get("hash").asLong(), revision, expected.get("compactRevision").asLong(),
-                view.revision()));
+        assertThat(store.hash(view, revision))
+                .as("%s at %d", name, revision)
+                .isEqualTo(new HashAnswer.Hash(
+                        (int) expected.get("hash").asLong(),
+                        revision,
+                        expected.get("compactRevision").asLong(),
+                        view.revision()));
         hashes++;
     }
 
@@ -139,10 +154,13 @@ class GoldenDirectoriesTest {
 
     private static void checkValue(Bytes value, JsonNode expected) throws Exception {
         if (expected.has("value")) {
-            assertThat(value).isEqualTo(Bytes.of(HexFormat.of().parseHex(expected.get("value").asText())));
+            assertThat(value)
+                    .isEqualTo(Bytes.of(
+                            HexFormat.of().parseHex(expected.get("value").asText())));
         } else {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(value.toByteArray());
-            assertThat(HexFormat.of().formatHex(digest)).isEqualTo(expected.get("valueSha256").asText());
+            assertThat(HexFormat.of().formatHex(digest))
+                    .isEqualTo(expected.get("valueSha256").asText());
         }
     }
 
@@ -150,7 +168,9 @@ class GoldenDirectoriesTest {
     private @Nullable Path restored(Path directory, JsonNode manifest) throws IOException {
         for (JsonNode file : manifest.get("files")) {
             if (!file.get("path").asText().equals("member/snap/db")) continue;
-            String stored = file.has("stored") ? file.get("stored").asText() : file.get("path").asText();
+            String stored = file.has("stored")
+                    ? file.get("stored").asText()
+                    : file.get("path").asText();
             Path source = directory.resolve("files").resolve(stored);
             Path target = java.util.Objects.requireNonNull(folder).resolve("db");
             try (InputStream raw = Files.newInputStream(source);

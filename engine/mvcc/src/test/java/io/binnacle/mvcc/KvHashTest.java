@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Hashes of one revision above one compaction are equal, whenever they are taken: members that compare them would else raise an alarm. */
+/**
+ * Hashes of one revision above one compaction are equal, whenever they are taken: members that compare them would else
+ * raise an alarm.
+ */
 class KvHashTest {
 
     private static final int STORES = 300;
@@ -47,9 +50,15 @@ class KvHashTest {
             }
             MvccView view = store.view();
             for (long revision = Math.max(1, view.compactRevision()); revision <= view.revision(); revision++) {
-                if (!(store.hash(view, revision) instanceof HashAnswer.Hash(int hash, long of, long above, long _))) continue;
+                if (!(store.hash(view, revision) instanceof HashAnswer.Hash(int hash, long of, long above, long _))) {
+                    continue;
+                }
                 Integer before = known.putIfAbsent(new Place(of, above), hash);
-                if (before != null) assertThat(hash).as("seed %d: revision %d above %d", seed, of, above).isEqualTo(before);
+                if (before != null) {
+                    assertThat(hash)
+                            .as("seed %d: revision %d above %d", seed, of, above)
+                            .isEqualTo(before);
+                }
             }
             view.release();
         }

@@ -20,7 +20,9 @@ class LargeTxnTest {
 
     @Test
     void othersTakeTurnsInsideOfALargeDeletionAndReadTheStateBeforeIt() {
-        for (int key = 0; key < KEYS; key++) executor.put(new Put(Bytes.utf8("k" + key), Bytes.EMPTY, 0, false, false, false));
+        for (int key = 0; key < KEYS; key++) {
+            executor.put(new Put(Bytes.utf8("k" + key), Bytes.EMPTY, 0, false, false, false));
+        }
         MvccView before = store.view();
         List<Bytes> seen = new ArrayList<>();
         store.betweenChanges(() -> seen.add(KvExecutor.get(before, Bytes.utf8("k0"), before.revision())));

@@ -25,10 +25,13 @@ class LongAnswerTest {
     private static final int VALUE_BYTES = 10_000;
     /** Room for a third of the values. */
     private static final int ANSWER_BYTES_MAX = KEYS * VALUE_BYTES / 3;
+
     private static final Bytes ALL = Bytes.of(new byte[1]);
 
-    private final MvccStore store = MvccStore.restore(new ModelBackend(),
-            new MvccConfig(1000, 0, new StoreCounts(), end -> {}, ANSWER_BYTES_MAX), (key, lease) -> {});
+    private final MvccStore store = MvccStore.restore(
+            new ModelBackend(),
+            new MvccConfig(1000, 0, new StoreCounts(), end -> {}, ANSWER_BYTES_MAX),
+            (key, lease) -> {});
     private final KvExecutor executor = new KvExecutor(store, CompactedPutTest.NO_LEASES);
     private MvccView view = store.view();
 
@@ -64,7 +67,9 @@ class LongAnswerTest {
 
     private static byte[] rest(ResponseBody body) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
-        for (Bytes piece = body.next(1 << 16); !piece.isEmpty(); piece = body.next(1 << 16)) all.writeBytes(piece.toByteArray());
+        for (Bytes piece = body.next(1 << 16); !piece.isEmpty(); piece = body.next(1 << 16)) {
+            all.writeBytes(piece.toByteArray());
+        }
         body.close();
         return all.toByteArray();
     }
@@ -113,8 +118,11 @@ class LongAnswerTest {
         assertThat(answer).isInstanceOf(RangeBody.class);
         TxnResponse response = TxnResponse.parseFrom(rest(answer));
         assertThat(response.getSucceeded()).isTrue();
-        assertThat(response.getResponsesList()).extracting(one -> one.getResponseRange().getKvsCount()).containsExactly(2, KEYS, 5);
-        assertThat(response.getResponses(1).getResponseRange().getHeader().getRevision()).isEqualTo(view.revision());
+        assertThat(response.getResponsesList())
+                .extracting(one -> one.getResponseRange().getKvsCount())
+                .containsExactly(2, KEYS, 5);
+        assertThat(response.getResponses(1).getResponseRange().getHeader().getRevision())
+                .isEqualTo(view.revision());
         assertThat(response.getResponses(2).getResponseRange().getMore()).isTrue();
     }
 
@@ -122,7 +130,9 @@ class LongAnswerTest {
     void aSortedReadHoldsOnlyWhatItMayAnswer() throws Exception {
         for (int round = 0; round < 50; round++) { // what one has held the next one finds free
             RangeResponse least = RangeResponse.parseFrom(rest(body(KvExecutor.range(view, sorted(2)))));
-            assertThat(least.getKvsList()).extracting(pair -> pair.getKey().toStringUtf8()).containsExactly("k099", "k098");
+            assertThat(least.getKvsList())
+                    .extracting(pair -> pair.getKey().toStringUtf8())
+                    .containsExactly("k099", "k098");
             assertThat(least.getMore()).isTrue();
             assertThat(KvExecutor.range(view, sorted(0))).isEqualTo(new Outcome.Refused(KvRefusal.NO_SORT_MEMORY));
         }
@@ -135,15 +145,19 @@ class LongAnswerTest {
     @Test
     void aWriteWhoseAnswerIsTooLongIsDoneAllTheSame() throws Exception {
         Put put = new Put(key(0), Bytes.utf8("new"), 0, false, false, false);
-        Outcome.Done written = (Outcome.Done) executor.txn(new Txn(List.of(), List.of(put, all(0), all(0)), List.of()), true);
+        Outcome.Done written =
+                (Outcome.Done) executor.txn(new Txn(List.of(), List.of(put, all(0), all(0)), List.of()), true);
         assertThat(written.body()).isInstanceOf(ResponseBody.TooLong.class);
         assertThat(written.body().lengthBytes()).isGreaterThan(ANSWER_BYTES_MAX);
         assertThat(written.events().events()).hasSize(1);
         publish();
-        assertThat(KvExecutor.pair(view, key(0), view.revision())).extracting(pair -> pair.value().toUtf8()).isEqualTo("new");
+        assertThat(KvExecutor.pair(view, key(0), view.revision()))
+                .extracting(pair -> pair.value().toUtf8())
+                .isEqualTo("new");
 
         Outcome.Done few = (Outcome.Done) executor.deleteRange(new DeleteRange(key(10), key(20), true));
-        assertThat(DeleteRangeResponse.parseFrom(rest(few.body())).getPrevKvsCount()).isEqualTo(10);
+        assertThat(DeleteRangeResponse.parseFrom(rest(few.body())).getPrevKvsCount())
+                .isEqualTo(10);
         Outcome.Done rest = (Outcome.Done) executor.deleteRange(new DeleteRange(ALL, ALL, true));
         assertThat(rest.body()).isInstanceOf(ResponseBody.TooLong.class);
         assertThat(rest.events().events()).hasSize(KEYS - 10);
@@ -160,8 +174,15 @@ class LongAnswerTest {
 
         turns[0] = 0;
         Range sorted = sorted(1);
-        executor.txn(new Txn(List.of(), List.of(sorted, sorted, sorted, sorted, sorted, sorted, sorted, sorted, sorted), List.of()), true);
-        assertThat(turns[0]).as("turns while %d bytes are read", 9 * KEYS * VALUE_BYTES).isPositive();
+        executor.txn(
+                new Txn(
+                        List.of(),
+                        List.of(sorted, sorted, sorted, sorted, sorted, sorted, sorted, sorted, sorted),
+                        List.of()),
+                true);
+        assertThat(turns[0])
+                .as("turns while %d bytes are read", 9 * KEYS * VALUE_BYTES)
+                .isPositive();
     }
 
     /** Answers little and visits all keys. */
@@ -176,28 +197,36 @@ class LongAnswerTest {
         for (int level = 0; level < depth; level++) innermost = new Txn(List.of(), List.of(innermost), List.of());
         Txn txn = (Txn) innermost;
         List<Object> found = Collections.synchronizedList(new ArrayList<>());
-        Thread small = new Thread(null, () -> {
-            found.add(String.valueOf(RequestCheck.txn(txn, 128)));
-            found.add(String.valueOf(RequestCheck.txn(txn, 10_000)));
-            found.add(body(executor.txn(txn, true)).lengthBytes());
-        }, "small stack", 256 << 10);
+        Thread small = new Thread(
+                null,
+                () -> {
+                    found.add(String.valueOf(RequestCheck.txn(txn, 128)));
+                    found.add(String.valueOf(RequestCheck.txn(txn, 10_000)));
+                    found.add(body(executor.txn(txn, true)).lengthBytes());
+                },
+                "small stack",
+                256 << 10);
         small.setUncaughtExceptionHandler((_, thrown) -> found.add(thrown));
         small.start();
         small.join();
         publish();
 
         assertThat(found).hasSize(3).startsWith("TOO_MANY_OPS", "null");
-        assertThat(KvExecutor.pair(view, key(0), view.revision())).extracting(pair -> pair.value().toUtf8()).isEqualTo("deep");
+        assertThat(KvExecutor.pair(view, key(0), view.revision()))
+                .extracting(pair -> pair.value().toUtf8())
+                .isEqualTo("deep");
     }
 
     @Test
     void aPieceOfAStreamIsShortWhateverTheKeysBehindItHold() {
-        for (int key = 0; key < KEYS; key++) executor.put(new Put(Bytes.utf8("a%03d".formatted(key)), Bytes.EMPTY, 0, false, false, false));
+        for (int key = 0; key < KEYS; key++) {
+            executor.put(new Put(Bytes.utf8("a%03d".formatted(key)), Bytes.EMPTY, 0, false, false, false));
+        }
         publish();
         int requestBytesMax = 2 * VALUE_BYTES;
         RangeStream stream = new RangeStream(all(0), requestBytesMax);
         int keys = 0;
-        for (boolean last = false; !last;) {
+        for (boolean last = false; !last; ) {
             RangeStream.Message message = (RangeStream.Message) stream.next(view);
             assertThat(message.body().length()).isLessThan(2 * requestBytesMax + VALUE_BYTES + 100);
             last = message.last();

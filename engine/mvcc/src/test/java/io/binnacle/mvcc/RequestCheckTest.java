@@ -50,7 +50,8 @@ class RequestCheckTest {
         assertThat(check(then(either(put("a"), put("a"))))).isNull();
         assertThat(check(then(put("a"), either(put("a"), put("b"))))).isEqualTo(KvRefusal.DUPLICATE_KEY);
         assertThat(check(then(put("a"), either(put("b"), put("a"))))).isEqualTo(KvRefusal.DUPLICATE_KEY);
-        assertThat(check(then(either(put("a"), put("b")), either(put("c"), put("b"))))).isEqualTo(KvRefusal.DUPLICATE_KEY);
+        assertThat(check(then(either(put("a"), put("b")), either(put("c"), put("b")))))
+                .isEqualTo(KvRefusal.DUPLICATE_KEY);
     }
 
     @Test

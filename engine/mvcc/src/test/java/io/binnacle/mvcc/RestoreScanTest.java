@@ -27,13 +27,16 @@ class RestoreScanTest {
 
     private void fill() {
         KvExecutor executor = new KvExecutor(store, CompactedPutTest.NO_LEASES);
-        for (int key = 0; key < KEYS; key++) executor.put(new Put(Bytes.utf8("k" + key), Bytes.utf8("v" + key), 0, false, false, false));
+        for (int key = 0; key < KEYS; key++) {
+            executor.put(new Put(Bytes.utf8("k" + key), Bytes.utf8("v" + key), 0, false, false, false));
+        }
     }
 
     private static List<String> texts(RestoreScan.Batch batch) {
         List<String> texts = new ArrayList<>();
         for (int at = 0; at < batch.count(); at++) {
-            texts.add(batch.key(at).toUtf8() + " " + batch.revision(at).main() + " " + batch.revision(at).length() + " " + batch.lease(at));
+            texts.add(batch.key(at).toUtf8() + " " + batch.revision(at).main() + " "
+                    + batch.revision(at).length() + " " + batch.lease(at));
         }
         return texts;
     }
@@ -70,9 +73,11 @@ class RestoreScanTest {
         BackendView view = backend.view();
 
         assertThatThrownBy(() -> AHEAD.run(new RestoreScan(view), batch -> {
-            throw new IllegalStateException("enough");
-        })).hasMessage("enough");
-        assertThat(Thread.getAllStackTraces().keySet()).noneMatch(thread -> thread.getName().equals("reader-ahead"));
+                    throw new IllegalStateException("enough");
+                }))
+                .hasMessage("enough");
+        assertThat(Thread.getAllStackTraces().keySet())
+                .noneMatch(thread -> thread.getName().equals("reader-ahead"));
         view.release();
     }
 }

@@ -31,7 +31,9 @@ final class SharedFolder {
     static Path repository() {
         try {
             @Nullable Path at = Path.of("").toRealPath();
-            while (at != null && !Files.exists(at.resolve(".git")) && !Files.exists(at.resolve(".ci"))) at = at.getParent();
+            while (at != null && !Files.exists(at.resolve(".git")) && !Files.exists(at.resolve(".ci"))) {
+                at = at.getParent();
+            }
             if (at == null) throw new AssertionError("the tests run outside of the repository");
             return at;
         } catch (IOException failure) {

@@ -79,7 +79,9 @@ class StoreHistoryTest {
             @Override
             public void attach(long leaseId, Bytes key) {
                 Long before = attached.put(key, leaseId);
-                assertThat(before == null || before == leaseId).as("detached first").isTrue();
+                assertThat(before == null || before == leaseId)
+                        .as("detached first")
+                        .isTrue();
             }
 
             @Override
@@ -103,8 +105,13 @@ class StoreHistoryTest {
         History(long seed, int steps) {
             this.random = new Random(seed);
             this.steps = steps;
-            this.limits = random.nextBoolean() ? StoreLimits.DEFAULT
-                    : new StoreLimits(4 + random.nextInt(5), 1 + random.nextInt(4), 1 + random.nextInt(8), 64 << random.nextInt(10));
+            this.limits = random.nextBoolean()
+                    ? StoreLimits.DEFAULT
+                    : new StoreLimits(
+                            4 + random.nextInt(5),
+                            1 + random.nextInt(4),
+                            1 + random.nextInt(8),
+                            64 << random.nextInt(10));
             this.requests = new RandomRequests(random, steps > 100 ? 200 : 6);
             open();
         }
@@ -186,7 +193,8 @@ class StoreHistoryTest {
                     List<NaiveStore.Change> log = naive.log();
                     for (int at = 0; at < events.events().size(); at++) {
                         Event event = events.events().get(at);
-                        NaiveStore.Change change = log.get(log.size() - events.events().size() + at);
+                        NaiveStore.Change change =
+                                log.get(log.size() - events.events().size() + at);
                         assertThat(change.sub()).isEqualTo(at);
                         assertThat(event.key()).isEqualTo(change.key());
                         assertThat(event.put()).isEqualTo(change.pair() != null);
@@ -219,7 +227,9 @@ class StoreHistoryTest {
             switch (KvExecutor.range(at, request)) {
                 case Outcome.Refused(KvRefusal why) -> assertThat(why).isEqualTo(expected.refusal());
                 case Outcome.Done(long header, ResponseBody body, EventBatch _) -> {
-                    assertThat(RangeResponse.parseFrom(drained(body))).as("%s", request).isEqualTo(expected.message());
+                    assertThat(RangeResponse.parseFrom(drained(body)))
+                            .as("%s", request)
+                            .isEqualTo(expected.message());
                     assertThat(header).isEqualTo(at.revision());
                 }
             }
@@ -232,7 +242,7 @@ class StoreHistoryTest {
         private void checkStream(MvccView at, Range request, NaiveStore.Answer expected) throws Exception {
             RangeStream stream = new RangeStream(request, 1 + random.nextInt(200));
             RangeResponse.Builder merged = RangeResponse.newBuilder();
-            for (boolean last = false; !last;) {
+            for (boolean last = false; !last; ) {
                 switch (stream.next(at)) {
                     case RangeStream.Failed(KvRefusal why) -> {
                         assertThat(why).isEqualTo(expected.refusal());
@@ -255,8 +265,11 @@ class StoreHistoryTest {
             RangeRead read = RangeRead.of(state, request);
             RangeBody body = new RangeBody(state, List.of(new RangeBody.Part(Bytes.EMPTY, read)), read.bodyBytes());
             byte[] whole = drained(((Outcome.Done) KvExecutor.range(at, request)).body());
-            if (random.nextInt(4) == 0 && slow.size() < 8) slow.add(new SlowClient(body, Bytes.of(whole), new ByteArrayOutputStream()));
-            else assertThat(drained(body)).isEqualTo(whole);
+            if (random.nextInt(4) == 0 && slow.size() < 8) {
+                slow.add(new SlowClient(body, Bytes.of(whole), new ByteArrayOutputStream()));
+            } else {
+                assertThat(drained(body)).isEqualTo(whole);
+            }
         }
 
         /** Clients that take a piece now and then get what there was when they asked, while the store goes on. */
@@ -284,8 +297,13 @@ class StoreHistoryTest {
             boolean finished = !compacting;
             KvRefusal expected = naive.compact(at, finished);
             CompactionAnswer answer = store.compact(at);
-            assertThat(answer).isInstanceOf(expected == null ? CompactionAnswer.Started.class
-                    : expected == KvRefusal.COMPACTED ? CompactionAnswer.Compacted.class : CompactionAnswer.Future.class);
+            assertThat(answer)
+                    .isInstanceOf(
+                            expected == null
+                                    ? CompactionAnswer.Started.class
+                                    : expected == KvRefusal.COMPACTED
+                                            ? CompactionAnswer.Compacted.class
+                                            : CompactionAnswer.Future.class);
             if (answer instanceof CompactionAnswer.Started(CompactionJob job)) {
                 compacting = true;
                 job.onFinished(() -> compacting = compacting && job.revision() != store.compactRevision());
@@ -318,7 +336,9 @@ class StoreHistoryTest {
                     assertThat(why).isEqualTo(at > naive.revision() ? KvRefusal.FUTURE_REVISION : KvRefusal.COMPACTED);
                 }
                 case HashAnswer.Hash(int hash, long revision, long compacted, long current) -> {
-                    assertThat(new NaiveStore.Hash(hash, revision, compacted)).as("hash at %d", at).isEqualTo(expected);
+                    assertThat(new NaiveStore.Hash(hash, revision, compacted))
+                            .as("hash at %d", at)
+                            .isEqualTo(expected);
                     assertThat(current).isEqualTo(naive.revision());
                 }
             }
@@ -329,7 +349,9 @@ class StoreHistoryTest {
             assertThat(store.compactRevision()).isEqualTo(naive.compactRevision());
             Map<Bytes, Long> expected = new HashMap<>();
             for (Map.Entry<Bytes, KeyValue> pair : naive.at(naive.revision()).entrySet()) {
-                if (pair.getValue().getLease() != 0) expected.put(pair.getKey(), pair.getValue().getLease());
+                if (pair.getValue().getLease() != 0) {
+                    expected.put(pair.getKey(), pair.getValue().getLease());
+                }
             }
             assertThat(attached).isEqualTo(expected);
         }

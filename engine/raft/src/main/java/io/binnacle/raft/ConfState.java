@@ -12,8 +12,13 @@ import java.util.List;
  * @param autoLeave whether the leader leaves the joint membership by itself
  * @param autoLeaveSet whether {@code autoLeave} is on the wire
  */
-public record ConfState(List<Long> voters, List<Long> learners, List<Long> votersOutgoing, List<Long> learnersNext,
-        boolean autoLeave, boolean autoLeaveSet) {
+public record ConfState(
+        List<Long> voters,
+        List<Long> learners,
+        List<Long> votersOutgoing,
+        List<Long> learnersNext,
+        boolean autoLeave,
+        boolean autoLeaveSet) {
 
     /** Nobody. */
     public static final ConfState EMPTY = new ConfState(List.of(), List.of(), List.of(), List.of(), false, false);
@@ -38,11 +43,15 @@ public record ConfState(List<Long> voters, List<Long> learners, List<Long> voter
 
     /** Whether both name the same members in the same parts; order and presence do not count. */
     public boolean isEquivalentTo(ConfState other) {
-        return autoLeave == other.autoLeave && same(voters, other.voters) && same(learners, other.learners)
-                && same(votersOutgoing, other.votersOutgoing) && same(learnersNext, other.learnersNext);
+        return autoLeave == other.autoLeave
+                && same(voters, other.voters)
+                && same(learners, other.learners)
+                && same(votersOutgoing, other.votersOutgoing)
+                && same(learnersNext, other.learnersNext);
     }
 
     private static boolean same(List<Long> one, List<Long> other) {
-        return one.size() == other.size() && one.stream().sorted().toList().equals(other.stream().sorted().toList());
+        return one.size() == other.size()
+                && one.stream().sorted().toList().equals(other.stream().sorted().toList());
     }
 }

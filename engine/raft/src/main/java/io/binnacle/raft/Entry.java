@@ -12,7 +12,12 @@ import org.jspecify.annotations.Nullable;
  * @param index place in the log, from 1; 0 while it is only proposed
  * @param data the command, or null where the field is absent
  */
-public record Entry(EntryType type, boolean typeSet, long term, long index, @Nullable Bytes data) {
+public record Entry(
+        EntryType type,
+        boolean typeSet,
+        long term,
+        long index,
+        @Nullable Bytes data) {
 
     /** A command that is to be proposed. */
     public static Entry proposed(@Nullable Bytes data) {

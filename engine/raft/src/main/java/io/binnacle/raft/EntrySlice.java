@@ -59,7 +59,9 @@ public final class EntrySlice extends AbstractList<Entry> implements LogRead, Ra
 
     /** The entries [low, high) by position. */
     public EntrySlice slice(int low, int high) {
-        if (low < 0 || high < low || high > size) throw new IndexOutOfBoundsException(low + ".." + high + " of " + size);
+        if (low < 0 || high < low || high > size) {
+            throw new IndexOutOfBoundsException(low + ".." + high + " of " + size);
+        }
         if (low == 0 && high == size) return this;
         return of(array, from + low, from + high);
     }

@@ -143,13 +143,19 @@ public final class MemoryStorage implements Storage {
 
     // What is told to it.
 
-    /** Entries that were asked of the fetcher, from {@code low} on; those that were overwritten meanwhile are left out. */
+    /**
+     * Entries that were asked of the fetcher, from {@code low} on; those that were overwritten meanwhile are left out.
+     */
     public void supply(long low, EntrySlice range) {
         fetching.remove(low);
         int valid = 0;
         while (valid < range.size()) {
             Entry entry = range.get(valid);
-            Check.that(entry.index() == low + valid, "fetched entry %d where %d was asked for", entry.index(), low + valid);
+            Check.that(
+                    entry.index() == low + valid,
+                    "fetched entry %d where %d was asked for",
+                    entry.index(),
+                    low + valid);
             if (entry.index() <= base || entry.index() > lastIndex() || term(entry.index()) != entry.term()) break;
             valid++;
         }

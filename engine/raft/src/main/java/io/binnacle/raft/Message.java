@@ -29,8 +29,20 @@ import org.jspecify.annotations.Nullable;
  * @param vote in STORAGE_APPEND: the vote to make durable
  * @param responses in STORAGE_APPEND and STORAGE_APPLY: what to send when it is done
  */
-public record Message(MessageType type, long to, long from, long term, long logTerm, long index, EntrySlice entries,
-        long commit, @Nullable Snapshot snapshot, boolean reject, long rejectHint, @Nullable Bytes context, long vote,
+public record Message(
+        MessageType type,
+        long to,
+        long from,
+        long term,
+        long logTerm,
+        long index,
+        EntrySlice entries,
+        long commit,
+        @Nullable Snapshot snapshot,
+        boolean reject,
+        long rejectHint,
+        @Nullable Bytes context,
+        long vote,
         List<Message> responses) {
 
     /** Context of a vote request that a leader has asked for by TIMEOUT_NOW. */
@@ -63,33 +75,46 @@ public record Message(MessageType type, long to, long from, long term, long logT
 
     /** An answer to APP that refuses it. */
     public static Message rejectedAppend(long to, long from, long term, long index, long hint, long hintTerm) {
-        return new Message(MessageType.APP_RESP, to, from, term, hintTerm, index, EntrySlice.EMPTY, 0, null, true, hint,
-                null, 0, List.of());
+        return new Message(
+                MessageType.APP_RESP,
+                to,
+                from,
+                term,
+                hintTerm,
+                index,
+                EntrySlice.EMPTY,
+                0,
+                null,
+                true,
+                hint,
+                null,
+                0,
+                List.of());
     }
 
     /** Entries to append behind the entry (logTerm, index). */
-    public static Message append(long to, long from, long term, long logTerm, long index, EntrySlice entries,
-            long commit) {
-        return new Message(MessageType.APP, to, from, term, logTerm, index, entries, commit, null, false, 0, null, 0,
-                List.of());
+    public static Message append(
+            long to, long from, long term, long logTerm, long index, EntrySlice entries, long commit) {
+        return new Message(
+                MessageType.APP, to, from, term, logTerm, index, entries, commit, null, false, 0, null, 0, List.of());
     }
 
     /** A request for a vote or pre-vote, with the candidate's last entry. */
-    public static Message voteRequest(MessageType type, long to, long from, long term, long logTerm, long index,
-            @Nullable Bytes context) {
-        return new Message(type, to, from, term, logTerm, index, EntrySlice.EMPTY, 0, null, false, 0, context, 0,
-                List.of());
+    public static Message voteRequest(
+            MessageType type, long to, long from, long term, long logTerm, long index, @Nullable Bytes context) {
+        return new Message(
+                type, to, from, term, logTerm, index, EntrySlice.EMPTY, 0, null, false, 0, context, 0, List.of());
     }
 
     /** A snapshot to install. */
     public static Message install(long to, long from, long term, Snapshot snapshot) {
-        return new Message(MessageType.SNAP, to, from, term, 0, 0, EntrySlice.EMPTY, 0, snapshot, false, 0, null, 0,
-                List.of());
+        return new Message(
+                MessageType.SNAP, to, from, term, 0, 0, EntrySlice.EMPTY, 0, snapshot, false, 0, null, 0, List.of());
     }
 
     /** A heartbeat or its answer. */
-    public static Message heartbeat(MessageType type, long to, long from, long term, long commit,
-            @Nullable Bytes context) {
+    public static Message heartbeat(
+            MessageType type, long to, long from, long term, long commit, @Nullable Bytes context) {
         return new Message(type, to, from, term, 0, 0, EntrySlice.EMPTY, commit, null, false, 0, context, 0, List.of());
     }
 
@@ -98,6 +123,20 @@ public record Message(MessageType type, long to, long from, long term, long logT
         List<Message> all = new ArrayList<>(responses.size() + more.size());
         all.addAll(responses);
         all.addAll(more);
-        return new Message(type, to, from, term, logTerm, index, entries, commit, snapshot, reject, rejectHint, context, vote, all);
+        return new Message(
+                type,
+                to,
+                from,
+                term,
+                logTerm,
+                index,
+                entries,
+                commit,
+                snapshot,
+                reject,
+                rejectHint,
+                context,
+                vote,
+                all);
     }
 }

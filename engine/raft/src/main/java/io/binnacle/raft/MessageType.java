@@ -53,7 +53,8 @@ public enum MessageType {
     /** Local: a follower is to forget its leader. */
     FORGET_LEADER(23, "MsgForgetLeader");
 
-    private static final MessageType[] BY_NUMBER = values(); // declared in the order of their numbers, which have no gap
+    // declared in the order of their numbers, which have no gap
+    private static final MessageType[] BY_NUMBER = values();
     private final int number;
     private final String label;
 
@@ -80,7 +81,14 @@ public enum MessageType {
     /** Whether it stays inside a member: dropped when it comes from a peer. */
     public boolean isLocal() {
         return switch (this) {
-            case HUP, BEAT, UNREACHABLE, SNAP_STATUS, CHECK_QUORUM, STORAGE_APPEND, STORAGE_APPEND_RESP, STORAGE_APPLY,
+            case HUP,
+                    BEAT,
+                    UNREACHABLE,
+                    SNAP_STATUS,
+                    CHECK_QUORUM,
+                    STORAGE_APPEND,
+                    STORAGE_APPEND_RESP,
+                    STORAGE_APPLY,
                     STORAGE_APPLY_RESP -> true;
             default -> false;
         };
@@ -89,7 +97,13 @@ public enum MessageType {
     /** Whether it answers another message: dropped when its sender is not a member. */
     public boolean isResponse() {
         return switch (this) {
-            case APP_RESP, VOTE_RESP, HEARTBEAT_RESP, UNREACHABLE, READ_INDEX_RESP, PRE_VOTE_RESP, STORAGE_APPEND_RESP,
+            case APP_RESP,
+                    VOTE_RESP,
+                    HEARTBEAT_RESP,
+                    UNREACHABLE,
+                    READ_INDEX_RESP,
+                    PRE_VOTE_RESP,
+                    STORAGE_APPEND_RESP,
                     STORAGE_APPLY_RESP -> true;
             default -> false;
         };

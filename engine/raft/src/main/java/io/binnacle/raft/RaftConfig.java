@@ -11,8 +11,8 @@ package io.binnacle.raft;
  * @param limits bounds on sizes
  * @param options behaviour
  */
-public record RaftConfig(long id, long applied, int electionTicks, int heartbeatTicks, RaftLimits limits,
-        RaftOptions options) {
+public record RaftConfig(
+        long id, long applied, int electionTicks, int heartbeatTicks, RaftLimits limits, RaftOptions options) {
 
     /** Checks ids and times. */
     public RaftConfig {

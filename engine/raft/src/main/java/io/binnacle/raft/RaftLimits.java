@@ -9,7 +9,11 @@ package io.binnacle.raft;
  * @param inflightMessagesMax appends on their way to one follower
  * @param inflightBytesMax data bytes on their way to one follower
  */
-public record RaftLimits(long messageBytesMax, long applyingBytesMax, long uncommittedBytesMax, int inflightMessagesMax,
+public record RaftLimits(
+        long messageBytesMax,
+        long applyingBytesMax,
+        long uncommittedBytesMax,
+        int inflightMessagesMax,
         long inflightBytesMax) {
 
     /** No bound. */
@@ -21,7 +25,8 @@ public record RaftLimits(long messageBytesMax, long applyingBytesMax, long uncom
             throw new IllegalArgumentException("a limit of zero lets nothing pass");
         }
         if (inflightBytesMax < messageBytesMax) {
-            throw new IllegalArgumentException("in-flight bytes " + inflightBytesMax + " < one message " + messageBytesMax);
+            throw new IllegalArgumentException(
+                    "in-flight bytes " + inflightBytesMax + " < one message " + messageBytesMax);
         }
     }
 

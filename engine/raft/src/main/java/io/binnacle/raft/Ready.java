@@ -21,6 +21,12 @@ import org.jspecify.annotations.Nullable;
  * @param messages to send
  * @param mustSync whether a sync must end the write: there are entries, or term or vote changed
  */
-public record Ready(@Nullable SoftState softState, @Nullable HardState hardState, List<ReadState> readStates,
-        EntrySlice entries, @Nullable Snapshot snapshot, EntrySlice committedEntries, List<Message> messages,
+public record Ready(
+        @Nullable SoftState softState,
+        @Nullable HardState hardState,
+        List<ReadState> readStates,
+        EntrySlice entries,
+        @Nullable Snapshot snapshot,
+        EntrySlice committedEntries,
+        List<Message> messages,
         boolean mustSync) {}

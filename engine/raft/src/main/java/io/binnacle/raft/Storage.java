@@ -43,5 +43,6 @@ public interface Storage {
     long lastIndex();
 
     /** The newest snapshot, for a follower that is too far behind; null: none can be had at the moment. */
-    @Nullable Snapshot snapshot();
+    @Nullable
+    Snapshot snapshot();
 }

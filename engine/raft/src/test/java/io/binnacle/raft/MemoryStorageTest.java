@@ -44,7 +44,8 @@ final class MemoryStorageTest {
                     }
                     case 4 -> {
                         for (long[] range : asked) {
-                            List<Entry> read = List.copyOf(all.subMap(range[0], Math.max(range[0], range[1])).values());
+                            List<Entry> read = List.copyOf(all.subMap(range[0], Math.max(range[0], range[1]))
+                                    .values());
                             boolean whole = !read.isEmpty() && read.get(0).index() == range[0];
                             if (whole) {
                                 log.supply(range[0], EntrySlice.copyOf(read));
@@ -64,7 +65,9 @@ final class MemoryStorageTest {
 
     private static void check(MemoryStorage log, SortedMap<Long, Entry> all, long base, SplittableRandom random) {
         String seed = "reproduce: -Dtest.seed=" + SEED;
-        for (Entry entry : all.values()) assertThat(log.term(entry.index())).as(seed).isEqualTo(entry.term());
+        for (Entry entry : all.values()) {
+            assertThat(log.term(entry.index())).as(seed).isEqualTo(entry.term());
+        }
         assertThat(log.lastIndex()).as(seed).isEqualTo(all.isEmpty() ? base : all.lastKey());
         if (all.isEmpty()) return;
         long low = base + 1 + random.nextInt(all.size());
@@ -82,7 +85,8 @@ final class MemoryStorageTest {
     private static EntrySlice entries(long first, long term, int count) {
         Entry[] made = new Entry[count];
         for (int at = 0; at < count; at++) {
-            made[at] = new Entry(EntryType.NORMAL, false, term, first + at, Bytes.utf8("d" + term + "/" + (first + at)));
+            made[at] =
+                    new Entry(EntryType.NORMAL, false, term, first + at, Bytes.utf8("d" + term + "/" + (first + at)));
         }
         return EntrySlice.of(made);
     }

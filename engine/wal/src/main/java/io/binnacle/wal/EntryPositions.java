@@ -11,6 +11,7 @@ final class EntryPositions {
 
     /** The index of the first one; the arrays hold {@code size} from {@code head} on. */
     private long firstIndex;
+
     private int head;
     private int size;
     private SegmentName[] segments = new SegmentName[64];
@@ -51,7 +52,8 @@ final class EntryPositions {
         return moved;
     }
 
-    @Nullable Position get(long index) {
+    @Nullable
+    Position get(long index) {
         if (index < firstIndex || index >= firstIndex + size) return null;
         int at = head + (int) (index - firstIndex);
         return new Position(segments[at], offsets[at], crcs[at]);

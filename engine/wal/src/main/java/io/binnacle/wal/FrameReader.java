@@ -35,6 +35,7 @@ final class FrameReader {
     private long frameOffset;
     /** The accumulator: 0 accepts whatever the next checksum record says. */
     private int crc;
+
     private int crcBefore;
 
     /** Stands at the beginning; only the last segment of a log may be torn. */
@@ -44,7 +45,8 @@ final class FrameReader {
         this.last = last;
         this.crc = crc;
         this.size = file.size();
-        this.chunk = ByteBuffer.allocate((int) Math.min(CHUNK_BYTES, Math.max(8, size))).order(ByteOrder.LITTLE_ENDIAN);
+        this.chunk = ByteBuffer.allocate((int) Math.min(CHUNK_BYTES, Math.max(8, size)))
+                .order(ByteOrder.LITTLE_ENDIAN);
         chunk.limit(0);
     }
 
@@ -85,10 +87,13 @@ final class FrameReader {
      *
      * @throws WalException UNEXPECTED_END, CRC_MISMATCH or MALFORMED; the reader then stands before the bad frame
      */
-    @Nullable WalRecord next() throws IOException {
+    @Nullable
+    WalRecord next() throws IOException {
         frameOffset = offset;
         if (offset == size) return null;
-        if (offset % ALIGNMENT != 0) throw failure(WalException.Kind.MALFORMED, "the record before has a wrong padding");
+        if (offset % ALIGNMENT != 0) {
+            throw failure(WalException.Kind.MALFORMED, "the record before has a wrong padding");
+        }
         if (size - offset < 8) throw failure(WalException.Kind.UNEXPECTED_END, "unexpected EOF");
         long lengthField = load(offset, 8).getLong();
         if (lengthField == 0) {
@@ -117,9 +122,14 @@ final class FrameReader {
         return (lengthField & RECORD_BYTES_MASK) <= size - offset - 8 - padding(lengthField);
     }
 
-    /** A sector is written whole or not at all, so a write that was interrupted leaves no record behind a zero in the same sector. */
+    /**
+     * A sector is written whole or not at all, so a write that was interrupted leaves no record behind a zero in the
+     * same sector.
+     */
     private boolean followedInItsSector() throws IOException {
-        return offset % SECTOR_BYTES <= SECTOR_BYTES - 16 && size - offset >= 16 && load(offset + 8, 8).getLong() != 0;
+        return offset % SECTOR_BYTES <= SECTOR_BYTES - 16
+                && size - offset >= 16
+                && load(offset + 8, 8).getLong() != 0;
     }
 
     /** What looks like a write that was interrupted: but not if one bit of the length is all that is wrong. */
@@ -131,7 +141,9 @@ final class FrameReader {
             byte[] record = new byte[(int) recordBytes];
             read(offset + 8, record);
             if (continues(record)) {
-                return failure(WalException.Kind.MALFORMED, "length " + Long.toHexString(lengthField) + " of a record of " + recordBytes + " bytes");
+                return failure(
+                        WalException.Kind.MALFORMED,
+                        "length " + Long.toHexString(lengthField) + " of a record of " + recordBytes + " bytes");
             }
         }
         return failure(WalException.Kind.UNEXPECTED_END, what);
@@ -158,9 +170,7 @@ final class FrameReader {
         }
         crcBefore = crc;
         if (record.type() == RecordType.CRC) {
-            if (crc != 0 && crc != record.crc()) {
-                throw failure(WalException.Kind.CRC_MISMATCH, "walpb: crc mismatch");
-            }
+            if (crc != 0 && crc != record.crc()) throw failure(WalException.Kind.CRC_MISMATCH, "walpb: crc mismatch");
             crc = record.crc();
             return record;
         }
@@ -168,8 +178,10 @@ final class FrameReader {
         int computed = Crc32c.update(crc, record.data());
         if (computed != record.crc()) {
             if (torn(frame)) throw endsEarly(lengthField, "unexpected EOF, torn record");
-            throw failure(WalException.Kind.CRC_MISMATCH, "walpb: crc mismatch: expected: "
-                    + Integer.toHexString(record.crc()) + " computed: " + Integer.toHexString(computed));
+            throw failure(
+                    WalException.Kind.CRC_MISMATCH,
+                    "walpb: crc mismatch: expected: " + Integer.toHexString(record.crc()) + " computed: "
+                            + Integer.toHexString(computed));
         }
         crc = computed;
         return record;

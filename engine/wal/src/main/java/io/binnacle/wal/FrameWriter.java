@@ -95,6 +95,8 @@ final class FrameWriter {
 
     private void reserve(int bytes) {
         if (buffer.length - length >= bytes) return;
-        buffer = Arrays.copyOf(buffer, Math.toIntExact(Math.max((long) length + bytes, Math.min(2L * buffer.length, Integer.MAX_VALUE - 8))));
+        buffer = Arrays.copyOf(
+                buffer,
+                Math.toIntExact(Math.max((long) length + bytes, Math.min(2L * buffer.length, Integer.MAX_VALUE - 8))));
     }
 }

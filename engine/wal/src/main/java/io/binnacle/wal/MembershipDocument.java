@@ -28,9 +28,23 @@ public final class MembershipDocument {
     }
 
     private static final int EVENT_SLOTS = 1000;
-    private static final List<String> COUNTERS = List.of("getsSuccess", "getsFail", "setsSuccess", "setsFail",
-            "deleteSuccess", "deleteFail", "updateSuccess", "updateFail", "createSuccess", "createFail",
-            "compareAndSwapSuccess", "compareAndSwapFail", "compareAndDeleteSuccess", "compareAndDeleteFail", "expireCount", "watchers");
+    private static final List<String> COUNTERS = List.of(
+            "getsSuccess",
+            "getsFail",
+            "setsSuccess",
+            "setsFail",
+            "deleteSuccess",
+            "deleteFail",
+            "updateSuccess",
+            "updateFail",
+            "createSuccess",
+            "createFail",
+            "compareAndSwapSuccess",
+            "compareAndSwapFail",
+            "compareAndDeleteSuccess",
+            "compareAndDeleteFail",
+            "expireCount",
+            "watchers");
 
     /** A directory when it has children, else a file; created and modified by the same write. */
     private static final class Node {
@@ -64,7 +78,9 @@ public final class MembershipDocument {
         for (Member member : members) document.member(zero, member);
         for (long id : removed) {
             document.index++;
-            document.directory(zero, "removed_members").children.put(Long.toHexString(id), new Node(document.index, ""));
+            document.directory(zero, "removed_members")
+                    .children
+                    .put(Long.toHexString(id), new Node(document.index, ""));
         }
         if (clusterVersion != null) zero.children.put("version", new Node(++document.index, clusterVersion));
         return document.write();
@@ -79,7 +95,9 @@ public final class MembershipDocument {
         node.children.put("raftAttributes", new Node(index, raft.append('}').toString()));
         if (member.clientUrls().isEmpty()) return;
         StringBuilder attributes = new StringBuilder("{");
-        if (!member.name().isEmpty()) GoJson.quote(attributes.append("\"name\":"), member.name()).append(',');
+        if (!member.name().isEmpty()) {
+            GoJson.quote(attributes.append("\"name\":"), member.name()).append(',');
+        }
         strings(attributes.append("\"clientURLs\":"), member.clientUrls());
         node.children.put("attributes", new Node(++index, attributes.append('}').toString()));
     }
@@ -91,9 +109,14 @@ public final class MembershipDocument {
     private Bytes write() {
         json.append("{\"Root\":");
         node("/", root);
-        json.append(",\"WatcherHub\":{\"EventHistory\":{\"Queue\":{\"Events\":[null").append(",null".repeat(EVENT_SLOTS - 1))
-                .append("],\"Size\":0,\"Front\":0,\"Back\":0,\"Capacity\":").append(EVENT_SLOTS)
-                .append("},\"StartIndex\":0,\"LastIndex\":").append(index).append("}},\"CurrentIndex\":").append(index)
+        json.append(",\"WatcherHub\":{\"EventHistory\":{\"Queue\":{\"Events\":[null")
+                .append(",null".repeat(EVENT_SLOTS - 1))
+                .append("],\"Size\":0,\"Front\":0,\"Back\":0,\"Capacity\":")
+                .append(EVENT_SLOTS)
+                .append("},\"StartIndex\":0,\"LastIndex\":")
+                .append(index)
+                .append("}},\"CurrentIndex\":")
+                .append(index)
                 .append(",\"Stats\":{");
         for (String counter : COUNTERS) json.append('"').append(counter).append("\":0,");
         json.setLength(json.length() - 1);
@@ -102,8 +125,12 @@ public final class MembershipDocument {
     }
 
     private void node(String path, Node node) {
-        GoJson.quote(json.append("{\"Path\":"), path).append(",\"CreatedIndex\":").append(node.index)
-                .append(",\"ModifiedIndex\":").append(node.index).append(",\"ExpireTime\":\"0001-01-01T00:00:00Z\",\"Value\":");
+        GoJson.quote(json.append("{\"Path\":"), path)
+                .append(",\"CreatedIndex\":")
+                .append(node.index)
+                .append(",\"ModifiedIndex\":")
+                .append(node.index)
+                .append(",\"ExpireTime\":\"0001-01-01T00:00:00Z\",\"Value\":");
         if (node.value != null) {
             GoJson.quote(json, node.value).append(",\"Children\":null}");
             return;

@@ -31,8 +31,8 @@ record SegmentName(long sequence, long index) {
             return null;
         }
         try {
-            return new SegmentName(Long.parseUnsignedLong(name, 0, HEX, 16),
-                    Long.parseUnsignedLong(name, HEX + 1, HEX + 1 + HEX, 16));
+            return new SegmentName(
+                    Long.parseUnsignedLong(name, 0, HEX, 16), Long.parseUnsignedLong(name, HEX + 1, HEX + 1 + HEX, 16));
         } catch (NumberFormatException _) {
             return null; // a foreign name that happens to have the shape: ignored like any other
         }

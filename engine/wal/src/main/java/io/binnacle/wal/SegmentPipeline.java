@@ -24,9 +24,11 @@ public final class SegmentPipeline implements Agent {
     private long made;
     /** Guarded by this. */
     private @Nullable Prepared ready;
+
     private boolean closed;
     /** The disk would not give the space; tried again when a segment is asked for. */
     private boolean gaveUp;
+
     private Waker waker = () -> {};
     private Consumer<IOException> trouble = why -> {};
 
@@ -42,8 +44,8 @@ public final class SegmentPipeline implements Agent {
     }
 
     /**
-     * Sets who hears, on this agent's thread, that no segment could be prepared. That alone loses nothing: the log goes on
-     * in the segment it has, and asks again when it needs the next.
+     * Sets who hears, on this agent's thread, that no segment could be prepared. That alone loses nothing: the log goes
+     * on in the segment it has, and asks again when it needs the next.
      */
     public synchronized void troubleTo(Consumer<IOException> listener) {
         trouble = listener;

@@ -49,7 +49,9 @@ public final class SnapFiles {
         return SegmentName.hex(term) + "-" + SegmentName.hex(index) + SUFFIX;
     }
 
-    /** Writes and syncs a snapshot under its final name, the directory included; what could not be written is removed. */
+    /**
+     * Writes and syncs a snapshot under its final name, the directory included; what could not be written is removed.
+     */
     public Path write(Snapshot snapshot) throws IOException {
         return write(snapshot.metadata().term(), snapshot.metadata().index(), content(snapshot));
     }
@@ -110,11 +112,15 @@ public final class SnapFiles {
     /** Names of all {@code .snap} files, newest term and index first. */
     public List<String> names() throws IOException {
         List<String> names = new ArrayList<>();
-        for (String name : disk.list(directory)) if (name.endsWith(SUFFIX)) names.add(name);
+        for (String name : disk.list(directory)) {
+            if (name.endsWith(SUFFIX)) names.add(name);
+        }
         return names.reversed();
     }
 
-    /** The newest whole snapshot of which the log has a record, or null; damaged ones are renamed to {@code .broken}. */
+    /**
+     * The newest whole snapshot of which the log has a record, or null; damaged ones are renamed to {@code .broken}.
+     */
     public @Nullable Snapshot newest(List<WalSnapshot> valid) throws IOException {
         for (String name : names()) {
             Snapshot snapshot;
@@ -125,7 +131,8 @@ public final class SnapFiles {
                 continue; // as 3.6 does: an older one will do, the log reaches back to it or says so
             }
             for (WalSnapshot record : valid) {
-                if (record.index() == snapshot.metadata().index() && record.term() == snapshot.metadata().term()) {
+                if (record.index() == snapshot.metadata().index()
+                        && record.term() == snapshot.metadata().term()) {
                     return snapshot;
                 }
             }
@@ -133,13 +140,20 @@ public final class SnapFiles {
         return null;
     }
 
-    /** Deletes the oldest {@code .snap} and, apart from them, {@code .snap.db} files until at most {@code max} of each are left. */
+    /**
+     * Deletes the oldest {@code .snap} and, apart from them, {@code .snap.db} files until at most {@code max} of each
+     * are left.
+     */
     public List<String> purge(int max) throws IOException {
         List<String> deleted = new ArrayList<>();
         for (String suffix : List.of(SUFFIX, DATABASE_SUFFIX)) {
             List<String> names = new ArrayList<>();
-            for (String name : disk.list(directory)) if (name.endsWith(suffix)) names.add(name);
-            for (String name : names.subList(0, Math.max(0, names.size() - max))) if (delete(name)) deleted.add(name);
+            for (String name : disk.list(directory)) {
+                if (name.endsWith(suffix)) names.add(name);
+            }
+            for (String name : names.subList(0, Math.max(0, names.size() - max))) {
+                if (delete(name)) deleted.add(name);
+            }
         }
         return deleted;
     }

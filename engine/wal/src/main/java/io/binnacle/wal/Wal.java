@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The write-ahead log of a running member.
  *
- * <p>Appends are encoded into a buffer, however many; {@link #flush()} then serves all of them with one write and, where
- * needed, one {@code fdatasync}. Only after it returns is anything of theirs promised. A failed write or sync is final:
- * the log cuts off what it cannot vouch for, as well as it still can, and refuses everything from then on.
+ * <p>Appends are encoded into a buffer, however many; {@link #flush()} then serves all of them with one write and,
+ * where needed, one {@code fdatasync}. Only after it returns is anything of theirs promised. A failed write or sync is
+ * final: the log cuts off what it cannot vouch for, as well as it still can, and refuses everything from then on.
  *
  * <p>Belongs to the log writer's thread; only the {@link #pipeline()} runs elsewhere.
  */
@@ -29,6 +29,7 @@ public final class Wal implements AutoCloseable {
 
     /** When reading back, records between two entries are read through up to this distance. */
     private static final long SKIP_BYTES_MAX = 1 << 16;
+
     private static final long PURGE_BYTES_MAX = 8 << 20;
 
     private final Disk disk;
@@ -44,10 +45,12 @@ public final class Wal implements AutoCloseable {
     private final List<WalOpening.Held> held;
     /** Where the buffer's first byte goes. Invariant: syncedOffset <= writtenOffset. */
     private long writtenOffset;
+
     private long syncedOffset;
     private long lastIndex;
     /** Last given to append by this process; null before. */
     private @Nullable HardState state;
+
     private boolean mustSync;
     private @Nullable IOException failed;
 
@@ -102,12 +105,13 @@ public final class Wal implements AutoCloseable {
     }
 
     /**
-     * Opens a log for writing and reads what it holds above a snapshot; a torn end is repaired once, and what is cut off is kept in a
-     * copy of the segment.
+     * Opens a log for writing and reads what it holds above a snapshot; a torn end is repaired once, and what is cut
+     * off is kept in a copy of the segment.
      *
-     * @param reach the last entry that is known to have been in the log, which is never taken for a torn end; 0 for none
-     * @throws WalException if it is damaged beyond that, held by another process, or does not reach back to the snapshot or up to
-     *     {@code reach}; its files are as they were then
+     * @param reach the last entry that is known to have been in the log, which is never taken for a torn end; 0 for
+     *     none
+     * @throws WalException if it is damaged beyond that, held by another process, or does not reach back to the
+     *     snapshot or up to {@code reach}; its files are as they were then
      */
     public static Wal open(Disk disk, Path directory, WalSnapshot at, long reach, WalConfig config) throws IOException {
         return new Wal(disk, directory, config, new WalOpening(disk, directory, at, reach).open());
@@ -153,7 +157,10 @@ public final class Wal implements AutoCloseable {
         frames.record(RecordType.STATE, scratch);
     }
 
-    /** Whether the next flush makes something durable: entries, a new term or a new vote; not a moved commit index alone. */
+    /**
+     * Whether the next flush makes something durable: entries, a new term or a new vote; not a moved commit index
+     * alone.
+     */
     public boolean mustSync() {
         return mustSync;
     }
@@ -227,7 +234,8 @@ public final class Wal implements AutoCloseable {
 
     private void usable() throws IOException {
         if (failed == null) return;
-        WalException refusal = new WalException(WalException.Kind.FAILED, "log " + directory + " failed before: " + failed.getMessage());
+        WalException refusal = new WalException(
+                WalException.Kind.FAILED, "log " + directory + " failed before: " + failed.getMessage());
         refusal.initCause(failed);
         throw refusal;
     }
@@ -309,9 +317,14 @@ public final class Wal implements AutoCloseable {
             if (position == null) break;
             boolean tail = position.segment().equals(held.getLast().name());
             if (tail && position.offset() >= writtenOffset) break;
-            long ahead = reader == null || !position.segment().equals(current) ? -1 : position.offset() - reader.offset();
+            long ahead =
+                    reader == null || !position.segment().equals(current) ? -1 : position.offset() - reader.offset();
             if (reader == null || ahead < 0 || ahead > SKIP_BYTES_MAX) {
-                reader = FrameReader.at(fileOf(position.segment()), position.segment().toString(), position.offset(), position.crcBefore());
+                reader = FrameReader.at(
+                        fileOf(position.segment()),
+                        position.segment().toString(),
+                        position.offset(),
+                        position.crcBefore());
                 current = position.segment();
             }
             WalRecord record = reader.next();
@@ -320,7 +333,10 @@ public final class Wal implements AutoCloseable {
                 throw reader.failure(WalException.Kind.MALFORMED, "entry " + index + " is gone");
             }
             Entry entry = Entry.decode(record.data());
-            if (entry.index() != index) throw reader.failure(WalException.Kind.MALFORMED, "entry " + entry.index() + " where " + index + " was written");
+            if (entry.index() != index) {
+                throw reader.failure(
+                        WalException.Kind.MALFORMED, "entry " + entry.index() + " where " + index + " was written");
+            }
             bytes += record.data().length();
             if (bytes > maxBytes && !entries.isEmpty()) break;
             entries.add(entry);
@@ -329,7 +345,9 @@ public final class Wal implements AutoCloseable {
     }
 
     private DiskFile fileOf(SegmentName name) {
-        for (WalOpening.Held segment : held) if (segment.name().equals(name)) return segment.file();
+        for (WalOpening.Held segment : held) {
+            if (segment.name().equals(name)) return segment.file();
+        }
         throw new Check.BrokenInvariant("positions in a segment that is not held: " + name);
     }
 
@@ -354,8 +372,8 @@ public final class Wal implements AutoCloseable {
     }
 
     /**
-     * Frees the space of a deleted file piece by piece: where a file system must tell its disk, all of it at once would hold up syncs of
-     * other files for a fifth of a second.
+     * Frees the space of a deleted file piece by piece: where a file system must tell its disk, all of it at once would
+     * hold up syncs of other files for a fifth of a second.
      */
     private static void giveBack(DiskFile deleted) throws IOException {
         for (long length = deleted.size() - PURGE_BYTES_MAX; length > 0; length -= PURGE_BYTES_MAX) {

@@ -18,5 +18,11 @@ import org.jspecify.annotations.Nullable;
  * @param complete whether the log ended cleanly; false only when a torn tail was tolerated by a reader
  * @param repaired whether the last segment was repaired before it was read
  */
-public record WalContents(@Nullable Bytes metadata, @Nullable HardState state, List<Entry> entries, long lastIndex,
-        boolean snapshotFound, boolean complete, boolean repaired) {}
+public record WalContents(
+        @Nullable Bytes metadata,
+        @Nullable HardState state,
+        List<Entry> entries,
+        long lastIndex,
+        boolean snapshotFound,
+        boolean complete,
+        boolean repaired) {}

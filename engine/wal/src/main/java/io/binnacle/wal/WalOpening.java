@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Opening a log for writing: lock its segments, read them, see that nothing is missing which must be there, repair a torn end once,
- * and clear what lies behind it. A log that is refused stays as it was, byte for byte.
+ * Opening a log for writing: lock its segments, read them, see that nothing is missing which must be there, repair a
+ * torn end once, and clear what lies behind it. A log that is refused stays as it was, byte for byte.
  */
 final class WalOpening {
 
@@ -53,7 +53,8 @@ final class WalOpening {
                 reading.checkReach(reach, directory, null);
             } catch (WalException torn) {
                 if (torn.kind() != WalException.Kind.UNEXPECTED_END) throw torn;
-                reading.checkReach(reach, directory, torn); // what was acknowledged is no torn end, whatever it looks like
+                // what was acknowledged is no torn end, whatever it looks like
+                reading.checkReach(reach, directory, torn);
                 if (!repair()) throw torn;
                 repaired = true;
                 formerLength = held.getLast().file().size();
@@ -134,8 +135,8 @@ final class WalOpening {
     }
 
     /**
-     * After a sync that failed the next one succeeds, though the cache shows what never reached the disk: the next start would go on
-     * from records that a loss of power takes away. So they are made to be written again.
+     * After a sync that failed the next one succeeds, though the cache shows what never reached the disk: the next
+     * start would go on from records that a loss of power takes away. So they are made to be written again.
      */
     private void writeAgain(DiskFile tail, IOException failed) {
         ByteBuffer buffer = ByteBuffer.allocate(COPY_BYTES);
@@ -150,7 +151,9 @@ final class WalOpening {
         }
     }
 
-    /** An earlier process may have ended between giving the log, or its last segment, its name and making that durable. */
+    /**
+     * An earlier process may have ended between giving the log, or its last segment, its name and making that durable.
+     */
     private void nameDurably() throws IOException {
         disk.syncDirectory(directory);
         Path parent = directory.getParent();

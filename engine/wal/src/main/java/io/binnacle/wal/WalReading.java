@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The rules by which records become a log's contents; and the two ways to read a log without opening it for writing. */
+/**
+ * The rules by which records become a log's contents; and the two ways to read a log without opening it for writing.
+ */
 public final class WalReading {
 
     /** Told of every record in order; {@code crcBefore} is the accumulator before it. */
@@ -25,6 +27,7 @@ public final class WalReading {
 
     /** Types of entries. */
     private static final long NORMAL = 0;
+
     private static final long CHANGE = 1;
     private static final long CHANGE_V2 = 2;
 
@@ -54,8 +57,9 @@ public final class WalReading {
         WalReading reading = new WalReading(at, new EntryPositions());
         boolean complete = scan(disk, directory, names, true, reading::take);
         if (!reading.snapshotFound) {
-            throw new WalException(WalException.Kind.SNAPSHOT_NOT_FOUND, "wal: snapshot not found: no record of index "
-                    + at.index() + " in " + directory);
+            throw new WalException(
+                    WalException.Kind.SNAPSHOT_NOT_FOUND,
+                    "wal: snapshot not found: no record of index " + at.index() + " in " + directory);
         }
         return reading.contents(complete, false);
     }
@@ -68,8 +72,11 @@ public final class WalReading {
         scan(disk, directory, names, true, (segment, offset, _, record) -> {
             Bytes data = Objects.requireNonNullElse(record.data(), Bytes.EMPTY);
             try {
-                if (record.type() == RecordType.SNAPSHOT) snapshots.add(WalSnapshot.decode(data));
-                else if (record.type() == RecordType.STATE) last[0] = HardState.decode(data);
+                if (record.type() == RecordType.SNAPSHOT) {
+                    snapshots.add(WalSnapshot.decode(data));
+                } else if (record.type() == RecordType.STATE) {
+                    last[0] = HardState.decode(data);
+                }
             } catch (ProtoFormatException malformed) {
                 throw malformed(segment, offset, malformed);
             }
@@ -87,7 +94,9 @@ public final class WalReading {
     /** Whether a directory holds a log: one name that ends as a segment does is enough, as in etcd. */
     public static boolean exists(Disk disk, Path directory) throws IOException {
         if (!disk.isDirectory(directory)) return false;
-        for (String name : disk.list(directory)) if (name.endsWith(SegmentName.SUFFIX)) return true;
+        for (String name : disk.list(directory)) {
+            if (name.endsWith(SegmentName.SUFFIX)) return true;
+        }
         return false;
     }
 
@@ -96,14 +105,17 @@ public final class WalReading {
         int first = names.size() - 1;
         while (first >= 0 && Long.compareUnsigned(names.get(first).index(), index) > 0) first--;
         if (first < 0) {
-            throw new WalException(WalException.Kind.MISSING_SEGMENT,
+            throw new WalException(
+                    WalException.Kind.MISSING_SEGMENT,
                     "wal: file not found: no segment in " + directory + " reaches back to index " + index);
         }
         List<SegmentName> selected = names.subList(first, names.size());
         for (int next = 1; next < selected.size(); next++) {
             if (selected.get(next).sequence() != selected.get(next - 1).sequence() + 1) {
-                throw new WalException(WalException.Kind.MISSING_SEGMENT, "wal: file not found: a segment is missing between "
-                        + selected.get(next - 1) + " and " + selected.get(next) + " in " + directory);
+                throw new WalException(
+                        WalException.Kind.MISSING_SEGMENT,
+                        "wal: file not found: a segment is missing between " + selected.get(next - 1) + " and "
+                                + selected.get(next) + " in " + directory);
             }
         }
         return selected;
@@ -132,7 +144,7 @@ public final class WalReading {
 
     /** Reads to the segment's end. */
     static void readAll(FrameReader reader, SegmentName name, RecordSink sink) throws IOException {
-        for (WalRecord record; (record = reader.next()) != null;) {
+        for (WalRecord record; (record = reader.next()) != null; ) {
             sink.record(name, reader.frameOffset(), reader.crcBefore(), record);
         }
     }
@@ -147,7 +159,12 @@ public final class WalReading {
                 case (int) RecordType.STATE -> state(segment, offset, HardState.decode(data));
                 case (int) RecordType.CRC -> {}
                 case (int) RecordType.SNAPSHOT -> snapshot(segment, offset, WalSnapshot.decode(data));
-                default -> throw failure(WalException.Kind.UNKNOWN_RECORD, "unexpected block type " + record.type(), segment, offset);
+                default ->
+                    throw failure(
+                            WalException.Kind.UNKNOWN_RECORD,
+                            "unexpected block type " + record.type(),
+                            segment,
+                            offset);
             }
         } catch (ProtoFormatException malformed) {
             throw malformed(segment, offset, malformed);
@@ -163,29 +180,41 @@ public final class WalReading {
     }
 
     /**
-     * A record's type is outside its checksum, and a hard state and an entry look alike: where one was taken for the other, terms show
-     * it. A term never goes down, and nothing is committed or voted for in term 0.
+     * A record's type is outside its checksum, and a hard state and an entry look alike: where one was taken for the
+     * other, terms show it. A term never goes down, and nothing is committed or voted for in term 0.
      */
     private void state(SegmentName segment, long offset, HardState next) throws WalException {
         boolean later = state == null || Long.compareUnsigned(next.term(), state.term()) >= 0;
         boolean empty = next.term() == 0 && (next.vote() != 0 || next.commit() != 0);
         if (!later || empty) {
-            throw failure(WalException.Kind.MALFORMED, "wal: hard state of term " + Long.toUnsignedString(next.term()) + " after term "
-                    + (state == null ? "0" : Long.toUnsignedString(state.term())), segment, offset);
+            throw failure(
+                    WalException.Kind.MALFORMED,
+                    "wal: hard state of term " + Long.toUnsignedString(next.term()) + " after term "
+                            + (state == null ? "0" : Long.toUnsignedString(state.term())),
+                    segment,
+                    offset);
         }
         state = next;
     }
 
-    /** The same the other way: an entry has a term and a known type, one that changes members has content, and terms never go down. */
+    /**
+     * The same the other way: an entry has a term and a known type, one that changes members has content, and terms
+     * never go down.
+     */
     private void checkEntry(SegmentName segment, long offset, Entry entry) throws WalException {
-        boolean known = entry.type() == NORMAL || entry.type() == CHANGE_V2 || (entry.type() == CHANGE && entry.data() != null);
+        boolean known =
+                entry.type() == NORMAL || entry.type() == CHANGE_V2 || (entry.type() == CHANGE && entry.data() != null);
         long position = entry.index() - at.index() - 1;
         Entry before = position > 0 && position <= entries.size() ? entries.get((int) position - 1) : null;
         boolean ordered = before == null || Long.compareUnsigned(before.term(), entry.term()) <= 0;
         if (known && ordered && entry.term() != 0 && entry.index() != 0) return;
-        throw failure(WalException.Kind.MALFORMED, "wal: entry " + Long.toUnsignedString(entry.index()) + " of type " + entry.type()
-                + " and term " + Long.toUnsignedString(entry.term())
-                + (before == null ? "" : " after one of term " + Long.toUnsignedString(before.term())), segment, offset);
+        throw failure(
+                WalException.Kind.MALFORMED,
+                "wal: entry " + Long.toUnsignedString(entry.index()) + " of type " + entry.type()
+                        + " and term " + Long.toUnsignedString(entry.term())
+                        + (before == null ? "" : " after one of term " + Long.toUnsignedString(before.term())),
+                segment,
+                offset);
     }
 
     private void entry(SegmentName segment, long offset, int crcBefore, Entry entry) throws WalException {
@@ -195,10 +224,15 @@ public final class WalReading {
         if (index > at.index()) {
             long position = index - at.index() - 1;
             if (position > entries.size()) {
-                throw failure(WalException.Kind.GAP, "wal: slice bounds out of range, entry " + index + " after "
-                        + entries.size() + " entries from snapshot index " + at.index(), segment, offset);
+                throw failure(
+                        WalException.Kind.GAP,
+                        "wal: slice bounds out of range, entry " + index + " after " + entries.size()
+                                + " entries from snapshot index " + at.index(),
+                        segment,
+                        offset);
             }
-            entries.subList((int) position, entries.size()).clear(); // a new leader's entries replace what was not committed
+            // a new leader's entries replace what was not committed
+            entries.subList((int) position, entries.size()).clear();
             entries.add(entry);
         }
         positions.put(index, segment, offset, crcBefore);
@@ -208,8 +242,12 @@ public final class WalReading {
     private void snapshot(SegmentName segment, long offset, WalSnapshot snapshot) throws WalException {
         if (snapshot.index() == at.index()) {
             if (snapshot.term() != at.term()) {
-                throw failure(WalException.Kind.SNAPSHOT_MISMATCH, "wal: snapshot mismatch: index " + at.index()
-                        + " has term " + snapshot.term() + ", not " + at.term(), segment, offset);
+                throw failure(
+                        WalException.Kind.SNAPSHOT_MISMATCH,
+                        "wal: snapshot mismatch: index " + at.index() + " has term " + snapshot.term() + ", not "
+                                + at.term(),
+                        segment,
+                        offset);
             }
             snapshotFound = true;
             if (termAtSnapshot != at.term()) { // it came from another member and replaced the whole log
@@ -222,11 +260,14 @@ public final class WalReading {
 
     /** Whose log it is stands at the beginning of every segment. */
     void checkHead(SegmentName segment) throws WalException {
-        if (withMetadata == null || withMetadata.sequence() != segment.sequence()) throw failure(WalException.Kind.MALFORMED, "wal: no metadata record", segment, 0);
+        if (withMetadata == null || withMetadata.sequence() != segment.sequence()) {
+            throw failure(WalException.Kind.MALFORMED, "wal: no metadata record", segment, 0);
+        }
     }
 
     /**
-     * Whether all entries are there that must be: those up to {@code reach}, and those that the log itself says are committed.
+     * Whether all entries are there that must be: those up to {@code reach}, and those that the log itself says are
+     * committed.
      *
      * @param torn where reading ended early; null if it did not
      */
@@ -235,8 +276,10 @@ public final class WalReading {
         long committed = state == null ? 0 : state.commit();
         long wanted = Long.compareUnsigned(committed, reach) > 0 ? committed : reach;
         if (Long.compareUnsigned(there, wanted) >= 0) return;
-        WalException missing = new WalException(WalException.Kind.ENTRIES_MISSING, "wal: the log in " + directory + " ends at entry "
-                + there + ", but there were entries up to " + wanted + (torn == null ? "" : "; reading ended with " + torn.getMessage()));
+        WalException missing = new WalException(
+                WalException.Kind.ENTRIES_MISSING,
+                "wal: the log in " + directory + " ends at entry " + there + ", but there were entries up to " + wanted
+                        + (torn == null ? "" : "; reading ended with " + torn.getMessage()));
         if (torn != null) missing.initCause(torn);
         throw missing;
     }

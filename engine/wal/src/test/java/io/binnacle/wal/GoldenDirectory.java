@@ -40,7 +40,9 @@ public final class GoldenDirectory {
         if (named != null) return Path.of(named);
         Path at = Path.of("").toAbsolutePath();
         for (Path up = at; up != null; up = up.getParent()) {
-            if (Files.exists(up.resolve(".git")) || Files.exists(up.resolve(".ci"))) return up.resolve("../shared").normalize();
+            if (Files.exists(up.resolve(".git")) || Files.exists(up.resolve(".ci"))) {
+                return up.resolve("../shared").normalize();
+            }
         }
         return at.resolve("../shared");
     }
@@ -48,7 +50,10 @@ public final class GoldenDirectory {
     /** Names of all data directories. */
     public static List<String> names() throws IOException {
         try (Stream<Path> directories = Files.list(root().resolve("data"))) {
-            return directories.map(path -> path.getFileName().toString()).sorted().toList();
+            return directories
+                    .map(path -> path.getFileName().toString())
+                    .sorted()
+                    .toList();
         }
     }
 
@@ -94,7 +99,8 @@ public final class GoldenDirectory {
             Path to = target.resolve(path);
             disk.createDirectories(Objects.requireNonNull(to.getParent()));
             String stored = file.path("stored").asText(path);
-            byte[] content = bytes(root().resolve("data").resolve(name).resolve("files").resolve(stored));
+            byte[] content =
+                    bytes(root().resolve("data").resolve(name).resolve("files").resolve(stored));
             try (DiskFile out = disk.open(to, Disk.Open.CREATE_OR_TRUNCATE)) {
                 out.write(0, ByteBuffer.wrap(content));
                 out.truncate(file.get("length").asLong());
@@ -112,12 +118,19 @@ public final class GoldenDirectory {
                 disk.delete(path);
                 continue;
             }
-            try (DiskFile file = disk.open(path, op.equals("create") ? Disk.Open.CREATE_OR_TRUNCATE : Disk.Open.WRITE)) {
+            try (DiskFile file =
+                    disk.open(path, op.equals("create") ? Disk.Open.CREATE_OR_TRUNCATE : Disk.Open.WRITE)) {
                 long offset = edit.path("offset").asLong();
                 switch (op) {
                     case "truncate" -> file.truncate(edit.get("length").asLong());
-                    case "zero" -> file.write(offset, ByteBuffer.allocate(edit.get("length").asInt()));
-                    case "write" -> file.write(offset, ByteBuffer.wrap(HexFormat.of().parseHex(edit.get("bytes").asText())));
+                    case "zero" ->
+                        file.write(
+                                offset, ByteBuffer.allocate(edit.get("length").asInt()));
+                    case "write" ->
+                        file.write(
+                                offset,
+                                ByteBuffer.wrap(HexFormat.of()
+                                        .parseHex(edit.get("bytes").asText())));
                     case "xor" -> {
                         ByteBuffer one = ByteBuffer.allocate(1);
                         file.read(offset, one);
@@ -139,7 +152,8 @@ public final class GoldenDirectory {
                 file.write(0, content.flip());
             }
         } else if (edit.hasNonNull("bytes")) {
-            file.write(0, ByteBuffer.wrap(HexFormat.of().parseHex(edit.get("bytes").asText())));
+            file.write(
+                    0, ByteBuffer.wrap(HexFormat.of().parseHex(edit.get("bytes").asText())));
         }
     }
 

@@ -32,7 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Real etcd's logs and snapshot files, read record by record and written again. */
 class GoldenWalTest {
 
-    private static final Map<String, Long> TYPES = Map.of("metadata", 1L, "entry", 2L, "state", 3L, "crc", 4L, "snapshot", 5L);
+    private static final Map<String, Long> TYPES =
+            Map.of("metadata", 1L, "entry", 2L, "state", 3L, "crc", 4L, "snapshot", 5L);
 
     @TempDir
     private Path directory = Path.of("/");
@@ -81,13 +82,15 @@ class GoldenWalTest {
         try (DiskFile file = disk.open(path, Disk.Open.READ)) {
             assertThat(file.size()).isEqualTo(segment.get("length").asLong());
             FrameReader reader = new FrameReader(file, path.getFileName().toString(), true, 0);
-            FrameWriter writer = new FrameWriter(64, (int) expected.getFirst().get("crc").asLong());
+            FrameWriter writer =
+                    new FrameWriter(64, (int) expected.getFirst().get("crc").asLong());
             int count = 0;
             for (WalRecord record; (record = reader.next()) != null; count++) {
                 JsonNode wanted = expected.get(count);
                 assertThat(reader.frameOffset()).isEqualTo(wanted.get("off").asLong());
                 assertThat(record.type()).isEqualTo(TYPES.get(wanted.get("type").asText()));
-                assertThat(Integer.toUnsignedLong(record.crc())).isEqualTo(wanted.get("crc").asLong());
+                assertThat(Integer.toUnsignedLong(record.crc()))
+                        .isEqualTo(wanted.get("crc").asLong());
                 checkData(record, wanted);
                 writer.clear();
                 encodeAgain(record, writer);
@@ -108,7 +111,9 @@ class GoldenWalTest {
             assertThat(HexFormat.of().formatHex(bytes)).isEqualTo(data.asText());
         } else {
             assertThat(bytes.length).isEqualTo(data.get("len").asInt());
-            assertThat(HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes))).isEqualTo(data.get("sha256").asText());
+            assertThat(HexFormat.of()
+                            .formatHex(MessageDigest.getInstance("SHA-256").digest(bytes)))
+                    .isEqualTo(data.get("sha256").asText());
         }
     }
 
@@ -117,9 +122,11 @@ class GoldenWalTest {
         Bytes data = record.data();
         switch ((int) record.type()) {
             case 2 -> writer.record(record.type(), Entry.decode(orEmpty(data)).encoded());
-            case 3 -> writer.record(record.type(), HardState.decode(orEmpty(data)).encoded());
+            case 3 ->
+                writer.record(record.type(), HardState.decode(orEmpty(data)).encoded());
             case 4 -> writer.crcRecord();
-            case 5 -> writer.record(record.type(), WalSnapshot.decode(orEmpty(data)).encoded());
+            case 5 ->
+                writer.record(record.type(), WalSnapshot.decode(orEmpty(data)).encoded());
             default -> writer.record(record.type(), orEmpty(data));
         }
     }
@@ -132,7 +139,9 @@ class GoldenWalTest {
     List<DynamicTest> everySnapFileIsReadAndWrittenAgainByteForByte() throws IOException {
         List<DynamicTest> tests = new ArrayList<>();
         for (String name : GoldenDirectory.names()) {
-            if (GoldenDirectory.has(name, "snap.json")) tests.add(DynamicTest.dynamicTest(name, () -> checkSnaps(name)));
+            if (GoldenDirectory.has(name, "snap.json")) {
+                tests.add(DynamicTest.dynamicTest(name, () -> checkSnaps(name)));
+            }
         }
         return tests;
     }
@@ -146,13 +155,16 @@ class GoldenWalTest {
         for (JsonNode wanted : GoldenDirectory.list(GoldenDirectory.json(name, "snap.json"))) {
             String file = wanted.get("name").asText();
             Snapshot snapshot = files.read(file);
-            assertThat(snapshot.metadata().index()).isEqualTo(wanted.get("metadata").get("index").asLong());
-            assertThat(snapshot.metadata().term()).isEqualTo(wanted.get("metadata").get("term").asLong());
+            assertThat(snapshot.metadata().index())
+                    .isEqualTo(wanted.get("metadata").get("index").asLong());
+            assertThat(snapshot.metadata().term())
+                    .isEqualTo(wanted.get("metadata").get("term").asLong());
             ConfState conf = snapshot.metadata().confState();
             assertThat(conf).isNotNull();
             Path again = new SnapFiles(memory, Path.of("/again")).write(snapshot);
             assertThat(again.getFileName().toString()).isEqualTo(file);
-            assertThat(all(memory, again)).isEqualTo(all(memory, Path.of("/g/member/snap").resolve(file)));
+            assertThat(all(memory, again))
+                    .isEqualTo(all(memory, Path.of("/g/member/snap").resolve(file)));
         }
     }
 
@@ -196,7 +208,8 @@ class GoldenWalTest {
             try (Wal opened = Wal.open(disk, wal, start, WalConfig.DEFAULT)) {
                 outcome = opened.contents().repaired() ? "repaired" : "opened";
                 List<String> names = disk.list(wal);
-                assertThat(names.stream().anyMatch(file -> file.endsWith(".broken"))).isEqualTo(opened.contents().repaired());
+                assertThat(names.stream().anyMatch(file -> file.endsWith(".broken")))
+                        .isEqualTo(opened.contents().repaired());
             }
         } catch (WalException refused) {
             outcome = String.valueOf(refused.getMessage());
@@ -207,7 +220,9 @@ class GoldenWalTest {
         }
         if (name.startsWith("snap-") && damage.has("etcd 3.6.14")) checkSnapChoice(damage.get("etcd 3.6.14"), target);
         boolean opened = outcome.equals("opened") || outcome.equals("repaired");
-        assertThat(opened).as("%s: etcd %s, here %s", name, verdict.get("result"), outcome).isEqualTo(started);
+        assertThat(opened)
+                .as("%s: etcd %s, here %s", name, verdict.get("result"), outcome)
+                .isEqualTo(started);
         if (opened) assertThat(outcome.equals("repaired")).as("%s", name).isEqualTo(log.contains("repaired WAL"));
         disk.deleteTree(target);
     }
@@ -220,7 +235,10 @@ class GoldenWalTest {
         verdict.path("filesAfter").fieldNames().forEachRemaining(file -> {
             if (file.endsWith(".broken")) broken.add(file.substring("member/snap/".length()));
         });
-        assertThat(disk.list(snap).stream().filter(file -> file.endsWith(".broken")).toList()).containsExactlyInAnyOrderElementsOf(broken);
+        assertThat(disk.list(snap).stream()
+                        .filter(file -> file.endsWith(".broken"))
+                        .toList())
+                .containsExactlyInAnyOrderElementsOf(broken);
     }
 
     @TestFactory
@@ -240,21 +258,36 @@ class GoldenWalTest {
     private static void checkDocument(JsonNode root) throws IOException {
         JsonNode zero = root.get("Children").get("0").get("Children");
         List<MembershipDocument.Member> members = new ArrayList<>();
-        for (Map.Entry<String, JsonNode> member : zero.path("members").path("Children").properties()) {
+        for (Map.Entry<String, JsonNode> member :
+                zero.path("members").path("Children").properties()) {
             JsonNode children = member.getValue().get("Children");
-            JsonNode raft = GoldenDirectory.parse(children.get("raftAttributes").get("Value").asText());
-            JsonNode attributes = children.has("attributes") ? GoldenDirectory.parse(children.get("attributes").get("Value").asText()) : GoldenDirectory.parse("{}");
-            members.add(new MembershipDocument.Member(Long.parseUnsignedLong(member.getKey(), 16), attributes.path("name").asText(),
-                    texts(raft.get("peerURLs")), texts(attributes.path("clientURLs")), raft.path("isLearner").asBoolean()));
+            JsonNode raft = GoldenDirectory.parse(
+                    children.get("raftAttributes").get("Value").asText());
+            JsonNode attributes = children.has("attributes")
+                    ? GoldenDirectory.parse(
+                            children.get("attributes").get("Value").asText())
+                    : GoldenDirectory.parse("{}");
+            members.add(new MembershipDocument.Member(
+                    Long.parseUnsignedLong(member.getKey(), 16),
+                    attributes.path("name").asText(),
+                    texts(raft.get("peerURLs")),
+                    texts(attributes.path("clientURLs")),
+                    raft.path("isLearner").asBoolean()));
         }
         List<Long> removed = new ArrayList<>();
-        zero.path("removed_members").path("Children").fieldNames().forEachRemaining(id -> removed.add(Long.parseUnsignedLong(id, 16)));
+        zero.path("removed_members")
+                .path("Children")
+                .fieldNames()
+                .forEachRemaining(id -> removed.add(Long.parseUnsignedLong(id, 16)));
         JsonNode version = zero.path("version").path("Value");
 
-        JsonNode ours = GoldenDirectory.parse(MembershipDocument.of(members, removed, version.isTextual() ? version.asText() : null).toUtf8());
+        JsonNode ours = GoldenDirectory.parse(
+                MembershipDocument.of(members, removed, version.isTextual() ? version.asText() : null)
+                        .toUtf8());
 
         assertThat(shape(ours.get("Root"))).isEqualTo(shape(root));
-        assertThat(ours.get("WatcherHub").get("EventHistory").get("Queue").get("Events")).hasSize(1000);
+        assertThat(ours.get("WatcherHub").get("EventHistory").get("Queue").get("Events"))
+                .hasSize(1000);
     }
 
     private static List<String> texts(JsonNode array) {
@@ -263,11 +296,15 @@ class GoldenWalTest {
 
     /** Paths, kinds and values; indexes depend on the order of Go's maps. */
     private static String shape(JsonNode node) {
-        StringBuilder shape = new StringBuilder(node.get("Path").asText()).append('=').append(node.get("Value").asText());
+        StringBuilder shape = new StringBuilder(node.get("Path").asText())
+                .append('=')
+                .append(node.get("Value").asText());
         if (!node.get("Children").isObject()) return shape.append('\n').toString();
         shape.append("/\n");
         Map<String, JsonNode> sorted = new TreeMap<>();
-        for (Map.Entry<String, JsonNode> child : node.get("Children").properties()) sorted.put(child.getKey(), child.getValue());
+        for (Map.Entry<String, JsonNode> child : node.get("Children").properties()) {
+            sorted.put(child.getKey(), child.getValue());
+        }
         for (JsonNode child : sorted.values()) shape.append(shape(child));
         return shape.toString();
     }

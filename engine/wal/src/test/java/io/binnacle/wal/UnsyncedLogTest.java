@@ -19,12 +19,15 @@ class UnsyncedLogTest {
 
     private static final WalSnapshot START = new WalSnapshot(0, 0, null);
 
-    /** A kill takes what a process has not handed to the system; the rest is what others can read while it still runs. */
+    /**
+     * A kill takes what a process has not handed to the system; the rest is what others can read while it still runs.
+     */
     @Test
     void aKillLosesNothingThatWasAcknowledged(@TempDir Path folder) throws IOException {
         Path directory = folder.resolve("wal");
         List<Entry> acknowledged = new ArrayList<>();
-        try (Wal wal = Wal.create(SystemDisk.unsynced(), directory, Bytes.utf8("whose log"), new WalConfig(16_384, 4_000))) {
+        try (Wal wal =
+                Wal.create(SystemDisk.unsynced(), directory, Bytes.utf8("whose log"), new WalConfig(16_384, 4_000))) {
             for (int index = 1; index <= 100; index++) {
                 wal.pipeline().doWork();
                 Entry entry = new Entry(0, false, 1, index, Bytes.of(new byte[index * 7]));

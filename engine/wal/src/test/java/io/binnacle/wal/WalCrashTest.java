@@ -34,6 +34,7 @@ class WalCrashTest {
     private static final class History {
         /** The log as it should be after each flush, uncommitted tails replaced. */
         private final List<Entry> submitted = new ArrayList<>();
+
         private int acked;
         private long ackedTerm;
         private long term = 1;
@@ -62,7 +63,9 @@ class WalCrashTest {
             assertThat(found.size()).as("%s: acknowledged %d", context, acked).isBetween(acked, submitted.size());
             assertThat(found).as(context).isEqualTo(submitted.subList(0, found.size()));
             HardState state = contents.state();
-            if (ackedTerm > 0) assertThat(state == null ? 0 : state.term()).as(context).isGreaterThanOrEqualTo(ackedTerm);
+            if (ackedTerm > 0) {
+                assertThat(state == null ? 0 : state.term()).as(context).isGreaterThanOrEqualTo(ackedTerm);
+            }
         }
 
         History copy() {
@@ -91,10 +94,13 @@ class WalCrashTest {
     void aSnapshotOfAnotherMemberReplacesAllThatWasLoggedBeforeItAndOneOfItsOwnNothing() throws IOException {
         for (long term = 1; term <= 2; term++) {
             SimDisk disk = disk(new Random(seed));
-            WalSnapshot at = new WalSnapshot(5, term, new ConfState(List.of(7L), List.of(), List.of(), List.of(), false, true));
+            WalSnapshot at =
+                    new WalSnapshot(5, term, new ConfState(List.of(7L), List.of(), List.of(), List.of(), false, true));
             try (Wal wal = Wal.create(disk, DIRECTORY, METADATA, SMALL)) {
                 List<Entry> entries = new ArrayList<>();
-                for (int index = 1; index <= 9; index++) entries.add(new Entry(0, false, 1, index, Bytes.utf8("e" + index)));
+                for (int index = 1; index <= 9; index++) {
+                    entries.add(new Entry(0, false, 1, index, Bytes.utf8("e" + index)));
+                }
                 wal.append(new HardState(1, 7, 4), entries);
                 wal.flush();
                 wal.snapshot(at);
@@ -218,7 +224,8 @@ class WalCrashTest {
         for (int round = 0; round < operations; round++) {
             SimDisk damaged = disk.fork(new Random(round));
             List<String> segments = damaged.list(DIRECTORY);
-            Path path = DIRECTORY.resolve(segments.get(random.nextInt(segments.size() - 1))); // all but the last are full
+            // all but the last are full
+            Path path = DIRECTORY.resolve(segments.get(random.nextInt(segments.size() - 1)));
             damaged.flipBit(path, random.nextLong(damaged.size(path)), random.nextInt(8));
             try (Wal wal = Wal.open(damaged, DIRECTORY, START, SMALL)) {
                 if (!wal.contents().entries().equals(history.submitted)) silent++;
@@ -244,7 +251,9 @@ class WalCrashTest {
                 wal.flush();
             }
             assertThat(said).isNotEmpty().allMatch(line -> line.contains(".tmp"));
-            assertThat(disk.list(DIRECTORY)).filteredOn(name -> name.endsWith(".wal")).hasSize(1);
+            assertThat(disk.list(DIRECTORY))
+                    .filteredOn(name -> name.endsWith(".wal"))
+                    .hasSize(1);
 
             disk.faults(operation -> null);
             for (int turn = 0; turn < 2; turn++) { // the first asks for a segment, the second gets it
@@ -252,7 +261,9 @@ class WalCrashTest {
                 wal.flush();
                 wal.pipeline().doWork();
             }
-            assertThat(disk.list(DIRECTORY)).filteredOn(name -> name.endsWith(".wal")).hasSize(2);
+            assertThat(disk.list(DIRECTORY))
+                    .filteredOn(name -> name.endsWith(".wal"))
+                    .hasSize(2);
             assertThat(wal.read(1, index + 1, Long.MAX_VALUE)).hasSize((int) index);
         }
     }
@@ -289,7 +300,8 @@ class WalCrashTest {
             assertThat(wal.read(1, 10, 100)).isEmpty();
             assertThat(wal.read(390, 399, Long.MAX_VALUE)).isEqualTo(expected.subList(389, 398));
             assertThat(WalReading.validSnapshots(disk, DIRECTORY)).containsExactly(new WalSnapshot(390, 1, members));
-            assertThat(WalReading.readOnly(disk, DIRECTORY, new WalSnapshot(390, 1, members)).entries())
+            assertThat(WalReading.readOnly(disk, DIRECTORY, new WalSnapshot(390, 1, members))
+                            .entries())
                     .isEqualTo(expected.subList(390, 398));
         }
     }

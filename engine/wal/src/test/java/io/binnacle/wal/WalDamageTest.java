@@ -29,7 +29,8 @@ class WalDamageTest {
     private static final WalSnapshot START = new WalSnapshot(0, 0, null);
     private static final WalConfig SMALL = new WalConfig(4_096, 512);
     /** As a member writes it: two numbers. */
-    private static final Bytes METADATA = Bytes.of(new byte[] {0x08, (byte) 0xa1, (byte) 0xb2, 0x43, 0x10, (byte) 0xc4, (byte) 0x95, 0x66});
+    private static final Bytes METADATA =
+            Bytes.of(new byte[] {0x08, (byte) 0xa1, (byte) 0xb2, 0x43, 0x10, (byte) 0xc4, (byte) 0x95, 0x66});
 
     private final SimDisk disk = new SimDisk(new Random(1));
 
@@ -57,7 +58,10 @@ class WalDamageTest {
 
     private static List<List<Entry>> history() {
         Entry change = new Entry(1, true, 3, 4, Bytes.utf8("a change of members"));
-        return List.of(List.of(put(3, 1), put(3, 2), put(3, 3)), List.of(change, put(3, 5)), List.of(new Entry(0, false, 5, 6, null)),
+        return List.of(
+                List.of(put(3, 1), put(3, 2), put(3, 3)),
+                List.of(change, put(3, 5)),
+                List.of(new Entry(0, false, 5, 6, null)),
                 List.of(put(5, 7), put(5, 8)));
     }
 
@@ -76,10 +80,13 @@ class WalDamageTest {
     @Test
     void norOneOfALogOfSeveralSegments() throws IOException {
         List<List<Entry>> flushes = new ArrayList<>(history());
-        for (long index = 9; index < 30; index++) flushes.add(List.of(new Entry(0, true, 6, index, Bytes.utf8("long ".repeat(60)))));
+        for (long index = 9; index < 30; index++) {
+            flushes.add(List.of(new Entry(0, true, 6, index, Bytes.utf8("long ".repeat(60)))));
+        }
         flushes.add(List.of(new Entry(0, false, 7, 30, null)));
         create(flushes, new HardState(7, 0, 30));
-        assertThat(disk.list(DIRECTORY).stream().filter(name -> name.endsWith(".wal"))).hasSizeGreaterThan(1);
+        assertThat(disk.list(DIRECTORY).stream().filter(name -> name.endsWith(".wal")))
+                .hasSizeGreaterThan(1);
         everyBit(11);
     }
 
@@ -109,7 +116,9 @@ class WalDamageTest {
             assertThat(wal.contents().repaired()).as(where).isFalse();
         } catch (WalException named) {
             assertThat(named).as(where).hasMessageContaining(".wal'");
-            assertThat(files(damaged).equals(before)).as("%s: %s, and files changed", where, named.getMessage()).isTrue();
+            assertThat(files(damaged).equals(before))
+                    .as("%s: %s, and files changed", where, named.getMessage())
+                    .isTrue();
         }
     }
 
@@ -131,7 +140,10 @@ class WalDamageTest {
         List<Entry> entries = new ArrayList<>();
         for (long index = 1; index <= 6; index++) entries.add(put(3, index));
         create(List.of(entries), new HardState(0, 0, 0));
-        Path segment = DIRECTORY.resolve(disk.list(DIRECTORY).stream().filter(name -> name.endsWith(".wal")).findFirst().orElseThrow());
+        Path segment = DIRECTORY.resolve(disk.list(DIRECTORY).stream()
+                .filter(name -> name.endsWith(".wal"))
+                .findFirst()
+                .orElseThrow());
         byte[] content = content(disk, segment);
         byte[] wanted = ("value " + entry).getBytes(java.nio.charset.StandardCharsets.UTF_8);
         int at = Collections.indexOfSubList(boxed(content), boxed(wanted));
@@ -153,9 +165,12 @@ class WalDamageTest {
         tornAt(5);
         Map<String, Bytes> before = files(disk);
 
-        assertThatThrownBy(() -> Wal.open(disk, DIRECTORY, START, 5, SMALL)).isInstanceOfSatisfying(WalException.class,
-                refused -> assertThat(refused.kind()).isEqualTo(WalException.Kind.ENTRIES_MISSING))
-                .hasMessageContaining("ends at entry 4, but there were entries up to 5").hasMessageContaining("unexpected EOF");
+        assertThatThrownBy(() -> Wal.open(disk, DIRECTORY, START, 5, SMALL))
+                .isInstanceOfSatisfying(
+                        WalException.class,
+                        refused -> assertThat(refused.kind()).isEqualTo(WalException.Kind.ENTRIES_MISSING))
+                .hasMessageContaining("ends at entry 4, but there were entries up to 5")
+                .hasMessageContaining("unexpected EOF");
 
         assertThat(files(disk).equals(before)).isTrue();
     }
@@ -170,7 +185,8 @@ class WalDamageTest {
             assertThat(wal.contents().entries()).hasSize(4);
         }
 
-        assertThat(content(disk, segment.resolveSibling(segment.getFileName() + ".broken"))).isEqualTo(before);
+        assertThat(content(disk, segment.resolveSibling(segment.getFileName() + ".broken")))
+                .isEqualTo(before);
     }
 
     @Test
@@ -178,7 +194,8 @@ class WalDamageTest {
         create(List.of(List.of(put(3, 1), put(3, 2))), new HardState(3, 0, 5));
         Map<String, Bytes> before = files(disk);
 
-        assertThatThrownBy(() -> Wal.open(disk, DIRECTORY, START, SMALL)).isInstanceOf(WalException.class)
+        assertThatThrownBy(() -> Wal.open(disk, DIRECTORY, START, SMALL))
+                .isInstanceOf(WalException.class)
                 .hasMessageContaining("ends at entry 2, but there were entries up to 5");
 
         assertThat(files(disk).equals(before)).isTrue();
@@ -189,7 +206,8 @@ class WalDamageTest {
         create(history(), new HardState(5, 0x1f3a9, 8));
         Map<String, Bytes> before = files(disk);
 
-        assertThatThrownBy(() -> Wal.open(disk, DIRECTORY, START, 9, SMALL)).isInstanceOf(WalException.class)
+        assertThatThrownBy(() -> Wal.open(disk, DIRECTORY, START, 9, SMALL))
+                .isInstanceOf(WalException.class)
                 .hasMessageContaining("ends at entry 8, but there were entries up to 9");
 
         assertThat(files(disk).equals(before)).isTrue();
@@ -198,7 +216,8 @@ class WalDamageTest {
     @Test
     void aSnapshotOfAnotherMemberCountsForWhatItReplaced() throws IOException {
         create(history(), new HardState(0, 0, 0));
-        WalSnapshot at = new WalSnapshot(20, 6, new ConfState(List.of(7L), List.of(), List.of(), List.of(), false, true));
+        WalSnapshot at =
+                new WalSnapshot(20, 6, new ConfState(List.of(7L), List.of(), List.of(), List.of(), false, true));
         try (Wal wal = Wal.open(disk, DIRECTORY, START, SMALL)) {
             wal.snapshot(at);
             wal.append(new HardState(6, 0, 20), List.of());

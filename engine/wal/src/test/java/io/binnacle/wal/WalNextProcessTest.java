@@ -16,7 +16,9 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A process ends at any change of its disk, the next one goes on from what the cache shows, and the power fails later. */
+/**
+ * A process ends at any change of its disk, the next one goes on from what the cache shows, and the power fails later.
+ */
 class WalNextProcessTest {
 
     private static final Path DIRECTORY = Path.of("/m/wal");
@@ -29,7 +31,10 @@ class WalNextProcessTest {
     private int acknowledged;
     private boolean struck;
 
-    /** A disk that fails leaves in the cache what it never wrote; a process that is killed leaves what is still to be written. */
+    /**
+     * A disk that fails leaves in the cache what it never wrote; a process that is killed leaves what is still to be
+     * written.
+     */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void nothingAcknowledgedIsLost(boolean killed) throws IOException {
@@ -51,9 +56,12 @@ class WalNextProcessTest {
             boolean early = struck;
             int opening = 1 + random.nextInt(8);
             lives(disk, new DiskFault.IoError(), opening, 3, context + ", then " + opening);
-            assertThat(lives(disk, fault, Integer.MAX_VALUE, 3, context)).as(context).isTrue();
+            assertThat(lives(disk, fault, Integer.MAX_VALUE, 3, context))
+                    .as(context)
+                    .isTrue();
             disk.powerLoss(random);
-            assertThat(lives(disk, fault, Integer.MAX_VALUE, 0, context + " after the power failed")).isTrue();
+            assertThat(lives(disk, fault, Integer.MAX_VALUE, 0, context + " after the power failed"))
+                    .isTrue();
             struck = early;
         }
         assertThat(at).isGreaterThan(STEPS);

@@ -34,10 +34,17 @@ import org.junit.jupiter.api.Test;
 class ConformanceTest {
 
     private static final List<FileDescriptor> FILES = List.of(
-            RpcProto.getDescriptor(), RaftInternalProto.getDescriptor(), LegacyProto.getDescriptor(),
-            MvccpbProto.getDescriptor(), AuthpbProto.getDescriptor(), LeasepbProto.getDescriptor(),
-            MembershippbProto.getDescriptor(), V3electionpbProto.getDescriptor(), V3lockpbProto.getDescriptor(),
-            HealthProto.getDescriptor(), StatusProto.getDescriptor());
+            RpcProto.getDescriptor(),
+            RaftInternalProto.getDescriptor(),
+            LegacyProto.getDescriptor(),
+            MvccpbProto.getDescriptor(),
+            AuthpbProto.getDescriptor(),
+            LeasepbProto.getDescriptor(),
+            MembershippbProto.getDescriptor(),
+            V3electionpbProto.getDescriptor(),
+            V3lockpbProto.getDescriptor(),
+            HealthProto.getDescriptor(),
+            StatusProto.getDescriptor());
 
     private final Map<String, Descriptor> messages = new HashMap<>();
     private final Map<String, EnumDescriptor> enums = new HashMap<>();
@@ -59,13 +66,16 @@ class ConformanceTest {
                 continue;
             }
             rows++;
-            boolean removed = row[7].endsWith("(number and name reserved)"); // then the number is reserved, which rows of their own say too
-            String found = removed ? row[4] + " " + removed(row[0] + "." + row[1], row[2], row[3])
+            // then the number is reserved, which rows of their own say too
+            boolean removed = row[7].endsWith("(number and name reserved)");
+            String found = removed
+                    ? row[4] + " " + removed(row[0] + "." + row[1], row[2], row[3])
                     : found(row[0] + "." + row[1], row[2], row[3], row[4]);
             if (!found.equals(row[4] + " " + row[5])) wrong.add(line + " but found " + found);
             ours.remove(row[0] + "." + row[1] + "." + row[2]);
         }
-        System.out.println("messages.tsv: " + rows + " rows checked, " + annotations + " build-time annotations left out");
+        System.out.println(
+                "messages.tsv: " + rows + " rows checked, " + annotations + " build-time annotations left out");
         assertThat(wrong).isEmpty();
         assertThat(ours).as("in our files but not in the table").isEmpty();
         assertThat(rows).isGreaterThan(390);

@@ -25,6 +25,7 @@ public final class RandomEncoding {
     private final boolean plain;
     /** One field in this many has a wire type that is not its own; 0 for none. */
     private final int wrongTypeOneIn;
+
     private boolean oneofsTogether;
 
     /** Plain ones are what a client writes, apart from their order. */
@@ -64,7 +65,8 @@ public final class RandomEncoding {
     private static int memberOfMessages(Descriptor type, Bytes encoded) {
         int number = ProtoReader.field(new ProtoReader(encoded).next());
         FieldDescriptor field = type.findFieldByNumber(number);
-        boolean member = field != null && field.getRealContainingOneof() != null
+        boolean member = field != null
+                && field.getRealContainingOneof() != null
                 && field.getJavaType() == FieldDescriptor.JavaType.MESSAGE;
         return member ? number : 0;
     }
@@ -80,8 +82,11 @@ public final class RandomEncoding {
     private Bytes field(FieldDescriptor field, int depth) {
         ProtoWriter writer = new ProtoWriter(16);
         int wireType = field.getLiteType().getWireType();
-        if (wrongTypeOneIn != 0 && random.nextInt(wrongTypeOneIn) == 0) wireType = otherThan(wireType, field.isPackable());
-        else if (field.isPackable() && random.nextInt(4) == 0) return packed(field);
+        if (wrongTypeOneIn != 0 && random.nextInt(wrongTypeOneIn) == 0) {
+            wireType = otherThan(wireType, field.isPackable());
+        } else if (field.isPackable() && random.nextInt(4) == 0) {
+            return packed(field);
+        }
         varint(writer, (long) field.getNumber() << 3 | wireType);
         switch (wireType) {
             case Wire.VARINT -> varint(writer, number(field));
@@ -102,7 +107,8 @@ public final class RandomEncoding {
 
     /** Not bytes in place of numbers that may be packed, for that is no wrong type. */
     private int otherThan(int wireType, boolean packable) {
-        int[] choices = packable ? new int[] {Wire.FIXED32, Wire.FIXED64} : new int[] {Wire.VARINT, Wire.BYTES, Wire.FIXED32};
+        int[] choices =
+                packable ? new int[] {Wire.FIXED32, Wire.FIXED64} : new int[] {Wire.VARINT, Wire.BYTES, Wire.FIXED32};
         int chosen = choices[random.nextInt(choices.length)];
         return chosen == wireType ? Wire.FIXED64 : chosen;
     }

@@ -75,7 +75,9 @@ public final class Bytes implements Comparable<Bytes> {
 
     /** The eight bytes from an index on as one number, the highest first. */
     public long longAt(int index) {
-        if (index < 0 || index > length - Long.BYTES) throw new IndexOutOfBoundsException(index + " and 7 more of " + length);
+        if (index < 0 || index > length - Long.BYTES) {
+            throw new IndexOutOfBoundsException(index + " and 7 more of " + length);
+        }
         byte[] from = array;
         int at = offset + index;
         int high = from[at] << 24 | (from[at + 1] & 0xff) << 16 | (from[at + 2] & 0xff) << 8 | (from[at + 3] & 0xff);
@@ -95,7 +97,9 @@ public final class Bytes implements Comparable<Bytes> {
 
     /** The slice [from, to) of this one, sharing its memory. */
     public Bytes slice(int from, int to) {
-        if (from < 0 || to < from || to > length) throw new IndexOutOfBoundsException(from + ".." + to + " of " + length);
+        if (from < 0 || to < from || to > length) {
+            throw new IndexOutOfBoundsException(from + ".." + to + " of " + length);
+        }
         return from == 0 && to == length ? this : of(array, offset + from, to - from);
     }
 
@@ -129,14 +133,19 @@ public final class Bytes implements Comparable<Bytes> {
     /** Whether this begins with all bytes of {@code prefix}. */
     public boolean startsWith(Bytes prefix) {
         return prefix.length <= length
-                && Arrays.equals(array, offset, offset + prefix.length,
-                        prefix.array, prefix.offset, prefix.offset + prefix.length);
+                && Arrays.equals(
+                        array,
+                        offset,
+                        offset + prefix.length,
+                        prefix.array,
+                        prefix.offset,
+                        prefix.offset + prefix.length);
     }
 
     @Override
     public int compareTo(Bytes other) {
-        return Arrays.compareUnsigned(array, offset, offset + length,
-                other.array, other.offset, other.offset + other.length);
+        return Arrays.compareUnsigned(
+                array, offset, offset + length, other.array, other.offset, other.offset + other.length);
     }
 
     @Override

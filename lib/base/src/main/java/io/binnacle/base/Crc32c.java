@@ -4,7 +4,8 @@ import java.util.zip.CRC32C;
 
 /**
  * CRC-32 Castagnoli (reflected polynomial 0x82F63B78) that can go on from a stored value, which
- * {@link java.util.zip.CRC32C} cannot: {@code update(update(0, a), b)} is the checksum of {@code a} followed by {@code b}.
+ * {@link java.util.zip.CRC32C} cannot: {@code update(update(0, a), b)} is the checksum of {@code a} followed by
+ * {@code b}.
  *
  * <p>The JDK's intrinsic does the work. To start it from a given value it is first fed the four bytes that bring its
  * register there: a step over one byte is invertible, so those bytes are found by walking the byte table backwards.
@@ -14,6 +15,7 @@ public final class Crc32c {
     private static final int POLYNOMIAL = 0x82F63B78;
     /** For each value of a table entry's top byte, the index of that entry: what undoes one byte's step. */
     private static final int[] TABLE = new int[256];
+
     private static final int[] INDEX_BY_TOP_BYTE = new int[256];
 
     static {

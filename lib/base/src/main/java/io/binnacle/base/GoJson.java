@@ -33,13 +33,21 @@ public final class GoJson {
                 case '\b' -> to.append("\\b");
                 case '\f' -> to.append("\\f");
                 case '<', '>', '&', '\u2028', '\u2029' -> {
-                    if (forPages) escape(to, c);
-                    else to.append(c);
+                    if (forPages) {
+                        escape(to, c);
+                    } else {
+                        to.append(c);
+                    }
                 }
                 default -> {
-                    if (c < 0x20) escape(to, c);
-                    else if (Character.isLowSurrogate(c) && (at == 0 || !Character.isHighSurrogate(text.charAt(at - 1)))) escape(to, '\ufffd');
-                    else to.append(c);
+                    if (c < 0x20) {
+                        escape(to, c);
+                    } else if (Character.isLowSurrogate(c)
+                            && (at == 0 || !Character.isHighSurrogate(text.charAt(at - 1)))) {
+                        escape(to, '\ufffd');
+                    } else {
+                        to.append(c);
+                    }
                 }
             }
         }

@@ -23,7 +23,8 @@ class FileFaultTest {
     void whatTheSystemRefusesHasItsReason(@TempDir Path directory) throws IOException {
         Path file = Files.createFile(directory.resolve("file"));
 
-        assertThat(reason(() -> Files.readAllBytes(directory.resolve("absent")))).isEqualTo("no such file or directory");
+        assertThat(reason(() -> Files.readAllBytes(directory.resolve("absent"))))
+                .isEqualTo("no such file or directory");
         assertThat(reason(() -> Files.createFile(file))).isEqualTo("file exists");
         assertThat(reason(() -> Files.delete(directory))).isEqualTo("directory not empty");
         assertThat(reason(() -> Files.createFile(file.resolve("below")))).isEqualTo("not a directory");
@@ -32,8 +33,10 @@ class FileFaultTest {
 
     @Test
     void anExceptionWithoutAMessageHasAReasonToo() {
-        assertThat(FileFault.reason(new AccessDeniedException("/data"))).isEqualTo("permission denied"); // root is refused nothing
-        assertThat(FileFault.reason(new FileSystemException("/data", null, "Read-only file system"))).isEqualTo("read-only file system");
+        // root is refused nothing
+        assertThat(FileFault.reason(new AccessDeniedException("/data"))).isEqualTo("permission denied");
+        assertThat(FileFault.reason(new FileSystemException("/data", null, "Read-only file system")))
+                .isEqualTo("read-only file system");
         assertThat(FileFault.reason(new ClosedByInterruptException())).isEqualTo("ClosedByInterruptException");
     }
 }

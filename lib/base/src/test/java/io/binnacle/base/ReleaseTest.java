@@ -8,7 +8,8 @@ class ReleaseTest {
 
     @Test
     void versionAndCommitAreThoseThatTheBuildWrote() {
-        assertThat(Release.of("1.2.3\n0123abcdef0123abcdef0123abcdef0123abcdef\n")).hasToString("1.2.3 (commit 0123abc)");
+        assertThat(Release.of("1.2.3\n0123abcdef0123abcdef0123abcdef0123abcdef\n"))
+                .hasToString("1.2.3 (commit 0123abc)");
     }
 
     @Test

@@ -42,7 +42,9 @@ public final class SharedFolder {
         if (environment != null) return Path.of(environment);
         try {
             @Nullable Path at = Path.of("").toRealPath();
-            while (at != null && !Files.exists(at.resolve(".git")) && !Files.exists(at.resolve(".ci"))) at = at.getParent();
+            while (at != null && !Files.exists(at.resolve(".git")) && !Files.exists(at.resolve(".ci"))) {
+                at = at.getParent();
+            }
             if (at == null) throw new AssertionError("the tests run outside of the repository");
             return at.resolveSibling("shared");
         } catch (IOException failed) {
@@ -73,7 +75,9 @@ public final class SharedFolder {
     /** The recorded data directories that have a manifest. */
     public static List<Path> dataDirectories() throws IOException {
         try (var all = Files.list(file("golden/etcd/data"))) {
-            return all.filter(directory -> Files.exists(directory.resolve("manifest.json"))).sorted().toList();
+            return all.filter(directory -> Files.exists(directory.resolve("manifest.json")))
+                    .sorted()
+                    .toList();
         }
     }
 

@@ -30,6 +30,7 @@ public final class Call {
     private long waitingBytes;
     /** Bytes that came and that the server has not been allowed anew; never less than those that wait. */
     private long owedBytes;
+
     private long sendBytes;
     private boolean answered;
     private @Nullable Status status;
@@ -66,16 +67,12 @@ public final class Call {
 
     /** Sends a message; where the call is over nothing happens. {@code last} says that no other follows. */
     public void send(byte[] message, boolean last) throws InterruptedException {
-        if (connection != null) {
-            connection.send(this, message, last);
-        }
+        if (connection != null) connection.send(this, message, last);
     }
 
     /** Says that nothing more will be sent. */
     public void halfClose() {
-        if (connection != null) {
-            connection.halfClose(this);
-        }
+        if (connection != null) connection.halfClose(this);
     }
 
     /**
@@ -92,9 +89,7 @@ public final class Call {
                 allowed = -1;
             } else {
                 message = messages.poll();
-                if (message == null) {
-                    return null;
-                }
+                if (message == null) return null;
                 waitingBytes -= message.length + PREFIX_BYTES;
                 allowed = allowance();
             }
@@ -119,9 +114,7 @@ public final class Call {
                 continue;
             }
             long left = until - System.nanoTime();
-            if (left <= 0) {
-                return false;
-            }
+            if (left <= 0) return false;
             TimeUnit.NANOSECONDS.timedWait(this, left);
         }
         return true;
@@ -138,18 +131,14 @@ public final class Call {
     }
 
     private void cancel(Status why) {
-        if (end(why) && connection != null) {
-            connection.reset(this);
-        }
+        if (end(why) && connection != null) connection.reset(this);
     }
 
     // ---- what the connection tells
 
     /** Ends the call, once. */
     synchronized boolean end(Status how) {
-        if (status != null) {
-            return false;
-        }
+        if (status != null) return false;
         status = how;
         notifyAll();
         return true;
@@ -175,14 +164,10 @@ public final class Call {
         synchronized (this) {
             while (status == null && sendBytes <= 0) {
                 long left = deadline == FOREVER ? Long.MAX_VALUE : deadline - System.nanoTime();
-                if (left <= 0) {
-                    break;
-                }
+                if (left <= 0) break;
                 TimeUnit.NANOSECONDS.timedWait(this, left);
             }
-            if (status != null) {
-                return 0;
-            }
+            if (status != null) return 0;
             if (sendBytes > 0) {
                 int bytes = (int) Math.min(wanted, sendBytes);
                 sendBytes -= bytes;
@@ -206,9 +191,7 @@ public final class Call {
         while (at < end && status == null) {
             if (bodyLength < 0) {
                 prefix[prefixBytes++] = bytes[at++];
-                if (prefixBytes == PREFIX_BYTES) {
-                    begin();
-                }
+                if (prefixBytes == PREFIX_BYTES) begin();
             } else {
                 at += fill(bytes, at, end);
             }
@@ -224,11 +207,16 @@ public final class Call {
     }
 
     private void begin() {
-        long length = ((prefix[1] & 0xffL) << 24) | ((prefix[2] & 0xff) << 16) | ((prefix[3] & 0xff) << 8) | (prefix[4] & 0xff);
+        long length = ((prefix[1] & 0xffL) << 24)
+                | ((prefix[2] & 0xff) << 16)
+                | ((prefix[3] & 0xff) << 8)
+                | (prefix[4] & 0xff);
         if (prefix[0] != 0) {
             end(new Status(Code.INTERNAL, "grpc: a compressed message, which was not asked for"));
         } else if (length > messageBytesMax) {
-            end(new Status(Code.RESOURCE_EXHAUSTED, "grpc: received message larger than max (" + length + " vs. " + messageBytesMax + ")"));
+            end(new Status(
+                    Code.RESOURCE_EXHAUSTED,
+                    "grpc: received message larger than max (" + length + " vs. " + messageBytesMax + ")"));
         } else {
             bodyLength = (int) length;
             bodyBytes = 0;
@@ -242,7 +230,8 @@ public final class Call {
             try {
                 body = Arrays.copyOf(body, (int) Math.min(bodyLength, Math.max(2L * body.length, bodyBytes + count)));
             } catch (OutOfMemoryError e) { // another attempt would need as much
-                end(new Status(Code.RESOURCE_EXHAUSTED, "grpc: no memory for a received message of " + bodyLength + " bytes"));
+                end(new Status(
+                        Code.RESOURCE_EXHAUSTED, "grpc: no memory for a received message of " + bodyLength + " bytes"));
                 return end - at;
             }
         }
@@ -254,9 +243,7 @@ public final class Call {
     /** What belongs to no message that waits is allowed anew, in large pieces. */
     private int allowance() {
         long free = owedBytes - waitingBytes;
-        if (status != null || free < WINDOW_BYTES / 4) {
-            return 0;
-        }
+        if (status != null || free < WINDOW_BYTES / 4) return 0;
         owedBytes -= free;
         return (int) free;
     }

@@ -11,12 +11,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls to servers that are as good as each other. Each call goes to the next one in turn; connections are opened when first needed,
- * kept, and opened again after a growing pause; what does not answer is passed over. Any thread.
+ * Calls to servers that are as good as each other. Each call goes to the next one in turn; connections are opened when
+ * first needed, kept, and opened again after a growing pause; what does not answer is passed over. Any thread.
  */
 public final class Channel implements AutoCloseable {
     /** How long a call waits for one server before it looks at the next as well. */
     private static final long STAGGER_NANOS = 50_000_000;
+
     private static final int CONNECTING_MAX = 16;
     private static final long PAUSE_NANOS_MIN = 1_000_000_000;
     private static final long PAUSE_NANOS_MAX = 120_000_000_000L;
@@ -42,15 +43,14 @@ public final class Channel implements AutoCloseable {
         this.settings = settings;
         this.lastId = lastId;
         this.keepaliveMillis = settings.keepaliveMillis();
-        for (Endpoint endpoint : settings.endpoints()) {
-            seats.add(new Seat(endpoint));
-        }
+        for (Endpoint endpoint : settings.endpoints()) seats.add(new Seat(endpoint));
         // Not the first one for everybody; anything that differs between runs will do.
         this.turn = Math.floorMod(System.nanoTime() / 1_000, seats.size());
     }
 
     /**
-     * Begins a call, once there is a connection. Where there is none before the deadline, the call that is given has already ended.
+     * Begins a call, once there is a connection. Where there is none before the deadline, the call that is given has
+     * already ended.
      *
      * @param path {@code /package.Service/Method}
      * @param metadata fields of the request, in ASCII
@@ -67,20 +67,17 @@ public final class Channel implements AutoCloseable {
      * @param until when to stop waiting for a connection, on {@link System#nanoTime}, or {@link Call#FOREVER}
      * @return null if there was none by then
      */
-    public @Nullable Call start(String path, Map<String, String> metadata, long deadline, long until) throws InterruptedException {
+    public @Nullable Call start(String path, Map<String, String> metadata, long deadline, long until)
+            throws InterruptedException {
         while (true) {
             Seat seat = ready(until);
-            if (seat == null) {
-                return closed() ? new Call(Status.CANCELED) : null;
-            }
+            if (seat == null) return closed() ? new Call(Status.CANCELED) : null;
             Connection connection = seat.connection;
-            Call call = connection == null ? null : connection.open(fields(path, seat.endpoint, metadata, deadline), deadline, until);
-            if (call != null) {
-                return call;
-            }
-            if (until != Call.FOREVER && until - System.nanoTime() <= 0) {
-                return null;
-            }
+            Call call = connection == null
+                    ? null
+                    : connection.open(fields(path, seat.endpoint, metadata, deadline), deadline, until);
+            if (call != null) return call;
+            if (until != Call.FOREVER && until - System.nanoTime() <= 0) return null;
         }
     }
 
@@ -91,19 +88,13 @@ public final class Channel implements AutoCloseable {
      */
     public synchronized boolean move(List<Endpoint> endpoints) {
         List<Endpoint> before = seats.stream().map(seat -> seat.endpoint).toList();
-        if (endpoints.isEmpty() || (before.size() == endpoints.size() && before.containsAll(endpoints))) {
-            return false;
-        }
+        if (endpoints.isEmpty() || (before.size() == endpoints.size() && before.containsAll(endpoints))) return false;
         for (Seat seat : seats) {
-            if (!endpoints.contains(seat.endpoint)) {
-                seat.retire();
-            }
+            if (!endpoints.contains(seat.endpoint)) seat.retire();
         }
         seats.removeIf(seat -> seat.retired);
         for (Endpoint endpoint : endpoints) {
-            if (!before.contains(endpoint)) {
-                seats.add(new Seat(endpoint));
-            }
+            if (!before.contains(endpoint)) seats.add(new Seat(endpoint));
         }
         notifyAll();
         return true;
@@ -117,14 +108,10 @@ public final class Channel implements AutoCloseable {
      */
     public synchronized boolean connect(long until) throws InterruptedException {
         while (!closed) {
-            if (usable(0) != null) {
-                return true;
-            }
+            if (usable(0) != null) return true;
             seats.forEach(Seat::connect);
             long left = until - System.nanoTime();
-            if (left <= 0 || seats.stream().noneMatch(seat -> seat.connecting)) {
-                return false;
-            }
+            if (left <= 0 || seats.stream().noneMatch(seat -> seat.connecting)) return false;
             TimeUnit.NANOSECONDS.timedWait(this, left);
         }
         return false;
@@ -147,9 +134,7 @@ public final class Channel implements AutoCloseable {
         HeaderFields.append(block, "content-type", "application/grpc");
         HeaderFields.append(block, "user-agent", settings.userAgent());
         HeaderFields.append(block, "te", "trailers");
-        if (deadline != Call.FOREVER) {
-            HeaderFields.append(block, "grpc-timeout", timeout(deadline - System.nanoTime()));
-        }
+        if (deadline != Call.FOREVER) HeaderFields.append(block, "grpc-timeout", timeout(deadline - System.nanoTime()));
         metadata.forEach((name, value) -> HeaderFields.append(block, name, value));
         return block.toByteArray();
     }
@@ -157,13 +142,11 @@ public final class Channel implements AutoCloseable {
     /** A time in the form of gRPC's header: at most eight digits and a unit. */
     static String timeout(long nanos) {
         long left = Math.max(1, nanos);
-        if (left < 100_000_000L) {
-            return left + "n";
-        }
-        if (left < 100_000_000_000L) {
-            return left / 1_000 + "u";
-        }
-        return left < 100_000_000_000_000L ? left / 1_000_000 + "m" : Math.min(99_999_999L, left / 1_000_000_000L) + "S";
+        if (left < 100_000_000L) return left + "n";
+        if (left < 100_000_000_000L) return left / 1_000 + "u";
+        return left < 100_000_000_000_000L
+                ? left / 1_000_000 + "m"
+                : Math.min(99_999_999L, left / 1_000_000_000L) + "S";
     }
 
     private synchronized @Nullable Seat ready(long deadline) throws InterruptedException {
@@ -174,19 +157,15 @@ public final class Channel implements AutoCloseable {
             Seat seat = seats.get(at);
             seat.connect();
             Seat usable = usable(at);
-            if (usable != null) {
-                return usable;
-            }
+            if (usable != null) return usable;
             long now = System.nanoTime();
             long left = deadline == Call.FOREVER ? Long.MAX_VALUE : deadline - now;
-            if (left <= 0) {
-                return null;
-            }
-            long pause = seats.size() > 1 ? STAGGER_NANOS : seat.connecting ? Long.MAX_VALUE : Math.max(1, seat.dueNanos - now);
+            if (left <= 0) return null;
+            long pause = seats.size() > 1
+                    ? STAGGER_NANOS
+                    : seat.connecting ? Long.MAX_VALUE : Math.max(1, seat.dueNanos - now);
             TimeUnit.NANOSECONDS.timedWait(this, Math.min(left, pause));
-            if (!seat.connecting || System.nanoTime() - now >= STAGGER_NANOS) {
-                at++;
-            }
+            if (!seat.connecting || System.nanoTime() - now >= STAGGER_NANOS) at++;
         }
         return null;
     }
@@ -195,9 +174,7 @@ public final class Channel implements AutoCloseable {
     private @Nullable Seat usable(int from) {
         for (int i = 0; i < seats.size(); i++) {
             Seat seat = seats.get((from + i) % seats.size());
-            if (seat.connection != null && seat.connection.usable()) {
-                return seat;
-            }
+            if (seat.connection != null && seat.connection.usable()) return seat;
         }
         return null;
     }
@@ -206,7 +183,9 @@ public final class Channel implements AutoCloseable {
     public synchronized Status overdue() {
         for (Seat seat : seats) {
             if (!seat.trouble.isEmpty()) {
-                return new Status(Code.DEADLINE_EXCEEDED, "latest balancer error: connection error: desc = \"" + seat.trouble + "\"");
+                return new Status(
+                        Code.DEADLINE_EXCEEDED,
+                        "latest balancer error: connection error: desc = \"" + seat.trouble + "\"");
             }
         }
         return Status.DEADLINE;
@@ -218,9 +197,7 @@ public final class Channel implements AutoCloseable {
         synchronized (this) {
             closed = true;
             for (Seat seat : seats) {
-                if (seat.connection != null) {
-                    open.add(seat.connection);
-                }
+                if (seat.connection != null) open.add(seat.connection);
             }
             notifyAll();
         }
@@ -246,9 +223,7 @@ public final class Channel implements AutoCloseable {
         void retire() {
             retired = true;
             Connection open = connection;
-            if (open != null) {
-                open.retire();
-            }
+            if (open != null) open.retire();
         }
 
         /** Begins to connect, where there is no connection and it is time. */
@@ -288,9 +263,7 @@ public final class Channel implements AutoCloseable {
                 greeted = true;
                 return made;
             } finally {
-                if (!greeted) {
-                    link.close();
-                }
+                if (!greeted) link.close();
             }
         }
 
@@ -301,7 +274,8 @@ public final class Channel implements AutoCloseable {
                 Channel.this.notifyAll();
                 if (made == null) {
                     double pause = Math.min(PAUSE_NANOS_MAX, PAUSE_NANOS_MIN * Math.pow(PAUSE_GROWTH, failures++));
-                    double jitter = 1 + PAUSE_JITTER * (2 * ThreadLocalRandom.current().nextDouble() - 1);
+                    double jitter =
+                            1 + PAUSE_JITTER * (2 * ThreadLocalRandom.current().nextDouble() - 1);
                     dueNanos = System.nanoTime() + (long) (pause * jitter);
                     trouble = why;
                     return false;
@@ -319,12 +293,8 @@ public final class Channel implements AutoCloseable {
 
         private void left(Connection mine) {
             synchronized (Channel.this) {
-                if (connection == mine) {
-                    connection = null;
-                }
-                if (mine.toldToPingLess()) {
-                    keepaliveMillis = (int) Math.min(Integer.MAX_VALUE, 2L * keepaliveMillis);
-                }
+                if (connection == mine) connection = null;
+                if (mine.toldToPingLess()) keepaliveMillis = (int) Math.min(Integer.MAX_VALUE, 2L * keepaliveMillis);
                 dueNanos = System.nanoTime();
                 Channel.this.notifyAll();
             }

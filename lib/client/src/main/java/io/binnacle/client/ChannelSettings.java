@@ -39,16 +39,20 @@ public record ChannelSettings(
         endpoints = List.copyOf(endpoints);
     }
 
-    /** What to make of the time between probes that a user gave: never for 0, and not so soon that servers end the connection for it. */
+    /**
+     * What to make of the time between probes that a user gave: never for 0, and not so soon that servers end the
+     * connection for it.
+     */
     public static int keepaliveMillis(long nanos) {
-        return nanos <= 0 ? 0 : (int) Math.min(Integer.MAX_VALUE, TimeUnit.NANOSECONDS.toMillis(Math.max(nanos, KEEPALIVE_NANOS_MIN)));
+        return nanos <= 0
+                ? 0
+                : (int) Math.min(
+                        Integer.MAX_VALUE, TimeUnit.NANOSECONDS.toMillis(Math.max(nanos, KEEPALIVE_NANOS_MIN)));
     }
 
     /** The name of the server at an endpoint, as requests and certificates have it. */
     String authority(Endpoint endpoint) {
-        if (!serverName.isEmpty()) {
-            return serverName;
-        }
+        if (!serverName.isEmpty()) return serverName;
         return endpoint.socketFile() ? "localhost" : endpoint.target();
     }
 }

@@ -54,9 +54,7 @@ public enum Code {
         int value = 0;
         for (int i = 0; i < number.length(); i++) {
             int digit = number.charAt(i) - '0';
-            if (digit < 0 || digit > 9 || i > 3) {
-                return UNKNOWN;
-            }
+            if (digit < 0 || digit > 9 || i > 3) return UNKNOWN;
             value = value * 10 + digit;
         }
         return number.isEmpty() || value >= ALL.length ? UNKNOWN : ALL[value];

@@ -13,8 +13,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One HTTP/2 connection (RFC 9113). The thread that {@link #run}s it reads and tells the calls what came; callers write. Locks are
- * taken one at a time, except that the writer's is held while a call is entered: streams must begin in the order of their numbers.
+ * One HTTP/2 connection (RFC 9113). The thread that {@link #run}s it reads and tells the calls what came; callers
+ * write. Locks are taken one at a time, except that the writer's is held while a call is entered: streams must begin in
+ * the order of their numbers.
  */
 final class Connection implements AutoCloseable {
     private static final int SETTING_TABLE = 1;
@@ -28,10 +29,14 @@ final class Connection implements AutoCloseable {
     private static final int HEADER_BYTES_MAX = 1 << 18;
     private static final int RESET_CANCEL = 8;
     private static final int ENHANCE_YOUR_CALM = 11;
-    /** Of the stream numbers there are: past it new calls go to a new connection, and those that are open have all the time they want. */
+    /**
+     * Of the stream numbers there are: past it new calls go to a new connection, and those that are open have all the
+     * time they want.
+     */
     static final int LAST_ID = Integer.MAX_VALUE / 4 * 3;
     /** As much the system takes at once, whether or not anybody is there. */
     private static final int QUICK_BYTES = 1 << 14;
+
     private static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final byte[] NOTHING = {};
     private static final byte[] PROBE = {'b', 'i', 'n', 'n', 'a', 'c', 'l', 'e'};
@@ -89,9 +94,7 @@ final class Connection implements AutoCloseable {
             throw e;
         }
         reader.next();
-        if (reader.type() != FrameWriter.SETTINGS) {
-            throw new Malformed("no HTTP/2 server");
-        }
+        if (reader.type() != FrameWriter.SETTINGS) throw new Malformed("no HTTP/2 server");
         settings();
         greeted = true;
     }
@@ -118,11 +121,11 @@ final class Connection implements AutoCloseable {
         }
     }
 
-    /** Nothing has come for a while: asks whether the server is there, if anybody waits for it or wants to know anyhow. */
+    /**
+     * Nothing has come for a while: asks whether the server is there, if anybody waits for it or wants to know anyhow.
+     */
     private void silent() throws IOException {
-        if (!greeted || probed) {
-            throw new SocketTimeoutException("keepalive ping failed to receive ACK within timeout");
-        }
+        if (!greeted || probed) throw new SocketTimeoutException("keepalive ping failed to receive ACK within timeout");
         boolean waited;
         synchronized (this) {
             waited = keepaliveIdle || !calls.isEmpty();
@@ -130,7 +133,8 @@ final class Connection implements AutoCloseable {
         if (waited) {
             probed = true;
             link.socket().setSoTimeout(keepaliveTimeoutMillis);
-            try (Alarm _ = new Alarm(TimeUnit.MILLISECONDS.toNanos(keepaliveTimeoutMillis), link::cut)) { // others may be stuck in writing
+            // others may be stuck in writing
+            try (Alarm _ = new Alarm(TimeUnit.MILLISECONDS.toNanos(keepaliveTimeoutMillis), link::cut)) {
                 writer.frameNow(FrameWriter.PING, 0, 0, PROBE, 0, PROBE.length);
             }
         }
@@ -149,20 +153,15 @@ final class Connection implements AutoCloseable {
     }
 
     /** Begins a call with these header fields; null if the connection takes none any more, or not until some time. */
-    @Nullable Call open(byte[] fields, long deadline, long until) throws InterruptedException {
+    @Nullable
+    Call open(byte[] fields, long deadline, long until) throws InterruptedException {
         while (true) {
-            if (!awaitRoom(until)) {
-                return null;
-            }
+            if (!awaitRoom(until)) return null;
             synchronized (writer) {
                 Call call;
                 synchronized (this) {
-                    if (closing) {
-                        return null;
-                    }
-                    if (calls.size() >= callsMax) {
-                        continue;
-                    }
+                    if (closing) return null;
+                    if (calls.size() >= callsMax) continue;
                     call = new Call(this, nextId, callSendBytes, deadline, messageBytesMax);
                     calls.put(nextId, call);
                     nextId += 2;
@@ -181,9 +180,7 @@ final class Connection implements AutoCloseable {
     private synchronized boolean awaitRoom(long until) throws InterruptedException {
         while (!closing && calls.size() >= callsMax) {
             long left = until == Call.FOREVER ? Long.MAX_VALUE : until - System.nanoTime();
-            if (left <= 0) {
-                return false;
-            }
+            if (left <= 0) return false;
             TimeUnit.NANOSECONDS.timedWait(this, left);
         }
         return !closing;
@@ -191,7 +188,13 @@ final class Connection implements AutoCloseable {
 
     /** Sends a message as the server's windows allow it. */
     void send(Call call, byte[] message, boolean last) throws InterruptedException {
-        byte[] before = {0, (byte) (message.length >>> 24), (byte) (message.length >>> 16), (byte) (message.length >>> 8), (byte) message.length};
+        byte[] before = {
+            0,
+            (byte) (message.length >>> 24),
+            (byte) (message.length >>> 16),
+            (byte) (message.length >>> 8),
+            (byte) message.length
+        };
         int at = -before.length; // what comes before the message counts as bytes of it
         while (at < message.length) {
             int bytes = reserve(call, message.length - at);
@@ -199,7 +202,8 @@ final class Connection implements AutoCloseable {
                 return; // the call is over
             }
             int ahead = Math.min(bytes, Math.max(0, -at));
-            byte[] head = Arrays.copyOfRange(before, before.length + Math.min(0, at), before.length + Math.min(0, at) + ahead);
+            byte[] head = Arrays.copyOfRange(
+                    before, before.length + Math.min(0, at), before.length + Math.min(0, at) + ahead);
             int from = Math.max(0, at);
             int flags = last && at + bytes == message.length ? FrameWriter.END_STREAM : 0;
             boolean quick = unheardBytes.addAndGet(bytes) <= QUICK_BYTES || call.deadline() == Call.FOREVER;
@@ -214,7 +218,10 @@ final class Connection implements AutoCloseable {
         }
     }
 
-    /** The time of a call is over while it is being sent. Where the other end has vanished, nothing but the end of the connection helps. */
+    /**
+     * The time of a call is over while it is being sent. Where the other end has vanished, nothing but the end of the
+     * connection helps.
+     */
     private void overdue(Call call) {
         if (writer.stuck(STUCK_NANOS)) {
             call.end(Status.DEADLINE);
@@ -229,17 +236,13 @@ final class Connection implements AutoCloseable {
         synchronized (this) {
             while (mine > 0 && sendBytes <= 0 && call.status() == null) {
                 long left = call.deadline() == Call.FOREVER ? Long.MAX_VALUE : call.deadline() - System.nanoTime();
-                if (left <= 0) {
-                    break;
-                }
+                if (left <= 0) break;
                 TimeUnit.NANOSECONDS.timedWait(this, left);
             }
             bytes = (int) Math.min(Math.min(mine, frameBytesMax), Math.max(0, sendBytes));
             sendBytes -= bytes;
         }
-        if (bytes < mine) {
-            call.sendMore(mine - bytes);
-        }
+        if (bytes < mine) call.sendMore(mine - bytes);
         return bytes;
     }
 
@@ -274,9 +277,7 @@ final class Connection implements AutoCloseable {
         synchronized (this) {
             done = closing && calls.isEmpty();
         }
-        if (done) {
-            link.close();
-        }
+        if (done) link.close();
     }
 
     /** Lets the server send more of a call. */
@@ -329,18 +330,18 @@ final class Connection implements AutoCloseable {
                 end(reader.stream(), Status.ofReset(reset));
             }
             case FrameWriter.SETTINGS -> {
-                if (!reader.has(FrameWriter.ACK)) {
-                    settings();
-                }
+                if (!reader.has(FrameWriter.ACK)) settings();
             }
             case FrameWriter.PING -> {
                 if (!reader.has(FrameWriter.ACK)) {
-                    writer.frameNow(FrameWriter.PING, FrameWriter.ACK, 0, reader.buffer(), reader.offset(), reader.length());
+                    writer.frameNow(
+                            FrameWriter.PING, FrameWriter.ACK, 0, reader.buffer(), reader.offset(), reader.length());
                 }
             }
             case FrameWriter.GOAWAY -> goAway(reader.numberAt(0), reader.numberAt(4));
             case FrameWriter.WINDOW_UPDATE -> windowUpdate(reader.numberAt(0) & Integer.MAX_VALUE);
-            case FrameWriter.PUSH_PROMISE, FrameWriter.CONTINUATION -> throw new Malformed("a frame of type " + reader.type() + " out of place");
+            case FrameWriter.PUSH_PROMISE, FrameWriter.CONTINUATION ->
+                throw new Malformed("a frame of type " + reader.type() + " out of place");
             default -> {} // extensions are to be ignored
         }
     }
@@ -364,10 +365,10 @@ final class Connection implements AutoCloseable {
     }
 
     private void data() throws IOException {
-        int padding = reader.has(FrameWriter.PADDED) ? (reader.length() == 0 ? 1 : 1 + (reader.buffer()[reader.offset()] & 0xff)) : 0;
-        if (padding > reader.length()) {
-            throw new Malformed("more padding than frame");
-        }
+        int padding = reader.has(FrameWriter.PADDED)
+                ? (reader.length() == 0 ? 1 : 1 + (reader.buffer()[reader.offset()] & 0xff))
+                : 0;
+        if (padding > reader.length()) throw new Malformed("more padding than frame");
         owedBytes += reader.length();
         if (owedBytes >= WINDOW_BYTES / 4) {
             writer.numberFrame(FrameWriter.WINDOW_UPDATE, 0, owedBytes);
@@ -378,7 +379,8 @@ final class Connection implements AutoCloseable {
             return; // it was given up here
         }
         int skip = padding == 0 ? 0 : 1;
-        int allowed = call.received(reader.buffer(), reader.offset() + skip, reader.length() - padding, reader.length());
+        int allowed =
+                call.received(reader.buffer(), reader.offset() + skip, reader.length() - padding, reader.length());
         if (call.status() != null) {
             reset(call);
         } else if (reader.has(FrameWriter.END_STREAM)) {
@@ -394,14 +396,14 @@ final class Connection implements AutoCloseable {
         int skip = reader.has(FrameWriter.PADDED) ? 1 : 0;
         int padding = skip == 0 ? 0 : reader.buffer()[reader.offset()] & 0xff;
         skip += reader.has(FrameWriter.PRIORITY) ? 5 : 0;
-        if (skip + padding > reader.length()) {
-            throw new Malformed("more padding than frame");
-        }
+        if (skip + padding > reader.length()) throw new Malformed("more padding than frame");
         ByteArrayOutputStream block = new ByteArrayOutputStream(reader.length());
         block.write(reader.buffer(), reader.offset() + skip, reader.length() - skip - padding);
         while (!reader.has(FrameWriter.END_HEADERS)) {
             reader.next();
-            if (reader.type() != FrameWriter.CONTINUATION || reader.stream() != stream || block.size() > HEADER_BYTES_MAX) {
+            if (reader.type() != FrameWriter.CONTINUATION
+                    || reader.stream() != stream
+                    || block.size() > HEADER_BYTES_MAX) {
                 throw new Malformed("header fields that do not end");
             }
             block.write(reader.buffer(), reader.offset(), reader.length());
@@ -412,16 +414,17 @@ final class Connection implements AutoCloseable {
 
     private void fields(int stream, Map<String, String> fields, boolean last) {
         Call call = call(stream);
-        if (call == null) {
-            return;
-        }
+        if (call == null) return;
         String status = fields.getOrDefault(":status", "");
         if (last) {
             end(stream, Status.of(fields));
         } else if (!call.answered() && !status.startsWith("1")) { // 1xx: the answer is still to come
             boolean grpc = fields.getOrDefault("content-type", "").startsWith("application/grpc");
             if (!status.equals("200") || !grpc) {
-                call.end(status.equals("200") ? new Status(Code.UNKNOWN, "unexpected content type of the answer") : Status.ofHttp(status));
+                call.end(
+                        status.equals("200")
+                                ? new Status(Code.UNKNOWN, "unexpected content type of the answer")
+                                : Status.ofHttp(status));
                 reset(call);
             } else {
                 call.answer();
@@ -448,9 +451,7 @@ final class Connection implements AutoCloseable {
             }
             notifyAll();
         }
-        for (Call call : open) {
-            call.sendMore(more);
-        }
+        for (Call call : open) call.sendMore(more);
         writer.frameNow(FrameWriter.SETTINGS, FrameWriter.ACK, 0, NOTHING, 0, 0);
     }
 
@@ -463,9 +464,7 @@ final class Connection implements AutoCloseable {
             return;
         }
         Call call = call(reader.stream());
-        if (call != null) {
-            call.sendMore(bytes);
-        }
+        if (call != null) call.sendMore(bytes);
     }
 
     /** The server takes no new calls; those behind {@code last} it has not looked at. */

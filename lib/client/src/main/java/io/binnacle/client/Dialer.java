@@ -25,8 +25,9 @@ final class Dialer {
 
     private static final String[] PROTOCOLS = {"h2"};
     /**
-     * For key exchange, in order. The JDK offers a key of the first group and one of the next that is of another kind. Were that a curve of
-     * NIST's, its tables alone would take a quarter of a second in a JVM so young; as it is, a server without X25519 asks for it.
+     * For key exchange, in order. The JDK offers a key of the first group and one of the next that is of another kind.
+     * Were that a curve of NIST's, its tables alone would take a quarter of a second in a JVM so young; as it is, a
+     * server without X25519 asks for it.
      */
     private static final String[] GROUPS = {"x25519", "ffdhe2048", "secp256r1", "secp384r1", "secp521r1"};
 
@@ -59,36 +60,37 @@ final class Dialer {
             secured = true;
             return link;
         } finally {
-            if (!secured) {
-                socket.close();
-            }
+            if (!secured) socket.close();
         }
     }
 
-    private static Socket secured(Socket socket, Endpoint endpoint, ChannelSettings settings, SSLContext tls) throws IOException {
-        String name = settings.serverName().isEmpty() ? (endpoint.socketFile() ? "localhost" : endpoint.host()) : settings.serverName();
-        SSLSocket secured = (SSLSocket) tls.getSocketFactory().createSocket(socket, name, endpoint.socketFile() ? 0 : endpoint.port(), true);
+    private static Socket secured(Socket socket, Endpoint endpoint, ChannelSettings settings, SSLContext tls)
+            throws IOException {
+        String name = settings.serverName().isEmpty()
+                ? (endpoint.socketFile() ? "localhost" : endpoint.host())
+                : settings.serverName();
+        SSLSocket secured = (SSLSocket)
+                tls.getSocketFactory().createSocket(socket, name, endpoint.socketFile() ? 0 : endpoint.port(), true);
         SSLParameters parameters = secured.getSSLParameters();
         parameters.setApplicationProtocols(PROTOCOLS);
         parameters.setNamedGroups(GROUPS);
         secured.setSSLParameters(parameters);
         secured.setSoTimeout(STEP_MILLIS_MAX);
         secured.startHandshake();
-        if (settings.namesChecked()) {
-            checkName(secured, name);
-        }
+        if (settings.namesChecked()) checkName(secured, name);
         if (!PROTOCOLS[0].equals(secured.getApplicationProtocol())) {
             throw new IOException("the server does not offer HTTP/2");
         }
         return secured;
     }
 
-    /** By Go's rules, before anything is sent. The JDK's own check takes a common name for a host's where there is no other. */
+    /**
+     * By Go's rules, before anything is sent. The JDK's own check takes a common name for a host's where there is no
+     * other.
+     */
     private static void checkName(SSLSocket secured, String name) throws SSLException {
         String flaw = HostNames.mismatch((X509Certificate) secured.getSession().getPeerCertificates()[0], name);
-        if (!flaw.isEmpty()) {
-            throw new SSLPeerUnverifiedException(UNVERIFIED + flaw);
-        }
+        if (!flaw.isEmpty()) throw new SSLPeerUnverifiedException(UNVERIFIED + flaw);
     }
 
     private static String shown(SocketAddress address) {
@@ -106,9 +108,7 @@ final class Dialer {
         if (what.contains("certificate_required")) { // the only refusal that comes after the handshake
             return "error reading server preface: remote error: tls: certificate required";
         }
-        if (e instanceof SSLException) {
-            return "transport: authentication handshake failed: " + refusal(e);
-        }
+        if (e instanceof SSLException) return "transport: authentication handshake failed: " + refusal(e);
         if (e instanceof ConnectException) {
             return "transport: Error while dialing: dial " + target + ": connect: " + what.toLowerCase(Locale.ROOT);
         }

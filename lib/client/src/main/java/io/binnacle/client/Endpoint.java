@@ -14,8 +14,8 @@ public record Endpoint(String text, String scheme, String target) {
     private static final int PORT_MAX = 65_535;
 
     /**
-     * Reads one from the command line. Of a URL only the scheme and what follows it count: users, paths and queries say nothing to gRPC. What is
-     * neither a URL nor {@code host:port} is found wanting when it is dialled ({@link #flaw}).
+     * Reads one from the command line. Of a URL only the scheme and what follows it count: users, paths and queries say
+     * nothing to gRPC. What is neither a URL nor {@code host:port} is found wanting when it is dialled ({@link #flaw}).
      */
     public static Endpoint of(String text) {
         String given = text.strip();
@@ -23,9 +23,7 @@ public record Endpoint(String text, String scheme, String target) {
         String scheme = given.substring(0, Math.max(0, colon)).toLowerCase(Locale.ROOT);
         boolean slashes = given.startsWith("//", colon + 1);
         String rest = given.substring(colon + (slashes ? 3 : 1));
-        if (List.of("unix", "unixs").contains(scheme)) {
-            return new Endpoint(text, scheme, before(rest, "?#"));
-        }
+        if (List.of("unix", "unixs").contains(scheme)) return new Endpoint(text, scheme, before(rest, "?#"));
         return slashes && List.of("http", "https").contains(scheme)
                 ? new Endpoint(text, scheme, address(given))
                 : new Endpoint(text, "", given);
@@ -34,9 +32,7 @@ public record Endpoint(String text, String scheme, String target) {
     /** Host and port of a URL of whatever scheme; the text itself where it is none. */
     public static String address(String url) {
         int scheme = url.indexOf("://");
-        if (scheme < 0) {
-            return url;
-        }
+        if (scheme < 0) return url;
         String authority = before(url.substring(scheme + 3), "/?#");
         String address = authority.substring(authority.lastIndexOf('@') + 1);
         boolean readable = isPort(address.substring(portColon(address) + 1)) && !crowded(address);
@@ -45,9 +41,7 @@ public record Endpoint(String text, String scheme, String target) {
 
     private static String before(String text, String ends) {
         int end = 0;
-        while (end < text.length() && ends.indexOf(text.charAt(end)) < 0) {
-            end++;
-        }
+        while (end < text.length() && ends.indexOf(text.charAt(end)) < 0) end++;
         return text.substring(0, end);
     }
 
@@ -83,24 +77,16 @@ public record Endpoint(String text, String scheme, String target) {
 
     /** Why nobody can be dialled there, in the words of Go's package net; empty where somebody can. */
     String flaw() {
-        if (target.isEmpty()) {
-            return "missing address";
-        }
-        if (socketFile()) {
-            return "";
-        }
+        if (target.isEmpty()) return "missing address";
+        if (socketFile()) return "";
         int colon = portColon(target);
-        if (target.charAt(colon) != ':') {
-            return "address " + target + ": missing port in address";
-        }
-        if (crowded(target)) {
-            return "address " + target + ": too many colons in address";
-        }
+        if (target.charAt(colon) != ':') return "address " + target + ": missing port in address";
+        if (crowded(target)) return "address " + target + ": too many colons in address";
         String port = target.substring(colon + 1);
-        if (!isPort(port)) {
-            return "lookup tcp/" + port + ": unknown port";
-        }
-        return port.length() > 5 || (!port.isEmpty() && Integer.parseInt(port) > PORT_MAX) ? "address " + port + ": invalid port" : "";
+        if (!isPort(port)) return "lookup tcp/" + port + ": unknown port";
+        return port.length() > 5 || (!port.isEmpty() && Integer.parseInt(port) > PORT_MAX)
+                ? "address " + port + ": invalid port"
+                : "";
     }
 
     /** The host without brackets. */

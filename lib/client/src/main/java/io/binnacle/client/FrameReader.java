@@ -43,9 +43,7 @@ final class FrameReader {
         type = buffer[from + 3];
         flags = buffer[from + 4];
         stream = number(from + 5) & Integer.MAX_VALUE;
-        if (size > PAYLOAD_BYTES_MAX) {
-            throw new Malformed("a frame of " + size + " bytes");
-        }
+        if (size > PAYLOAD_BYTES_MAX) throw new Malformed("a frame of " + size + " bytes");
         from += HEAD_BYTES;
         require(size);
         length = size;
@@ -65,15 +63,16 @@ final class FrameReader {
                 silence.broken();
                 continue;
             }
-            if (count < 0) {
-                throw new EOFException("EOF");
-            }
+            if (count < 0) throw new EOFException("EOF");
             to += count;
         }
     }
 
     private int number(int at) {
-        return ((buffer[at] & 0xff) << 24) | ((buffer[at + 1] & 0xff) << 16) | ((buffer[at + 2] & 0xff) << 8) | (buffer[at + 3] & 0xff);
+        return ((buffer[at] & 0xff) << 24)
+                | ((buffer[at + 1] & 0xff) << 16)
+                | ((buffer[at + 2] & 0xff) << 8)
+                | (buffer[at + 3] & 0xff);
     }
 
     int type() {
@@ -103,17 +102,13 @@ final class FrameReader {
 
     /** Four bytes of the payload as a number. */
     int numberAt(int offset) throws Malformed {
-        if (offset + 4 > length) {
-            throw new Malformed("a frame that is too short");
-        }
+        if (offset + 4 > length) throw new Malformed("a frame that is too short");
         return number(from + offset);
     }
 
     /** Two bytes of the payload as a number. */
     int shortAt(int offset) throws Malformed {
-        if (offset + 2 > length) {
-            throw new Malformed("a frame that is too short");
-        }
+        if (offset + 2 > length) throw new Malformed("a frame that is too short");
         return ((buffer[from + offset] & 0xff) << 8) | (buffer[from + offset + 1] & 0xff);
     }
 }

@@ -22,6 +22,7 @@ final class FrameWriter {
     static final int END_STREAM = 1;
     /** Of settings and pings. */
     static final int ACK = 1;
+
     static final int END_HEADERS = 4;
     static final int PADDED = 8;
     static final int PRIORITY = 0x20;
@@ -29,6 +30,7 @@ final class FrameWriter {
     private static final byte[] PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
     /** How many bytes a client sends before its first frame. */
     static final int PREFACE_BYTES = PREFACE.length;
+
     private static final int BUFFER_BYTES = 1 << 15;
 
     private final OutputStream out;
@@ -69,7 +71,8 @@ final class FrameWriter {
         }
     }
 
-    synchronized void frame(int type, int flags, int stream, byte[] payload, int offset, int length) throws IOException {
+    synchronized void frame(int type, int flags, int stream, byte[] payload, int offset, int length)
+            throws IOException {
         head(length, type, flags, stream);
         out.write(payload, offset, length);
     }
@@ -82,13 +85,15 @@ final class FrameWriter {
     }
 
     /** A frame on its way at once. */
-    synchronized void frameNow(int type, int flags, int stream, byte[] payload, int offset, int length) throws IOException {
+    synchronized void frameNow(int type, int flags, int stream, byte[] payload, int offset, int length)
+            throws IOException {
         frame(type, flags, stream, payload, offset, length);
         out.flush();
     }
 
     /** A piece of a message: up to five bytes before it, then some of it. */
-    synchronized void data(int flags, int stream, byte[] before, byte[] payload, int offset, int length) throws IOException {
+    synchronized void data(int flags, int stream, byte[] before, byte[] payload, int offset, int length)
+            throws IOException {
         head(before.length + length, DATA, flags, stream);
         out.write(before);
         out.write(payload, offset, length);

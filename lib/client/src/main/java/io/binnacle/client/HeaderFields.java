@@ -6,20 +6,73 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Header fields in HPACK's form (RFC 7541) without a dynamic table: this side puts nothing into the server's, and its settings allow
- * the server none. Pure functions.
+ * Header fields in HPACK's form (RFC 7541) without a dynamic table: this side puts nothing into the server's, and its
+ * settings allow the server none. Pure functions.
  */
 final class HeaderFields {
     /** The static table from index 1 on; a value stands behind the name where the table has one. */
     private static final String[] TABLE = {
-        ":authority", ":method GET", ":method POST", ":path /", ":path /index.html", ":scheme http", ":scheme https", ":status 200",
-        ":status 204", ":status 206", ":status 304", ":status 400", ":status 404", ":status 500", "accept-charset",
-        "accept-encoding gzip, deflate", "accept-language", "accept-ranges", "accept", "access-control-allow-origin", "age", "allow",
-        "authorization", "cache-control", "content-disposition", "content-encoding", "content-language", "content-length",
-        "content-location", "content-range", "content-type", "cookie", "date", "etag", "expect", "expires", "from", "host", "if-match",
-        "if-modified-since", "if-none-match", "if-range", "if-unmodified-since", "last-modified", "link", "location", "max-forwards",
-        "proxy-authenticate", "proxy-authorization", "range", "referer", "refresh", "retry-after", "server", "set-cookie",
-        "strict-transport-security", "transfer-encoding", "user-agent", "vary", "via", "www-authenticate",
+        ":authority",
+        ":method GET",
+        ":method POST",
+        ":path /",
+        ":path /index.html",
+        ":scheme http",
+        ":scheme https",
+        ":status 200",
+        ":status 204",
+        ":status 206",
+        ":status 304",
+        ":status 400",
+        ":status 404",
+        ":status 500",
+        "accept-charset",
+        "accept-encoding gzip, deflate",
+        "accept-language",
+        "accept-ranges",
+        "accept",
+        "access-control-allow-origin",
+        "age",
+        "allow",
+        "authorization",
+        "cache-control",
+        "content-disposition",
+        "content-encoding",
+        "content-language",
+        "content-length",
+        "content-location",
+        "content-range",
+        "content-type",
+        "cookie",
+        "date",
+        "etag",
+        "expect",
+        "expires",
+        "from",
+        "host",
+        "if-match",
+        "if-modified-since",
+        "if-none-match",
+        "if-range",
+        "if-unmodified-since",
+        "last-modified",
+        "link",
+        "location",
+        "max-forwards",
+        "proxy-authenticate",
+        "proxy-authorization",
+        "range",
+        "referer",
+        "refresh",
+        "retry-after",
+        "server",
+        "set-cookie",
+        "strict-transport-security",
+        "transfer-encoding",
+        "user-agent",
+        "vary",
+        "via",
+        "www-authenticate",
     };
 
     private static final int HUFFMAN = 0x80;
@@ -48,9 +101,7 @@ final class HeaderFields {
         } else {
             block.write(127);
             int rest = bytes.length - 127;
-            for (; rest >= 128; rest >>>= 7) {
-                block.write((rest & 127) | 128);
-            }
+            for (; rest >= 128; rest >>>= 7) block.write((rest & 127) | 128);
             block.write(rest);
         }
         block.write(bytes, 0, bytes.length);
@@ -60,9 +111,7 @@ final class HeaderFields {
     static Map<String, String> decode(byte[] block, int length) throws Malformed {
         HeaderFields fields = new HeaderFields(block, length);
         Map<String, String> all = HashMap.newHashMap(8);
-        while (fields.at < length) {
-            fields.field(all);
-        }
+        while (fields.at < length) fields.field(all);
         return all;
     }
 
@@ -73,9 +122,7 @@ final class HeaderFields {
             int blank = entry.indexOf(' ');
             all.put(blank < 0 ? entry : entry.substring(0, blank), blank < 0 ? "" : entry.substring(blank + 1));
         } else if ((first & 0xe0) == 0x20) { // the size of the dynamic table
-            if (number(0x1f) != 0) {
-                throw new Malformed("a dynamic table that was not allowed");
-            }
+            if (number(0x1f) != 0) throw new Malformed("a dynamic table that was not allowed");
         } else { // literal: with, without, or never to be indexed
             int index = number((first & 0x40) != 0 ? 0x3f : 0x0f);
             String name;
@@ -100,19 +147,13 @@ final class HeaderFields {
     /** A number that begins in the low bits of the next byte. */
     private int number(int mask) throws Malformed {
         int value = block[at++] & mask;
-        if (value < mask) {
-            return value;
-        }
+        if (value < mask) return value;
         for (int i = 0; i < NUMBER_BYTES_MAX; i++) {
-            if (at >= end) {
-                throw new Malformed("a header field that is cut off");
-            }
+            if (at >= end) throw new Malformed("a header field that is cut off");
             int next = block[at++];
             value += (next & 0x7f) << (7 * i);
             if (next >= 0) {
-                if (value < 0) {
-                    break;
-                }
+                if (value < 0) break;
                 return value;
             }
         }
@@ -120,14 +161,10 @@ final class HeaderFields {
     }
 
     private String text() throws Malformed {
-        if (at >= end) {
-            throw new Malformed("a header field that is cut off");
-        }
+        if (at >= end) throw new Malformed("a header field that is cut off");
         boolean huffman = (block[at] & HUFFMAN) != 0;
         int length = number(0x7f);
-        if (length > end - at) {
-            throw new Malformed("a header field that is cut off");
-        }
+        if (length > end - at) throw new Malformed("a header field that is cut off");
         int from = at;
         at += length;
         return huffman ? Huffman.decode(block, from, at) : new String(block, from, length, StandardCharsets.ISO_8859_1);

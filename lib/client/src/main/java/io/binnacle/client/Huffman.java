@@ -5,10 +5,14 @@ import java.nio.charset.StandardCharsets;
 
 /** The Huffman code of header fields (RFC 7541, appendix B), one way: servers use it, this client does not. */
 final class Huffman {
-    /** Bits of the code of each byte, then of the end mark, as letters: A is 5. The code is canonical, so the lengths are all of it. */
+    /**
+     * Bits of the code of each byte, then of the end mark, as letters: A is 5. The code is canonical, so the lengths
+     * are all of it.
+     */
     private static final String BITS =
             "ISXXXXXXXTZXXZXXXXXXXXZXXXXXXXXXBFFHIBDGFFDGDBBBAAABBBBBBBCDKBHFIBCCCCCCCCCCCCCCCCCCCCCCDCDIOIJBKABABABBBACCBBBABCBAABCCCCCKGJI"
-            + "XPRPPRRRSRSSSSSTSTTRSTSSSSQRSRSSTRQPRRSSQSRRTQRSSQQRQSRSSPRRRSRRSVVPORSRUVVVWWVTUOQVWWVWTQQVVXWWWPTPQRQQSRRUUTTVSVWVVWWWWWXWWWWWVZ";
+                + "XPRPPRRRSRSSSSSTSTTRSTSSSSQRSRSSTRQPRRSSQSRRTQRSSQQRQSRSSPRRRSRRSVVPORSRUVVVWWVTUOQVWWVWTQQVVXWWWPTPQRQQSRRUUTTVSVWVVWWWWWXWWWWWVZ";
+
     private static final int SYMBOLS = 257;
     private static final int BITS_MIN = 5;
     private static final int BITS_MAX = 30;
@@ -51,9 +55,7 @@ final class Huffman {
                 int count = COUNT[length];
                 if (code - first < count) {
                     int symbol = SYMBOL[before + code - first];
-                    if (symbol == SYMBOLS - 1) {
-                        throw new Malformed("end of string inside a string");
-                    }
+                    if (symbol == SYMBOLS - 1) throw new Malformed("end of string inside a string");
                     text.write(symbol);
                     code = 0;
                     length = 0;

@@ -17,8 +17,10 @@ public record Status(Code code, String description, boolean untouched) {
 
     /** The names of HTTP/2's error codes in the order of their numbers. */
     private static final String[] RESETS = {
-        "NO_ERROR", "PROTOCOL_ERROR", "INTERNAL_ERROR", "FLOW_CONTROL_ERROR", "SETTINGS_TIMEOUT", "STREAM_CLOSED", "FRAME_SIZE_ERROR",
-        "REFUSED_STREAM", "CANCEL", "COMPRESSION_ERROR", "CONNECT_ERROR", "ENHANCE_YOUR_CALM", "INADEQUATE_SECURITY", "HTTP_1_1_REQUIRED",
+        "NO_ERROR", "PROTOCOL_ERROR", "INTERNAL_ERROR", "FLOW_CONTROL_ERROR", "SETTINGS_TIMEOUT", "STREAM_CLOSED",
+                "FRAME_SIZE_ERROR",
+        "REFUSED_STREAM", "CANCEL", "COMPRESSION_ERROR", "CONNECT_ERROR", "ENHANCE_YOUR_CALM", "INADEQUATE_SECURITY",
+                "HTTP_1_1_REQUIRED",
     };
 
     /** One that the server may have begun with. */
@@ -34,9 +36,7 @@ public record Status(Code code, String description, boolean untouched) {
     /** Of the fields at the end of a call. */
     static Status of(Map<String, String> trailers) {
         String number = trailers.get("grpc-status");
-        if (number == null) {
-            return ofHttp(trailers.getOrDefault(":status", ""));
-        }
+        if (number == null) return ofHttp(trailers.getOrDefault(":status", ""));
         return new Status(Code.of(number), decoded(trailers.getOrDefault("grpc-message", "")));
     }
 
@@ -50,8 +50,11 @@ public record Status(Code code, String description, boolean untouched) {
             case "429", "502", "503", "504" -> Code.UNAVAILABLE;
             default -> Code.UNKNOWN;
         };
-        return new Status(code, status.equals("200") ? "server closed the stream without sending trailers"
-                : "unexpected HTTP status code received from server: " + status);
+        return new Status(
+                code,
+                status.equals("200")
+                        ? "server closed the stream without sending trailers"
+                        : "unexpected HTTP status code received from server: " + status);
     }
 
     /** Of a stream that the server has reset. */
@@ -63,15 +66,15 @@ public record Status(Code code, String description, boolean untouched) {
             case 12 -> Code.PERMISSION_DENIED;
             default -> Code.INTERNAL;
         };
-        String name = reset >= 0 && reset < RESETS.length ? RESETS[reset] : "unknown error code 0x" + Integer.toHexString(reset);
+        String name = reset >= 0 && reset < RESETS.length
+                ? RESETS[reset]
+                : "unknown error code 0x" + Integer.toHexString(reset);
         return new Status(code, "stream terminated by RST_STREAM with error code: " + name, reset == 7);
     }
 
     /** Undoes the percent encoding of a message; what is not such an encoding stays. */
     private static String decoded(String text) {
-        if (text.indexOf('%') < 0) {
-            return text;
-        }
+        if (text.indexOf('%') < 0) return text;
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(text.length());
         for (int at = 0; at < text.length(); at++) {
             int high = at + 2 < text.length() && text.charAt(at) == '%' ? Character.digit(text.charAt(at + 1), 16) : -1;

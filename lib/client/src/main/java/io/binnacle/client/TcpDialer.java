@@ -8,7 +8,9 @@ import java.net.StandardSocketOptions;
 import java.net.UnknownHostException;
 import jdk.net.ExtendedSocketOptions;
 
-/** Opens TCP connections, and has the kernel find out whether the other end of a silent one is still there. Any thread. */
+/**
+ * Opens TCP connections, and has the kernel find out whether the other end of a silent one is still there. Any thread.
+ */
 public final class TcpDialer {
     private static final int PROBE_SECONDS = 15; // of silence, and again, as Go's sockets have it
 
@@ -33,15 +35,16 @@ public final class TcpDialer {
             } catch (IOException e) {
                 failure = e;
             } finally {
-                if (!connected) {
-                    socket.close();
-                }
+                if (!connected) socket.close();
             }
         }
         throw failure;
     }
 
-    /** Has a connection probed while it is silent, so that what has vanished is noticed, and nobody on the way forgets what is there. */
+    /**
+     * Has a connection probed while it is silent, so that what has vanished is noticed, and nobody on the way forgets
+     * what is there.
+     */
     public static void probe(Socket socket) throws IOException {
         socket.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
         if (socket.supportedOptions().contains(ExtendedSocketOptions.TCP_KEEPIDLE)) {

@@ -8,8 +8,8 @@ import java.net.ServerSocket;
 import java.net.Socket;
 
 /**
- * A server on a loopback port that gives every call the same answer: as much of one as the training of the cache of classes needs. One
- * daemon thread, one connection after the other.
+ * A server on a loopback port that gives every call the same answer: as much of one as the training of the cache of
+ * classes needs. One daemon thread, one connection after the other.
  */
 public final class TrainingServer implements AutoCloseable {
     private static final int READ_MILLIS_MAX = 10_000;
@@ -66,9 +66,7 @@ public final class TrainingServer implements AutoCloseable {
         out.frameNow(FrameWriter.SETTINGS, 0, 0, new byte[0], 0, 0);
         while (true) { // until the client closes
             in.next();
-            if (in.type() == FrameWriter.DATA && in.has(FrameWriter.END_STREAM)) {
-                answer(out, in.stream());
-            }
+            if (in.type() == FrameWriter.DATA && in.has(FrameWriter.END_STREAM)) answer(out, in.stream());
         }
     }
 
@@ -82,7 +80,13 @@ public final class TrainingServer implements AutoCloseable {
         out.data(0, stream, prefix, message, 0, message.length);
         ByteArrayOutputStream end = new ByteArrayOutputStream();
         HeaderFields.append(end, "grpc-status", "0");
-        out.frameNow(FrameWriter.HEADERS, FrameWriter.END_HEADERS | FrameWriter.END_STREAM, stream, end.toByteArray(), 0, end.size());
+        out.frameNow(
+                FrameWriter.HEADERS,
+                FrameWriter.END_HEADERS | FrameWriter.END_STREAM,
+                stream,
+                end.toByteArray(),
+                0,
+                end.size());
     }
 
     @Override

@@ -21,8 +21,8 @@ import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Both ends of mutual TLS for the training of the cache of classes: a certificate for both and its authority, which the JDK's own keytool has
- * made. They are as those of a cluster are, so that all is run that checks them. For any thread.
+ * Both ends of mutual TLS for the training of the cache of classes: a certificate for both and its authority, which the
+ * JDK's own keytool has made. They are as those of a cluster are, so that all is run that checks them. For any thread.
  *
  * @param context shows the certificate and trusts the authority
  * @param authority the authority's certificate, PEM
@@ -36,36 +36,77 @@ public record TrainingTls(SSLContext context, Path authority, Path certificate, 
     private static final long KEYTOOL_SECONDS_MAX = 60;
 
     /** Makes them in a folder; null if this JDK has no keytool. */
-    public static @Nullable TrainingTls make(Path folder) throws IOException, GeneralSecurityException, InterruptedException {
+    public static @Nullable TrainingTls make(Path folder)
+            throws IOException, GeneralSecurityException, InterruptedException {
         Path keytool = Path.of(System.getProperty("java.home"), "bin", "keytool");
         if (!Files.isExecutable(keytool)) return null;
         Files.createDirectories(folder);
         Path file = folder.resolve("keys.p12");
         Files.deleteIfExists(file);
         keytool(keytool, file, AUTHORITY, "-ext", "bc:c");
-        keytool(keytool, file, ALIAS, "-signer", AUTHORITY, "-ext", "san=dns:localhost,ip:127.0.0.1", "-ext", "eku=serverAuth,clientAuth");
+        keytool(
+                keytool,
+                file,
+                ALIAS,
+                "-signer",
+                AUTHORITY,
+                "-ext",
+                "san=dns:localhost,ip:127.0.0.1",
+                "-ext",
+                "eku=serverAuth,clientAuth");
         KeyStore store = KeyStore.getInstance("PKCS12");
         try (InputStream in = Files.newInputStream(file)) {
             store.load(in, PASSWORD.toCharArray());
         }
-        Path authority = pem(folder.resolve("authority.pem"), "CERTIFICATE", store.getCertificate(AUTHORITY).getEncoded());
-        Path certificate = pem(folder.resolve("certificate.pem"), "CERTIFICATE", store.getCertificate(ALIAS).getEncoded());
-        Path key = pem(folder.resolve("key.pem"), "PRIVATE KEY", store.getKey(ALIAS, PASSWORD.toCharArray()).getEncoded());
+        Path authority = pem(
+                folder.resolve("authority.pem"),
+                "CERTIFICATE",
+                store.getCertificate(AUTHORITY).getEncoded());
+        Path certificate = pem(
+                folder.resolve("certificate.pem"),
+                "CERTIFICATE",
+                store.getCertificate(ALIAS).getEncoded());
+        Path key = pem(
+                folder.resolve("key.pem"),
+                "PRIVATE KEY",
+                store.getKey(ALIAS, PASSWORD.toCharArray()).getEncoded());
         return new TrainingTls(context(store), authority, certificate, key);
     }
 
-    private static void keytool(Path program, Path store, String alias, String... more) throws IOException, InterruptedException {
-        List<String> line = new ArrayList<>(List.of(program.toString(), "-genkeypair", "-keystore", store.toString(), "-storetype", "PKCS12",
-                "-storepass", PASSWORD, "-alias", alias, "-keyalg", "RSA", "-keysize", "2048", "-dname", "CN=" + alias));
+    private static void keytool(Path program, Path store, String alias, String... more)
+            throws IOException, InterruptedException {
+        List<String> line = new ArrayList<>(List.of(
+                program.toString(),
+                "-genkeypair",
+                "-keystore",
+                store.toString(),
+                "-storetype",
+                "PKCS12",
+                "-storepass",
+                PASSWORD,
+                "-alias",
+                alias,
+                "-keyalg",
+                "RSA",
+                "-keysize",
+                "2048",
+                "-dname",
+                "CN=" + alias));
         line.addAll(List.of(more));
-        Process process = new ProcessBuilder(line).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
+        Process process = new ProcessBuilder(line)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
         if (!process.waitFor(KEYTOOL_SECONDS_MAX, TimeUnit.SECONDS)) process.destroyForcibly();
         if (process.waitFor() != 0) throw new IOException("keytool made no key");
     }
 
     private static Path pem(Path file, String kind, byte[] content) throws IOException {
         String text = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content);
-        return Files.writeString(file, "-----BEGIN " + kind + "-----\n" + text + "\n-----END " + kind + "-----\n", StandardCharsets.US_ASCII);
+        return Files.writeString(
+                file,
+                "-----BEGIN " + kind + "-----\n" + text + "\n-----END " + kind + "-----\n",
+                StandardCharsets.US_ASCII);
     }
 
     private static SSLContext context(KeyStore store) throws IOException, GeneralSecurityException {
@@ -84,7 +125,8 @@ public record TrainingTls(SSLContext context, Path authority, Path certificate, 
 
     /** A loopback port on which clients have to show the certificate too. */
     public ServerSocket listen() throws IOException {
-        SSLServerSocket listener = (SSLServerSocket) context.getServerSocketFactory().createServerSocket(0, 16, InetAddress.getLoopbackAddress());
+        SSLServerSocket listener = (SSLServerSocket)
+                context.getServerSocketFactory().createServerSocket(0, 16, InetAddress.getLoopbackAddress());
         SSLParameters parameters = listener.getSSLParameters();
         parameters.setApplicationProtocols(new String[] {"h2"});
         parameters.setNeedClientAuth(true);

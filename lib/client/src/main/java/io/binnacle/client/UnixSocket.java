@@ -10,7 +10,10 @@ import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 
-/** A Unix socket in the shape of the JDK's sockets, which TLS wants. Reads wait without a bound: a peer on this machine does not get lost. */
+/**
+ * A Unix socket in the shape of the JDK's sockets, which TLS wants. Reads wait without a bound: a peer on this machine
+ * does not get lost.
+ */
 final class UnixSocket extends Socket {
     private final SocketChannel channel;
 
@@ -26,9 +29,7 @@ final class UnixSocket extends Socket {
             connected = true;
             return new UnixSocket(channel);
         } finally {
-            if (!connected) {
-                channel.close();
-            }
+            if (!connected) channel.close();
         }
     }
 

@@ -25,8 +25,17 @@ final class ChannelTest {
     private static final byte[] HELLO = {1, 2, 3};
 
     private static Channel channel(int messageBytesMax, int keepaliveMillis, List<String> endpoints) {
-        return new Channel(new ChannelSettings(endpoints.stream().map(Endpoint::of).toList(), null, true, "", "test", messageBytesMax,
-                keepaliveMillis, keepaliveMillis, false, ClientThreads::of));
+        return new Channel(new ChannelSettings(
+                endpoints.stream().map(Endpoint::of).toList(),
+                null,
+                true,
+                "",
+                "test",
+                messageBytesMax,
+                keepaliveMillis,
+                keepaliveMillis,
+                false,
+                ClientThreads::of));
     }
 
     private static Channel channel(String... endpoints) {
@@ -59,7 +68,9 @@ final class ChannelTest {
                     int stream = ScriptedServer.request(in);
                     ScriptedServer.head(out, stream);
                     byte[] all = ScriptedServer.framed(message);
-                    for (int at = 0, size = 1; at < all.length; at += size, size = Math.min(all.length - at, at < 50 ? 1 : 7_919)) {
+                    for (int at = 0, size = 1;
+                            at < all.length;
+                            at += size, size = Math.min(all.length - at, at < 50 ? 1 : 7_919)) {
                         out.frame(FrameWriter.DATA, 0, stream, all, at, size);
                     }
                     ScriptedServer.end(out, stream, "grpc-status", "0");
@@ -84,9 +95,7 @@ final class ChannelTest {
                     int stream = 0;
                     while (!last) {
                         in.next();
-                        if (in.type() != FrameWriter.DATA) {
-                            continue;
-                        }
+                        if (in.type() != FrameWriter.DATA) continue;
                         stream = in.stream();
                         last = in.has(FrameWriter.END_STREAM);
                         open -= in.length();
@@ -121,7 +130,9 @@ final class ChannelTest {
                             size = Math.min(16_384, message.length - at);
                             while (open < size) {
                                 in.next();
-                                open += in.type() == FrameWriter.WINDOW_UPDATE && in.stream() == stream ? in.numberAt(0) : 0;
+                                open += in.type() == FrameWriter.WINDOW_UPDATE && in.stream() == stream
+                                        ? in.numberAt(0)
+                                        : 0;
                             }
                             out.frameNow(FrameWriter.DATA, 0, stream, message, at, size);
                             open -= size;
@@ -147,11 +158,21 @@ final class ChannelTest {
     void anErrorWithoutAnAnswerHasItsWords() throws Exception {
         try (ScriptedServer server = new ScriptedServer((in, out, socket) -> {
                     ScriptedServer.settings(out);
-                    ScriptedServer.end(out, ScriptedServer.request(in), ":status", "200", "content-type", "application/grpc",
-                            "grpc-status", "3", "grpc-message", "etcdserver: %25 %C3%A4 %zz");
+                    ScriptedServer.end(
+                            out,
+                            ScriptedServer.request(in),
+                            ":status",
+                            "200",
+                            "content-type",
+                            "application/grpc",
+                            "grpc-status",
+                            "3",
+                            "grpc-message",
+                            "etcdserver: %25 %C3%A4 %zz");
                 });
                 Channel channel = channel(server.address())) {
-            assertThat(end(ask(channel, HELLO, Call.FOREVER))).isEqualTo(new Status(Code.INVALID_ARGUMENT, "etcdserver: % ä %zz"));
+            assertThat(end(ask(channel, HELLO, Call.FOREVER)))
+                    .isEqualTo(new Status(Code.INVALID_ARGUMENT, "etcdserver: % ä %zz"));
         }
     }
 
@@ -159,15 +180,26 @@ final class ChannelTest {
     void theEndsThatAServerMayMakeAreTold() throws Exception {
         assertThat(ending((out, stream) -> out.numberFrame(FrameWriter.RST_STREAM, stream, 8)))
                 .isEqualTo(new Status(Code.CANCELLED, "stream terminated by RST_STREAM with error code: CANCEL"));
-        assertThat(ending((out, stream) -> out.numberFrame(FrameWriter.RST_STREAM, stream, 7)).untouched()).isTrue();
-        assertThat(ending((out, stream) -> out.frameNow(FrameWriter.GOAWAY, 0, 0, new byte[8], 0, 8)).untouched()).isTrue();
-        assertThat(ending((out, stream) -> ScriptedServer.end(out, stream, ":status", "503")).code()).isEqualTo(Code.UNAVAILABLE);
-        assertThat(ending((out, stream) -> {})).isEqualTo(new Status(Code.UNAVAILABLE, "error reading from server: EOF"));
-        assertThat(ending((out, stream) -> out.frameNow(77, 0, 0, new byte[20], 0, 20)).code()).isEqualTo(Code.UNAVAILABLE);
+        assertThat(ending((out, stream) -> out.numberFrame(FrameWriter.RST_STREAM, stream, 7))
+                        .untouched())
+                .isTrue();
+        assertThat(ending((out, stream) -> out.frameNow(FrameWriter.GOAWAY, 0, 0, new byte[8], 0, 8))
+                        .untouched())
+                .isTrue();
+        assertThat(ending((out, stream) -> ScriptedServer.end(out, stream, ":status", "503"))
+                        .code())
+                .isEqualTo(Code.UNAVAILABLE);
+        assertThat(ending((out, stream) -> {}))
+                .isEqualTo(new Status(Code.UNAVAILABLE, "error reading from server: EOF"));
+        assertThat(ending((out, stream) -> out.frameNow(77, 0, 0, new byte[20], 0, 20))
+                        .code())
+                .isEqualTo(Code.UNAVAILABLE);
         assertThat(ending((out, stream) -> {
-            ScriptedServer.head(out, stream);
-            out.frameNow(FrameWriter.DATA, FrameWriter.END_STREAM, stream, new byte[0], 0, 0);
-        }).code()).isEqualTo(Code.INTERNAL);
+                            ScriptedServer.head(out, stream);
+                            out.frameNow(FrameWriter.DATA, FrameWriter.END_STREAM, stream, new byte[0], 0, 0);
+                        })
+                        .code())
+                .isEqualTo(Code.INTERNAL);
     }
 
     private interface Ending {
@@ -195,7 +227,9 @@ final class ChannelTest {
                 });
                 Channel channel = channel(20, 10_000, List.of(server.address()))) {
             assertThat(end(ask(channel, HELLO, Call.FOREVER)))
-                    .isEqualTo(new Status(Code.RESOURCE_EXHAUSTED, "grpc: received message larger than max (" + 0x7f000000 + " vs. 20)"));
+                    .isEqualTo(new Status(
+                            Code.RESOURCE_EXHAUSTED,
+                            "grpc: received message larger than max (" + 0x7f000000 + " vs. 20)"));
         }
     }
 
@@ -203,9 +237,7 @@ final class ChannelTest {
     void aDeadlineEndsACallThatNobodyAnswers() throws Exception {
         try (ScriptedServer server = new ScriptedServer((in, out, socket) -> {
                     ScriptedServer.settings(out);
-                    while (socket.isConnected()) {
-                        in.next();
-                    }
+                    while (socket.isConnected()) in.next();
                 });
                 Channel channel = channel(server.address())) {
             assertThat(end(ask(channel, HELLO, in(100)))).isEqualTo(Status.DEADLINE);
@@ -234,9 +266,7 @@ final class ChannelTest {
     private static ScriptedServer answering() {
         return new ScriptedServer((in, out, socket) -> {
             ScriptedServer.settings(out);
-            while (true) {
-                answer(out, ScriptedServer.request(in));
-            }
+            while (true) answer(out, ScriptedServer.request(in));
         });
     }
 
@@ -248,9 +278,7 @@ final class ChannelTest {
             nobody = "127.0.0.1:" + dead.getLocalPort();
         }
         try (ScriptedServer server = answering()) {
-            for (int i = 0; i < 3_000; i++) {
-                endpoints.add(nobody);
-            }
+            for (int i = 0; i < 3_000; i++) endpoints.add(nobody);
             endpoints.add(1_234, server.address());
             try (Channel channel = channel(Integer.MAX_VALUE, 10_000, endpoints)) {
                 assertThat(ask(channel, HELLO, in(30_000)).take()).isEqualTo(HELLO);
@@ -260,7 +288,8 @@ final class ChannelTest {
 
     @Test
     void callsGoRoundTheServersAndPassOverTheDead() throws Exception {
-        try (ScriptedServer one = answering(); ScriptedServer two = answering();
+        try (ScriptedServer one = answering();
+                ScriptedServer two = answering();
                 Channel channel = channel("127.0.0.1:1", one.address(), two.address())) {
             // Calls do not wait for the second server while the first one is connected already.
             for (int i = 0; i < 30 || one.connections() == 0 || two.connections() == 0; i++) {
@@ -275,8 +304,11 @@ final class ChannelTest {
     @Test
     void whereNobodyAnswersTheTroubleIsNamed() throws Exception {
         try (Channel channel = channel("127.0.0.1:1")) {
-            assertThat(end(ask(channel, HELLO, in(300)))).isEqualTo(new Status(Code.DEADLINE_EXCEEDED, "latest balancer error: connection error: "
-                    + "desc = \"transport: Error while dialing: dial tcp 127.0.0.1:1: connect: connection refused\""));
+            assertThat(end(ask(channel, HELLO, in(300))))
+                    .isEqualTo(new Status(
+                            Code.DEADLINE_EXCEEDED,
+                            "latest balancer error: connection error: desc = \"transport: Error while dialing:"
+                                    + " dial tcp 127.0.0.1:1: connect: connection refused\""));
         }
     }
 
@@ -299,7 +331,11 @@ final class ChannelTest {
 
     @Test
     void aTimeIsWrittenWithAtMostEightDigits() {
-        assertThat(List.of(Channel.timeout(-1), Channel.timeout(99_999_999), Channel.timeout(5_000_000_000L), Channel.timeout(Long.MAX_VALUE)))
+        assertThat(List.of(
+                        Channel.timeout(-1),
+                        Channel.timeout(99_999_999),
+                        Channel.timeout(5_000_000_000L),
+                        Channel.timeout(Long.MAX_VALUE)))
                 .containsExactly("1n", "99999999n", "5000000u", "99999999S");
     }
 
@@ -314,9 +350,7 @@ final class ChannelTest {
                     awaitOn(moved);
                     ScriptedServer.end(out, stream, "grpc-status", "0", "grpc-message", "before");
                     try {
-                        while (true) {
-                            in.next();
-                        }
+                        while (true) in.next();
                     } finally {
                         left.countDown();
                     }
@@ -334,15 +368,15 @@ final class ChannelTest {
             moved.countDown();
 
             assertThat(end(old)).isEqualTo(new Status(Code.OK, "before"));
-            assertThat(left.await(20, TimeUnit.SECONDS)).as("the old connection is closed").isTrue();
+            assertThat(left.await(20, TimeUnit.SECONDS))
+                    .as("the old connection is closed")
+                    .isTrue();
         }
     }
 
     private static void awaitOn(CountDownLatch latch) throws IOException {
         try {
-            if (!latch.await(20, TimeUnit.SECONDS)) {
-                throw new IOException("waited too long");
-            }
+            if (!latch.await(20, TimeUnit.SECONDS)) throw new IOException("waited too long");
         } catch (InterruptedException stopped) {
             throw new IOException(stopped);
         }
@@ -372,11 +406,22 @@ final class ChannelTest {
                 answer(out, first);
             }
         })) {
-            ChannelSettings settings = new ChannelSettings(List.of(Endpoint.of(server.address())), null, true, "", "test", 100, 0, 1, false,
+            ChannelSettings settings = new ChannelSettings(
+                    List.of(Endpoint.of(server.address())),
+                    null,
+                    true,
+                    "",
+                    "test",
+                    100,
+                    0,
+                    1,
+                    false,
                     ClientThreads::of);
             try (Channel channel = new Channel(settings, 5)) {
                 Call lasting = ask(channel, HELLO, in(20_000));
-                for (int call = 0; call < 2; call++) assertThat(end(ask(channel, HELLO, in(20_000))).code()).isEqualTo(Code.OK);
+                for (int call = 0; call < 2; call++) {
+                    assertThat(end(ask(channel, HELLO, in(20_000))).code()).isEqualTo(Code.OK);
+                }
                 assertThat(server.connections()).isEqualTo(1);
                 ask(channel, HELLO, in(20_000));
                 assertThat(end(ask(channel, HELLO, in(20_000))).code()).isEqualTo(Code.OK);
@@ -419,7 +464,8 @@ final class ChannelTest {
         assertThat(ChannelSettings.keepaliveMillis(0)).isZero();
         assertThat(ChannelSettings.keepaliveMillis(1)).isEqualTo(10_000);
         assertThat(ChannelSettings.keepaliveMillis(TimeUnit.SECONDS.toNanos(2))).isEqualTo(10_000);
-        assertThat(ChannelSettings.keepaliveMillis(TimeUnit.SECONDS.toNanos(30))).isEqualTo(30_000);
+        assertThat(ChannelSettings.keepaliveMillis(TimeUnit.SECONDS.toNanos(30)))
+                .isEqualTo(30_000);
     }
 
     @Test
@@ -427,7 +473,8 @@ final class ChannelTest {
         InetAddress nobody = InetAddress.getByAddress(new byte[] {127, 0, 0, 2});
         InetAddress somebody = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
         try (ServerSocket server = new ServerSocket(0, 1, somebody);
-                Socket socket = TcpDialer.dial("name", new InetAddress[] {nobody, somebody}, server.getLocalPort(), 10_000)) {
+                Socket socket =
+                        TcpDialer.dial("name", new InetAddress[] {nobody, somebody}, server.getLocalPort(), 10_000)) {
             assertThat(socket.getInetAddress()).isEqualTo(somebody);
             assertThat(socket.getKeepAlive()).isTrue();
             assertThat(socket.getOption(ExtendedSocketOptions.TCP_KEEPIDLE)).isEqualTo(15);

@@ -36,7 +36,8 @@ class ConnectionTest {
 
                 @Override
                 public int read() throws IOException {
-                    throw new SSLHandshakeException("(certificate_required) Received fatal alert: certificate_required");
+                    throw new SSLHandshakeException(
+                            "(certificate_required) Received fatal alert: certificate_required");
                 }
             };
         }
@@ -48,14 +49,16 @@ class ConnectionTest {
     @Test
     void whyAServerHungUpIsToldInGosWords() throws IOException {
         Endpoint endpoint = Endpoint.of("https://127.0.0.1:2379");
-        ChannelSettings settings = new ChannelSettings(List.of(endpoint), null, false, "", "test", 1, 0, 1, false, Thread::new);
+        ChannelSettings settings =
+                new ChannelSettings(List.of(endpoint), null, false, "", "test", 1, 0, 1, false, Thread::new);
         Socket refused = new Refused();
         try (Link link = new Link(refused, refused, new Peer("", "", "tls"))) {
             Connection connection = new Connection(link, settings, 0, Integer.MAX_VALUE);
 
             IOException why = catchThrowableOfType(IOException.class, connection::greet);
 
-            assertThat(Dialer.trouble(endpoint, why)).isEqualTo("error reading server preface: remote error: tls: certificate required");
+            assertThat(Dialer.trouble(endpoint, why))
+                    .isEqualTo("error reading server preface: remote error: tls: certificate required");
         }
     }
 }

@@ -49,7 +49,8 @@ class EndpointTest {
                 "http://h:1:2", "address http://h:1:2: too many colons in address",
                 "h:1/v3", "lookup tcp/1/v3: unknown port",
                 "http://h:99999", "address 99999: invalid port"));
-        expected.putAll(Map.of("http:///h:1", "missing address", "http://", "missing address", "unix:", "missing address"));
+        expected.putAll(
+                Map.of("http:///h:1", "missing address", "http://", "missing address", "unix:", "missing address"));
 
         expected.forEach((text, flaw) -> assertThat(read(text)).as(text).isEqualTo(flaw));
     }

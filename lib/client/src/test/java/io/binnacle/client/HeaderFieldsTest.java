@@ -19,7 +19,9 @@ import org.junit.jupiter.api.Test;
 final class HeaderFieldsTest {
     private static final int ROUNDS = Integer.getInteger("test.count", 2_000);
     private static final int HEADERS_BYTES_MAX = 1 << 20; // several long ones may come together
-    private static final String[] NAMES = {":status", "content-type", "grpc-status", "grpc-message", "server", "x-a", "date"};
+    private static final String[] NAMES = {
+        ":status", "content-type", "grpc-status", "grpc-message", "server", "x-a", "date"
+    };
 
     private final long seed = Long.getLong("test.seed", System.nanoTime());
     private final Random random = new Random(seed);
@@ -37,7 +39,9 @@ final class HeaderFieldsTest {
             encoder.encodeHeaders(1, headers, out);
             byte[] block = ByteBufUtil.getBytes(out);
 
-            assertThat(HeaderFields.decode(block, block.length)).as("seed %d, round %d", seed, round).isEqualTo(fields);
+            assertThat(HeaderFields.decode(block, block.length))
+                    .as("seed %d, round %d", seed, round)
+                    .isEqualTo(fields);
         }
     }
 
@@ -47,10 +51,12 @@ final class HeaderFieldsTest {
             Map<String, String> fields = fields();
             ByteArrayOutputStream block = new ByteArrayOutputStream();
             fields.forEach((name, value) -> HeaderFields.append(block, name, value));
-            Http2Headers read = new DefaultHttp2HeadersDecoder(false, HEADERS_BYTES_MAX).decodeHeaders(1, Unpooled.wrappedBuffer(block.toByteArray()));
+            Http2Headers read = new DefaultHttp2HeadersDecoder(false, HEADERS_BYTES_MAX)
+                    .decodeHeaders(1, Unpooled.wrappedBuffer(block.toByteArray()));
 
             Map<String, String> back = new TreeMap<>();
-            read.forEach(entry -> back.put(entry.getKey().toString(), entry.getValue().toString()));
+            read.forEach(entry ->
+                    back.put(entry.getKey().toString(), entry.getValue().toString()));
             assertThat(back).as("seed %d, round %d", seed, round).isEqualTo(fields);
         }
     }

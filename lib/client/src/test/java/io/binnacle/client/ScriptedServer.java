@@ -42,7 +42,10 @@ final class ScriptedServer implements AutoCloseable {
         try (socket) {
             socket.setTcpNoDelay(true);
             socket.getInputStream().skipNBytes(FrameWriter.PREFACE_BYTES);
-            script.run(new FrameReader(socket.getInputStream(), () -> {}), new FrameWriter(socket.getOutputStream()), socket);
+            script.run(
+                    new FrameReader(socket.getInputStream(), () -> {}),
+                    new FrameWriter(socket.getOutputStream()),
+                    socket);
             socket.shutdownOutput(); // and what still comes is read, else the system would take back what was sent
             socket.getInputStream().transferTo(OutputStream.nullOutputStream());
         } catch (IOException e) {
@@ -56,9 +59,7 @@ final class ScriptedServer implements AutoCloseable {
         for (int i = 0; i < settings.length; i += 2) {
             payload.write(0);
             payload.write(settings[i]);
-            for (int shift = 24; shift >= 0; shift -= 8) {
-                payload.write(settings[i + 1] >>> shift);
-            }
+            for (int shift = 24; shift >= 0; shift -= 8) payload.write(settings[i + 1] >>> shift);
         }
         out.frameNow(FrameWriter.SETTINGS, 0, 0, payload.toByteArray(), 0, payload.size());
     }
@@ -73,10 +74,9 @@ final class ScriptedServer implements AutoCloseable {
 
     private static void fields(FrameWriter out, int stream, int flags, String... fields) throws IOException {
         ByteArrayOutputStream block = new ByteArrayOutputStream();
-        for (int i = 0; i < fields.length; i += 2) {
-            HeaderFields.append(block, fields[i], fields[i + 1]);
-        }
-        out.frameNow(FrameWriter.HEADERS, flags | FrameWriter.END_HEADERS, stream, block.toByteArray(), 0, block.size());
+        for (int i = 0; i < fields.length; i += 2) HeaderFields.append(block, fields[i], fields[i + 1]);
+        out.frameNow(
+                FrameWriter.HEADERS, flags | FrameWriter.END_HEADERS, stream, block.toByteArray(), 0, block.size());
     }
 
     /** Waits for the end of a request and gives its stream. */

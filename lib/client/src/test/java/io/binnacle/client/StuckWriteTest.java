@@ -27,9 +27,20 @@ class StuckWriteTest {
                         Thread.currentThread().interrupt();
                     }
                 });
-                Channel channel = new Channel(new ChannelSettings(List.of(Endpoint.of(server.address())), null, true, "", "test", 1 << 20,
-                        keepaliveMillis, keepaliveMillis, false, ClientThreads::of))) {
-            long deadline = deadlineMillis == 0 ? Call.FOREVER : System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(deadlineMillis);
+                Channel channel = new Channel(new ChannelSettings(
+                        List.of(Endpoint.of(server.address())),
+                        null,
+                        true,
+                        "",
+                        "test",
+                        1 << 20,
+                        keepaliveMillis,
+                        keepaliveMillis,
+                        false,
+                        ClientThreads::of))) {
+            long deadline = deadlineMillis == 0
+                    ? Call.FOREVER
+                    : System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(deadlineMillis);
             Call call = channel.start("/test/Call", Map.of(), deadline);
             call.send(MESSAGE, true);
             assertThat(call.take()).isNull();

@@ -41,8 +41,11 @@ public final class AgentGroup implements Agent {
             try {
                 agent.onClose();
             } catch (Exception failed) {
-                if (first == null) first = failed;
-                else first.addSuppressed(failed);
+                if (first == null) {
+                    first = failed;
+                } else {
+                    first.addSuppressed(failed);
+                }
             }
         }
         if (first != null) throw first;

@@ -120,7 +120,9 @@ public final class AgentThread implements Waker, AutoCloseable {
      */
     public static List<String> end(List<AgentThread> threads, long eachNanosMax) {
         List<String> late = new ArrayList<>();
-        for (AgentThread thread : threads) if (!thread.end(eachNanosMax)) late.add(thread.agent.name());
+        for (AgentThread thread : threads) {
+            if (!thread.end(eachNanosMax)) late.add(thread.agent.name());
+        }
         return late;
     }
 
@@ -131,7 +133,9 @@ public final class AgentThread implements Waker, AutoCloseable {
      */
     @Override
     public void close() {
-        if (!end(TimeUnit.SECONDS.toNanos(60))) throw new IllegalStateException("agent " + agent.name() + " does not end its turn");
+        if (!end(TimeUnit.SECONDS.toNanos(60))) {
+            throw new IllegalStateException("agent " + agent.name() + " does not end its turn");
+        }
     }
 
     private boolean end(long nanosMax) {

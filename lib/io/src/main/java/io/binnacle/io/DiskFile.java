@@ -36,7 +36,10 @@ public interface DiskFile extends AutoCloseable {
     /** Writes all that remains in the buffer, growing the file as needed. Not durable before a sync. */
     void write(long position, ByteBuffer source) throws IOException;
 
-    /** {@code fdatasync}: contents and length are durable afterwards. A failure is final: the kernel may have dropped pages. */
+    /**
+     * {@code fdatasync}: contents and length are durable afterwards. A failure is final: the kernel may have dropped
+     * pages.
+     */
     void datasync() throws IOException;
 
     /** {@code fsync}. */

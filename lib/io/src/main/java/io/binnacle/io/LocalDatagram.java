@@ -3,7 +3,10 @@ package io.binnacle.io;
 import java.io.IOException;
 import java.util.Locale;
 
-/** Datagrams to local sockets ({@code AF_UNIX}), as init systems and journals take them. Linux only; safe for all threads. */
+/**
+ * Datagrams to local sockets ({@code AF_UNIX}), as init systems and journals take them. Linux only; safe for all
+ * threads.
+ */
 public final class LocalDatagram {
 
     private LocalDatagram() {}
@@ -20,7 +23,8 @@ public final class LocalDatagram {
         } catch (IOException refused) {
             String text = String.valueOf(refused.getMessage());
             int reason = text.lastIndexOf(": ") + 2; // C writes the reason with a capital, Go does not
-            throw new IOException(text.substring(0, reason) + text.substring(reason).toLowerCase(Locale.ROOT), refused);
+            throw new IOException(
+                    text.substring(0, reason) + text.substring(reason).toLowerCase(Locale.ROOT), refused);
         }
     }
 }

@@ -21,6 +21,7 @@ final class MappedPages implements PageSource {
     private volatile long committed;
     /** Written before the committed length that needs it is. */
     private volatile MemorySegment mapping;
+
     private boolean scattered;
 
     MappedPages(DiskFile file, int descriptor, long reserveBytes) throws IOException {
@@ -60,8 +61,8 @@ final class MappedPages implements PageSource {
     }
 
     private IOException outside(long offset, long length, long end) {
-        return new IOException(
-                "read " + file.path() + ": " + length + " bytes at " + offset + " reach past the committed length " + end);
+        return new IOException("read " + file.path() + ": " + length + " bytes at " + offset
+                + " reach past the committed length " + end);
     }
 
     @Override

@@ -16,14 +16,16 @@ import java.nio.file.Path;
 
 /**
  * The file calls of Linux that Java does not offer: open-file-description locks, {@code flock}, {@code fallocate},
- * mappings larger than their file, datagrams to local sockets, and what becomes of signals. The only class that calls native code. Numbers are those of linux/x86-64 and
- * linux/aarch64, where they are the same. Stateless; safe for all threads.
+ * mappings larger than their file, datagrams to local sockets, and what becomes of signals. The only class that calls
+ * native code. Numbers are those of linux/x86-64 and linux/aarch64, where they are the same. Stateless; safe for all
+ * threads.
  */
 @SuppressWarnings("restricted") // native access is this class's reason; the launcher grants it
 final class NativeFiles {
 
     /** Error numbers, asm-generic/errno-base.h and errno.h. */
     private static final int ENOENT = 2;
+
     private static final int EINTR = 4;
     private static final int EAGAIN = 11;
     private static final int EACCES = 13;
@@ -33,6 +35,7 @@ final class NativeFiles {
 
     /** Flags of open(2), asm-generic/fcntl.h. */
     static final int O_RDONLY = 0;
+
     static final int O_RDWR = 2;
     static final int O_CREAT = 0x40;
     static final int O_EXCL = 0x80;
@@ -62,10 +65,11 @@ final class NativeFiles {
     private static final VarHandle ERRNO = STATE.varHandle(MemoryLayout.PathElement.groupElement("errno"));
     private static final Linker.Option CAPTURE = Linker.Option.captureCallState("errno");
 
-    // Each shape of call costs tens of milliseconds of start-up, each further call of the same shape nothing. So there is one
-    // shape: an integer or pointer takes one register whatever its width, and registers that a function does not read do no harm
-    // (System V AMD64 ABI §3.2.3, AAPCS64 §6.8). A result of type int is in the lower half. That open and fcntl take a variable number of
-    // arguments makes a difference on both systems for floating-point numbers alone.
+    // Each shape of call costs tens of milliseconds of start-up, each further call of the same shape nothing. So there
+    // is one shape: an integer or pointer takes one register whatever its width, and registers that a function does not
+    // read do no harm (System V AMD64 ABI §3.2.3, AAPCS64 §6.8). A result of type int is in the lower half. That open
+    // and fcntl take a variable number of arguments makes a difference on both systems for floating-point numbers
+    // alone.
     private static final FunctionDescriptor SIX_WORDS = FunctionDescriptor.of(LONG, LONG, LONG, LONG, LONG, LONG, LONG);
 
     private static final MethodHandle OPEN = function("open");
@@ -84,7 +88,8 @@ final class NativeFiles {
         return LINKER.downcallHandle(LINKER.defaultLookup().findOrThrow(name), SIX_WORDS, CAPTURE);
     }
 
-    private static long call(MethodHandle function, MemorySegment state, long first, long second, long third, long fourth)
+    private static long call(
+            MethodHandle function, MemorySegment state, long first, long second, long third, long fourth)
             throws Throwable {
         return (long) function.invokeExact(state, first, second, third, fourth, 0L, 0L);
     }
@@ -169,9 +174,8 @@ final class NativeFiles {
     static MemorySegment map(int descriptor, long length, Arena arena, Path path) throws IOException {
         try (Arena scratch = Arena.ofConfined()) {
             MemorySegment state = scratch.allocate(STATE);
-            long address =
-                    (long) MMAP.invokeExact(state, 0L, length, (long) PROT_READ,
-                    (long) (MAP_SHARED | MAP_NORESERVE), (long) descriptor, 0L);
+            long address = (long) MMAP.invokeExact(
+                    state, 0L, length, (long) PROT_READ, (long) (MAP_SHARED | MAP_NORESERVE), (long) descriptor, 0L);
             if (address == MAP_FAILED) throw failure("map " + length + " bytes", path, errno(state));
             return MemorySegment.ofAddress(address)
                     .reinterpret(length, arena, mapping -> unmap(mapping.address(), length))
@@ -181,7 +185,10 @@ final class NativeFiles {
         }
     }
 
-    /** Tells the system not to read ahead in a mapping. It is advice: a system that does not take it serves as well, only slower. */
+    /**
+     * Tells the system not to read ahead in a mapping. It is advice: a system that does not take it serves as well,
+     * only slower.
+     */
     static void scattered(MemorySegment mapping) {
         try (Arena scratch = Arena.ofConfined()) {
             call(MADVISE, scratch.allocate(STATE), mapping.address(), mapping.byteSize(), MADV_RANDOM, 0);
@@ -208,6 +215,7 @@ final class NativeFiles {
         private static final int MSG_NOSIGNAL = 0x4000;
         /** {@code struct sockaddr_un}: short family, then the path. */
         private static final int ADDRESS_BYTES = 110;
+
         private static final int PATH_OFFSET = 2;
 
         private static final MethodHandle SOCKET = function("socket");
@@ -223,13 +231,16 @@ final class NativeFiles {
         boolean isAbstract = address.startsWith("@");
         if (isAbstract) name[0] = 0;
         int end = Sockets.PATH_OFFSET + name.length + (isAbstract ? 0 : 1);
-        if (end > Sockets.ADDRESS_BYTES) throw new IOException("dial unixgram " + address + ": connect: invalid argument");
+        if (end > Sockets.ADDRESS_BYTES) {
+            throw new IOException("dial unixgram " + address + ": connect: invalid argument");
+        }
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = arena.allocate(STATE);
             MemorySegment to = arena.allocate(Sockets.ADDRESS_BYTES, 2);
             to.set(ValueLayout.JAVA_SHORT, 0, (short) Sockets.AF_UNIX);
             MemorySegment.copy(name, 0, to, ValueLayout.JAVA_BYTE, Sockets.PATH_OFFSET, name.length);
-            int socket = (int) call(Sockets.SOCKET, state, Sockets.AF_UNIX, Sockets.SOCK_DGRAM | Sockets.SOCK_CLOEXEC, 0, 0);
+            int socket =
+                    (int) call(Sockets.SOCKET, state, Sockets.AF_UNIX, Sockets.SOCK_DGRAM | Sockets.SOCK_CLOEXEC, 0, 0);
             if (socket < 0) throw new IOException("dial unixgram " + address + ": socket: " + text(errno(state)));
             try {
                 if ((int) call(Sockets.CONNECT, state, socket, to.address(), end, 0) != 0) {
@@ -280,7 +291,10 @@ final class NativeFiles {
         atExit("_exit", status);
     }
 
-    /** The C library calls the function with that argument, on the thread that ends the process; Java runs no more by then. */
+    /**
+     * The C library calls the function with that argument, on the thread that ends the process; Java runs no more by
+     * then.
+     */
     private static void atExit(String function, int argument) {
         call(Signals.AT_EXIT, LINKER.defaultLookup().findOrThrow(function).address(), argument);
     }

@@ -3,7 +3,9 @@ package io.binnacle.io;
 /** How a {@link SystemDisk} gives access to pages; docs/adr/0006-pages.md says why there are two ways. */
 public sealed interface PageAccess {
 
-    /** Maps the file with as much address space ahead of its end as is given, in bytes; it is remapped when outgrown. */
+    /**
+     * Maps the file with as much address space ahead of its end as is given, in bytes; it is remapped when outgrown.
+     */
     record Mapped(long reserveBytes) implements PageAccess {
         /** Checks the size. */
         public Mapped {

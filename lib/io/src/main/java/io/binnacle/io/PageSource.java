@@ -27,8 +27,8 @@ public interface PageSource extends AutoCloseable {
     void committedLength(long length) throws IOException;
 
     /**
-     * Says that reads go here and there from now on: what lies around a page that is not in memory is not worth reading with it. Until
-     * then the system may read ahead, which whoever begins by reading the whole file is glad of.
+     * Says that reads go here and there from now on: what lies around a page that is not in memory is not worth reading
+     * with it. Until then the system may read ahead, which whoever begins by reading the whole file is glad of.
      */
     default void scattered() {}
 

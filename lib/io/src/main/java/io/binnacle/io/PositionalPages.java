@@ -28,11 +28,11 @@ final class PositionalPages implements PageSource {
     private final Consumer<PositionalPages> onClose;
     /** Counts changes; raised before the blocks are dropped. */
     private final AtomicLong changes = new AtomicLong();
+
     private volatile long committed;
     private volatile boolean closed;
 
-    PositionalPages(DiskFile file, PageAccess.Positional limits, Consumer<PositionalPages> onClose)
-            throws IOException {
+    PositionalPages(DiskFile file, PageAccess.Positional limits, Consumer<PositionalPages> onClose) throws IOException {
         this.file = file;
         this.blockBytes = limits.blockBytes();
         this.onClose = onClose;
@@ -62,9 +62,13 @@ final class PositionalPages implements PageSource {
         return cached.asSlice(within, length);
     }
 
-    /** Reads up to {@code length} bytes, of which {@code needed} must be there: the last block may be cut by the end. */
+    /**
+     * Reads up to {@code length} bytes, of which {@code needed} must be there: the last block may be cut by the end.
+     */
     private MemorySegment load(long offset, long length, long needed) throws IOException {
-        if (length > Integer.MAX_VALUE - 8) throw new IOException("read " + file.path() + ": " + length + " bytes at once");
+        if (length > Integer.MAX_VALUE - 8) {
+            throw new IOException("read " + file.path() + ": " + length + " bytes at once");
+        }
         byte[] bytes = new byte[(int) length];
         int read = file.read(offset, ByteBuffer.wrap(bytes));
         if (read < needed) {

@@ -31,8 +31,8 @@ public interface ReadAhead {
     }
 
     /**
-     * Reads all items and gives them to {@code into}, in order, on the calling thread. When it returns or throws, nothing of it runs any
-     * more. What either of the two throws is thrown here.
+     * Reads all items and gives them to {@code into}, in order, on the calling thread. When it returns or throws,
+     * nothing of it runs any more. What either of the two throws is thrown here.
      */
     <T> void run(Reading<T> reading, Consumer<T> into);
 }

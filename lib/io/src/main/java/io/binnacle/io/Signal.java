@@ -36,8 +36,8 @@ public enum Signal {
     }
 
     /**
-     * Has the process end on SIGINT and SIGTERM even if whoever started it had them ignored, as a script does with SIGINT for what it starts
-     * in the background: the JVM leaves such a signal alone, programs written in Go do not.
+     * Has the process end on SIGINT and SIGTERM even if whoever started it had them ignored, as a script does with
+     * SIGINT for what it starts in the background: the JVM leaves such a signal alone, programs written in Go do not.
      */
     public static void heedIgnored() {
         long ignored = ignored();
@@ -53,7 +53,10 @@ public enum Signal {
         String prefix = "SigIgn:";
         try (Stream<String> lines = Files.lines(Path.of("/proc/self/status"))) {
             return lines.filter(line -> line.startsWith(prefix))
-                    .mapToLong(line -> Long.parseUnsignedLong(line.substring(prefix.length()).strip(), 16)).findFirst().orElse(0);
+                    .mapToLong(line -> Long.parseUnsignedLong(
+                            line.substring(prefix.length()).strip(), 16))
+                    .findFirst()
+                    .orElse(0);
         } catch (IOException _) {
             return 0; // no Linux: signals stay as they are
         }
@@ -69,13 +72,17 @@ public enum Signal {
                 Runtime.getRuntime().exit(128 + number);
                 return null;
             });
-            signal.getMethod("handle", signal, handler).invoke(null, signal.getConstructor(String.class).newInstance(name.substring(3)), end);
+            signal.getMethod("handle", signal, handler)
+                    .invoke(null, signal.getConstructor(String.class).newInstance(name.substring(3)), end);
         } catch (ReflectiveOperationException without) {
             throw new IllegalStateException("a JVM without signals", without);
         }
     }
 
-    /** The signal that the JVM is ending for; for shutdown hooks, which the JVM runs from a thread that is named after the signal. */
+    /**
+     * The signal that the JVM is ending for; for shutdown hooks, which the JVM runs from a thread that is named after
+     * the signal.
+     */
     public static Optional<Signal> received() {
         for (Thread thread : Thread.getAllStackTraces().keySet()) {
             for (Signal signal : values()) {
@@ -86,11 +93,15 @@ public enum Signal {
     }
 
     /**
-     * Has the process, which is ending, end by this signal, as its parent expects of a program that was asked to end, and not with the JVM's exit
-     * code for it. The system does not let the first process of a container do so; that one ends with 0.
+     * Has the process, which is ending, end by this signal, as its parent expects of a program that was asked to end,
+     * and not with the JVM's exit code for it. The system does not let the first process of a container do so; that one
+     * ends with 0.
      */
     public void endProcess() {
-        if (ProcessHandle.current().pid() == 1) NativeFiles.endWith(0);
-        else NativeFiles.endBySignal(number);
+        if (ProcessHandle.current().pid() == 1) {
+            NativeFiles.endWith(0);
+        } else {
+            NativeFiles.endBySignal(number);
+        }
     }
 }

@@ -33,9 +33,15 @@ public final class SystemDisk implements Disk {
     private static final Set<PosixFilePermission> DIRECTORY_MODE = PosixFilePermissions.fromString("rwx------");
     /** Permissions by bit, from the highest (owner reads, 0400) to the lowest (others execute, 0001). */
     private static final List<PosixFilePermission> BY_BIT = List.of(
-            PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE, PosixFilePermission.OWNER_EXECUTE,
-            PosixFilePermission.GROUP_READ, PosixFilePermission.GROUP_WRITE, PosixFilePermission.GROUP_EXECUTE,
-            PosixFilePermission.OTHERS_READ, PosixFilePermission.OTHERS_WRITE, PosixFilePermission.OTHERS_EXECUTE);
+            PosixFilePermission.OWNER_READ,
+            PosixFilePermission.OWNER_WRITE,
+            PosixFilePermission.OWNER_EXECUTE,
+            PosixFilePermission.GROUP_READ,
+            PosixFilePermission.GROUP_WRITE,
+            PosixFilePermission.GROUP_EXECUTE,
+            PosixFilePermission.OTHERS_READ,
+            PosixFilePermission.OTHERS_WRITE,
+            PosixFilePermission.OTHERS_EXECUTE);
 
     private final PageAccess pageAccess;
     private final boolean syncs;
@@ -114,8 +120,7 @@ public final class SystemDisk implements Disk {
     }
 
     private static int compareBytes(String left, String right) {
-        return Arrays.compareUnsigned(
-                left.getBytes(StandardCharsets.UTF_8), right.getBytes(StandardCharsets.UTF_8));
+        return Arrays.compareUnsigned(left.getBytes(StandardCharsets.UTF_8), right.getBytes(StandardCharsets.UTF_8));
     }
 
     @Override
@@ -180,9 +185,11 @@ public final class SystemDisk implements Disk {
     /** The same failure with path and operation in its message, its kind kept where callers tell kinds apart. */
     static IOException named(String operation, Path path, IOException failed) {
         IOException named = switch (failed) {
-            case NoSuchFileException _ -> new NoSuchFileException(path.toString(), null, operation + ": No such file or directory");
+            case NoSuchFileException _ ->
+                new NoSuchFileException(path.toString(), null, operation + ": No such file or directory");
             case NotDirectoryException _ -> new NotDirectoryException(operation + " " + path + ": Not a directory");
-            case FileAlreadyExistsException _ -> new FileAlreadyExistsException(path.toString(), null, operation + ": File exists");
+            case FileAlreadyExistsException _ ->
+                new FileAlreadyExistsException(path.toString(), null, operation + ": File exists");
             default -> new IOException(operation + " " + path + ": " + FileFault.reason(failed));
         };
         named.initCause(failed);

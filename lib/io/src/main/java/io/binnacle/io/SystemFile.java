@@ -26,6 +26,7 @@ final class SystemFile implements DiskFile {
     private final boolean syncs;
     /** Page caches over this file, told of every change. */
     private final List<PositionalPages> caches = new CopyOnWriteArrayList<>();
+
     private boolean closed;
 
     private SystemFile(Path path, int descriptor, FileChannel channel, PageAccess pageAccess, boolean syncs) {

@@ -5,7 +5,9 @@ import java.util.concurrent.BlockingQueue;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Reads on a thread of its own, ahead by a bounded number of items. Safe for all threads; each call has its own thread. */
+/**
+ * Reads on a thread of its own, ahead by a bounded number of items. Safe for all threads; each call has its own thread.
+ */
 public final class ThreadReadAhead implements ReadAhead {
 
     private final String name;

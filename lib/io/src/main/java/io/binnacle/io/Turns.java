@@ -23,8 +23,8 @@ public final class Turns {
     /**
      * Begins some work as soon as it has its turn.
      *
-     * @param begin called once, on this thread or on one that ends a turn; must not block. It is given what ends its own turn, to be
-     *     called once, by any thread
+     * @param begin called once, on this thread or on one that ends a turn; must not block. It is given what ends its
+     *     own turn, to be called once, by any thread
      * @return false if too many wait; then nothing will be called
      */
     public boolean take(Consumer<Runnable> begin) {

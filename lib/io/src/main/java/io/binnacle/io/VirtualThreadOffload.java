@@ -7,7 +7,10 @@ public final class VirtualThreadOffload implements Offload {
 
     private final Thread.Builder.OfVirtual threads;
 
-    /** An off-load whose threads are called {@code name}-0 and so on; {@code fatal} is told, on such a thread, what work has thrown. */
+    /**
+     * An off-load whose threads are called {@code name}-0 and so on; {@code fatal} is told, on such a thread, what work
+     * has thrown.
+     */
     public VirtualThreadOffload(String name, Consumer<Throwable> fatal) {
         threads = Thread.ofVirtual().name(name + "-", 0).uncaughtExceptionHandler((_, thrown) -> fatal.accept(thrown));
     }

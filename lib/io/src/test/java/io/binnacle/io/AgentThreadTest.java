@@ -17,19 +17,23 @@ class AgentThreadTest {
     @Test
     void noWakeUpIsLostHoweverItFallsBetweenTurns() throws Exception {
         ConcurrentLinkedQueue<CountDownLatch> queue = new ConcurrentLinkedQueue<>();
-        Agent agent = agent(() -> {
-            CountDownLatch next = queue.poll();
-            if (next == null) return 0;
-            next.countDown();
-            return 1;
-        }, Long.MAX_VALUE);
+        Agent agent = agent(
+                () -> {
+                    CountDownLatch next = queue.poll();
+                    if (next == null) return 0;
+                    next.countDown();
+                    return 1;
+                },
+                Long.MAX_VALUE);
         AtomicReference<Throwable> fatal = new AtomicReference<>();
         try (AgentThread thread = new AgentThread(agent, clock, (_, why) -> fatal.set(why), 20).start()) {
             for (int round = 0; round < 20_000; round++) {
                 CountDownLatch done = new CountDownLatch(1);
                 queue.add(done);
                 thread.wake();
-                assertThat(done.await(30, TimeUnit.SECONDS)).as("round %d", round).isTrue();
+                assertThat(done.await(30, TimeUnit.SECONDS))
+                        .as("round %d", round)
+                        .isTrue();
             }
         }
         assertThat(fatal.get()).isNull();
@@ -95,15 +99,23 @@ class AgentThreadTest {
     void anAgentThatDoesNotEndItsTurnKeepsNoOtherFromEnding() throws Exception {
         CountDownLatch inTurn = new CountDownLatch(1);
         CountDownLatch goOn = new CountDownLatch(1);
-        AgentThread hangs = new AgentThread(agent(() -> {
-            inTurn.countDown();
-            goOn.await();
-            return 0;
-        }, Long.MAX_VALUE), clock, (_, _) -> {}, 0).start();
+        AgentThread hangs = new AgentThread(
+                        agent(
+                                () -> {
+                                    inTurn.countDown();
+                                    goOn.await();
+                                    return 0;
+                                },
+                                Long.MAX_VALUE),
+                        clock,
+                        (_, _) -> {},
+                        0)
+                .start();
         AgentThread other = new AgentThread(agent(() -> 0, Long.MAX_VALUE), clock, (_, _) -> {}, 0).start();
         inTurn.await();
 
-        assertThat(AgentThread.end(List.of(hangs, other), TimeUnit.SECONDS.toNanos(1))).containsExactly("agent");
+        assertThat(AgentThread.end(List.of(hangs, other), TimeUnit.SECONDS.toNanos(1)))
+                .containsExactly("agent");
 
         assertThat(hangs.isAlive()).isTrue();
         assertThat(other.isAlive()).isFalse();

@@ -23,13 +23,15 @@ class LocalDatagramTest {
         Path socket = directory.resolve("notify");
         Path got = directory.resolve("got");
         Process listener = new ProcessBuilder("/usr/bin/python3", "-c", """
-                import socket, sys
-                s = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)
-                s.settimeout(20)
-                s.bind(sys.argv[1])
-                print("bound", flush=True)
-                open(sys.argv[2], "wb").write(s.recv(100))
-                """, socket.toString(), got.toString()).redirectErrorStream(true).start();
+            import socket, sys
+            s = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)
+            s.settimeout(20)
+            s.bind(sys.argv[1])
+            print("bound", flush=True)
+            open(sys.argv[2], "wb").write(s.recv(100))
+            """, socket.toString(), got.toString())
+                .redirectErrorStream(true)
+                .start();
         try (var lines = listener.inputReader()) {
             assertThat(lines.readLine()).isEqualTo("bound");
             LocalDatagram.send(socket.toString(), READY);
@@ -47,6 +49,7 @@ class LocalDatagramTest {
 
         assertThatThrownBy(() -> LocalDatagram.send(absent, READY))
                 .hasMessage("dial unixgram " + absent + ": connect: no such file or directory");
-        assertThatThrownBy(() -> LocalDatagram.send("/" + "x".repeat(200), READY)).hasMessageEndingWith(": connect: invalid argument");
+        assertThatThrownBy(() -> LocalDatagram.send("/" + "x".repeat(200), READY))
+                .hasMessageEndingWith(": connect: invalid argument");
     }
 }

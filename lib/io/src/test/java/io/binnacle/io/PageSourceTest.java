@@ -57,7 +57,8 @@ class PageSourceTest {
                     int length = random.nextInt(Math.min(20_000, model.length - from) + 1);
                     byte[] got = pages.read(from, length).toArray(ValueLayout.JAVA_BYTE);
                     assertThat(Arrays.equals(got, Arrays.copyOfRange(model, from, from + length)))
-                            .as("seed %d round %d: %d+%d", seed, round, from, length).isTrue();
+                            .as("seed %d round %d: %d+%d", seed, round, from, length)
+                            .isTrue();
                 }
             }
         }
@@ -74,7 +75,9 @@ class PageSourceTest {
             pages.committedLength(8192);
             assertThat(pages.read(4096, 4096).byteSize()).isEqualTo(4096);
 
-            assertThatThrownBy(() -> pages.read(4097, 4096)).isInstanceOf(IOException.class).hasMessageContaining(path.toString());
+            assertThatThrownBy(() -> pages.read(4097, 4096))
+                    .isInstanceOf(IOException.class)
+                    .hasMessageContaining(path.toString());
             assertThatThrownBy(() -> pages.read(-1, 1)).isInstanceOf(IOException.class);
             assertThatThrownBy(() -> pages.read(0, Long.MAX_VALUE)).isInstanceOf(IOException.class);
             assertThatThrownBy(() -> pages.committedLength(8193)).isInstanceOf(IOException.class);

@@ -12,16 +12,16 @@ class SignalTest {
 
     /** Java cannot tell an end by a signal from an exit code. */
     private static final String PARENT = """
-            import os, signal, subprocess, sys
-            for each in (signal.SIGHUP, signal.SIGINT, signal.SIGTERM): signal.signal(each, signal.SIG_DFL) # whatever nohup and others ignore
-            if sys.argv[2] == "ignored": signal.signal(getattr(signal, sys.argv[1]), signal.SIG_IGN)
-            run = subprocess.Popen(sys.argv[3:], stdout=subprocess.PIPE, text=True)
-            print(run.stdout.readline().strip())
-            for stray in (signal.SIGUSR1, signal.SIGALRM, signal.SIGPROF, signal.SIGIO): run.send_signal(stray)
-            run.send_signal(getattr(signal, sys.argv[1]))
-            print(run.stdout.read().strip())
-            print(run.wait(30))
-            """;
+        import os, signal, subprocess, sys
+        for each in (signal.SIGHUP, signal.SIGINT, signal.SIGTERM): signal.signal(each, signal.SIG_DFL) # whatever nohup and others ignore
+        if sys.argv[2] == "ignored": signal.signal(getattr(signal, sys.argv[1]), signal.SIG_IGN)
+        run = subprocess.Popen(sys.argv[3:], stdout=subprocess.PIPE, text=True)
+        print(run.stdout.readline().strip())
+        for stray in (signal.SIGUSR1, signal.SIGALRM, signal.SIGPROF, signal.SIGIO): run.send_signal(stray)
+        run.send_signal(getattr(signal, sys.argv[1]))
+        print(run.stdout.read().strip())
+        print(run.wait(30))
+        """;
 
     /** Says that it runs, and what ends it. */
     static final class Child {
@@ -44,13 +44,27 @@ class SignalTest {
     @Test
     void aProcessThatASignalEndsEndsByThatSignalAfterItsHooksAndByNoStrayOne() throws Exception {
         assumeTrue(new File("/usr/bin/python3").canExecute(), "no python3 to see how a process ended");
-        for (List<String> each : List.of(List.of("SIGTERM", "heeded", "TERMINATED", "-15"), List.of("SIGINT", "heeded", "INTERRUPT", "-2"),
-                List.of("SIGHUP", "heeded", "HANGUP", "-1"), List.of("SIGINT", "ignored", "INTERRUPT", "-2"))) {
-            Process parent = new ProcessBuilder("/usr/bin/python3", "-c", PARENT, each.getFirst(), each.get(1), ProcessHandle.current().info().command().orElseThrow(),
-                    "--enable-native-access=ALL-UNNAMED", "-cp", System.getProperty("java.class.path"), Child.class.getName())
-                    .redirectErrorStream(true).start();
+        for (List<String> each : List.of(
+                List.of("SIGTERM", "heeded", "TERMINATED", "-15"),
+                List.of("SIGINT", "heeded", "INTERRUPT", "-2"),
+                List.of("SIGHUP", "heeded", "HANGUP", "-1"),
+                List.of("SIGINT", "ignored", "INTERRUPT", "-2"))) {
+            Process parent = new ProcessBuilder(
+                            "/usr/bin/python3",
+                            "-c",
+                            PARENT,
+                            each.getFirst(),
+                            each.get(1),
+                            ProcessHandle.current().info().command().orElseThrow(),
+                            "--enable-native-access=ALL-UNNAMED",
+                            "-cp",
+                            System.getProperty("java.class.path"),
+                            Child.class.getName())
+                    .redirectErrorStream(true)
+                    .start();
 
-            assertThat(parent.inputReader().readAllAsString()).isEqualTo("runs\nclosed for " + each.get(2) + "\n" + each.getLast() + "\n");
+            assertThat(parent.inputReader().readAllAsString())
+                    .isEqualTo("runs\nclosed for " + each.get(2) + "\n" + each.getLast() + "\n");
         }
     }
 }

@@ -43,7 +43,8 @@ class SystemDiskTest {
         disk.createDirectories(nested);
         disk.open(nested.resolve("f"), Disk.Open.CREATE_OR_OPEN).close();
 
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(nested))).isEqualTo("rwx------");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(nested)))
+                .isEqualTo("rwx------");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(nested.resolve("f"))))
                 .isEqualTo("rw-------");
         disk.chmod(nested.resolve("f"), 0644);
@@ -60,12 +61,18 @@ class SystemDiskTest {
         Path path = directory.resolve("f");
 
         assertThatThrownBy(() -> disk.open(path, Disk.Open.READ))
-                .isInstanceOf(NoSuchFileException.class).hasMessageContaining(path.toString()).hasMessageContaining("open");
-        assertThatThrownBy(() -> disk.delete(path)).isInstanceOf(NoSuchFileException.class).hasMessageContaining("delete");
+                .isInstanceOf(NoSuchFileException.class)
+                .hasMessageContaining(path.toString())
+                .hasMessageContaining("open");
+        assertThatThrownBy(() -> disk.delete(path))
+                .isInstanceOf(NoSuchFileException.class)
+                .hasMessageContaining("delete");
         disk.open(path, Disk.Open.CREATE_NEW).close();
         assertThatThrownBy(() -> disk.open(path, Disk.Open.CREATE_NEW)).isInstanceOf(FileAlreadyExistsException.class);
         assertThatThrownBy(() -> disk.open(path.resolve("x"), Disk.Open.WRITE))
-                .isInstanceOf(IOException.class).hasMessageContaining("Not a directory").hasMessageContaining(path.toString());
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("Not a directory")
+                .hasMessageContaining(path.toString());
         try (DiskFile readOnly = disk.open(path, Disk.Open.READ)) {
             assertThatThrownBy(() -> readOnly.write(0, ByteBuffer.allocate(1))).isInstanceOf(RuntimeException.class);
         }

@@ -28,13 +28,18 @@ class ThreadReadAheadTest {
 
     @Test
     void whateverEndsTheReadingReachesWhoeverWaitsForIt() {
-        for (Throwable fault : List.of(new InternalError("a fault occurred in an unsafe memory access operation"), new IllegalStateException("bad page"))) {
+        for (Throwable fault : List.of(
+                new InternalError("a fault occurred in an unsafe memory access operation"),
+                new IllegalStateException("bad page"))) {
             taken.clear();
-            assertThatThrownBy(() -> ahead.<Integer>run(sink -> {
-                sink.take(1);
-                if (fault instanceof Error error) throw error;
-                throw (RuntimeException) fault;
-            }, taken::add)).isSameAs(fault);
+            assertThatThrownBy(() -> ahead.<Integer>run(
+                            sink -> {
+                                sink.take(1);
+                                if (fault instanceof Error error) throw error;
+                                throw (RuntimeException) fault;
+                            },
+                            taken::add))
+                    .isSameAs(fault);
             assertThat(taken).containsExactly(1);
         }
     }
@@ -42,7 +47,8 @@ class ThreadReadAheadTest {
     @Test
     void aTakerThatFailsEndsTheReading() {
         assertThatThrownBy(() -> ahead.run(ThreadReadAheadTest::numbers, item -> {
-            throw new IllegalStateException("no more");
-        })).hasMessage("no more");
+                    throw new IllegalStateException("no more");
+                }))
+                .hasMessage("no more");
     }
 }

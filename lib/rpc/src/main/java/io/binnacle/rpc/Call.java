@@ -5,10 +5,11 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 
 /**
- * One gRPC call, seen by the service. Every method is called on {@link #loop()}, except the constant facts {@link
- * #loop}, {@link #path}, {@link #headers}, {@link #deadlineNanos}, {@link #remoteAddress}, {@link #localAddress}, {@link #secure} and {@link
- * #peerCertificates}, which any thread may ask. Once the call has ended, sending is without effect (a body handed over
- * is closed): the client may leave at any moment, so that is no error.
+ * One gRPC call, seen by the service. Every method is called on {@link #loop()}, except the constant facts
+ * {@link #loop}, {@link #path}, {@link #headers}, {@link #deadlineNanos}, {@link #remoteAddress},
+ * {@link #localAddress}, {@link #secure} and {@link #peerCertificates}, which any thread may ask. Once the call has
+ * ended, sending is without effect (a body handed over is closed): the client may leave at any moment, so that is no
+ * error.
  */
 public interface Call {
 
@@ -21,13 +22,18 @@ public interface Call {
     /** When the client stops waiting, on {@link Loop#nanoTime}; {@link Long#MAX_VALUE} for never. */
     long deadlineNanos();
 
-    /** The loop that owns this call. What a task throws that was given to it through this view ends the call with code INTERNAL. */
+    /**
+     * The loop that owns this call. What a task throws that was given to it through this view ends the call with code
+     * INTERNAL.
+     */
     Loop loop();
 
     /** Address and port of the client, such as {@code 127.0.0.1:40312}. */
     String remoteAddress();
 
-    /** The address and port of ours that the client has reached, in the same form; empty where there is no connection. */
+    /**
+     * The address and port of ours that the client has reached, in the same form; empty where there is no connection.
+     */
     default String localAddress() {
         return "";
     }

@@ -63,7 +63,8 @@ public final class CertificateMaker {
      * @param authority whether it is an authority; one without extended usages may sign others
      * @param usages dotted identifiers of extended key usages, such as {@link #SERVER}
      */
-    public record Subject(String organization, String commonName, List<String> hosts, boolean authority, List<String> usages) {
+    public record Subject(
+            String organization, String commonName, List<String> hosts, boolean authority, List<String> usages) {
 
         /** The extended usage of a server's certificate. */
         public static final String SERVER = "1.3.6.1.5.5.7.3.1";
@@ -79,7 +80,9 @@ public final class CertificateMaker {
 
     /** The digest that fits the length of a signing key, as others expect it, and ASN.1's name of ECDSA with it. */
     private enum Signing {
-        SHA256("1.2.840.10045.4.3.2"), SHA384("1.2.840.10045.4.3.3"), SHA512("1.2.840.10045.4.3.4");
+        SHA256("1.2.840.10045.4.3.2"),
+        SHA384("1.2.840.10045.4.3.3"),
+        SHA512("1.2.840.10045.4.3.4");
 
         private final String oid;
 
@@ -103,7 +106,8 @@ public final class CertificateMaker {
      * @param curve the curve's name, such as {@code secp521r1}
      * @param issuer who signs; null for the certificate itself
      */
-    public static Made make(Subject subject, String curve, Instant from, Instant to, @Nullable Made issuer, SecureRandom random)
+    public static Made make(
+            Subject subject, String curve, Instant from, Instant to, @Nullable Made issuer, SecureRandom random)
             throws GeneralSecurityException {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
         generator.initialize(new ECGenParameterSpec(curve), random);
@@ -111,11 +115,14 @@ public final class CertificateMaker {
         PrivateKey signer = issuer == null ? pair.getPrivate() : issuer.key;
         Signing signing = Signing.by(signer);
         byte[] name = name(subject);
-        byte[] body = Der.of(Der.SEQUENCE,
+        byte[] body = Der.of(
+                Der.SEQUENCE,
                 Der.of(0xa0, Der.integer(BigInteger.TWO)), // version 3
                 Der.integer(new BigInteger(128, random)),
                 signing.algorithm(),
-                issuer == null ? name : issuer.certificate.getSubjectX500Principal().getEncoded(),
+                issuer == null
+                        ? name
+                        : issuer.certificate.getSubjectX500Principal().getEncoded(),
                 Der.of(Der.SEQUENCE, time(from), time(to)),
                 name,
                 pair.getPublic().getEncoded(),
@@ -124,8 +131,8 @@ public final class CertificateMaker {
         signature.initSign(signer, random);
         signature.update(body);
         byte[] whole = Der.of(Der.SEQUENCE, body, signing.algorithm(), Der.bits(signature.sign()));
-        X509Certificate certificate = (X509Certificate) CertificateFactory.getInstance("X.509")
-                .generateCertificate(new ByteArrayInputStream(whole));
+        X509Certificate certificate = (X509Certificate)
+                CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(whole));
         return new Made(certificate, pair.getPrivate());
     }
 
@@ -149,7 +156,8 @@ public final class CertificateMaker {
 
     private static byte[] extensions(Subject subject) throws GeneralSecurityException {
         List<byte[]> all = new ArrayList<>();
-        // digitalSignature, keyEncipherment and, for an authority, cRLSign; keyCertSign if it signs others instead of serving itself
+        // digitalSignature, keyEncipherment and, for an authority, cRLSign; keyCertSign if it signs others instead of
+        // serving itself
         byte usage = (byte) (!subject.authority ? 0xa0 : subject.usages.isEmpty() ? 0xa6 : 0xa2);
         all.add(extension("2.5.29.15", true, Der.of(Der.BIT_STRING, new byte[] {1, usage})));
         if (!subject.usages.isEmpty()) {
@@ -182,7 +190,8 @@ public final class CertificateMaker {
     }
 
     private static String pem(String label, byte[] der) {
-        String body = Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII)).encodeToString(der);
+        String body = Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII))
+                .encodeToString(der);
         return "-----BEGIN " + label + "-----\n" + body + "\n-----END " + label + "-----\n";
     }
 }

@@ -5,8 +5,8 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 
 /**
- * A call that stands for another one: whatever is not overridden is asked of that. {@link #finish(Status)} and {@link #reply} are made of the
- * other methods of this call, so that an overridden one hears of them.
+ * A call that stands for another one: whatever is not overridden is asked of that. {@link #finish(Status)} and
+ * {@link #reply} are made of the other methods of this call, so that an overridden one hears of them.
  */
 public interface ForwardingCall extends Call {
 

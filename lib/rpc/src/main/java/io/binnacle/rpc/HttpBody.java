@@ -10,8 +10,8 @@ public interface HttpBody {
     void chunk(Bytes bytes);
 
     /**
-     * The next bytes, never empty, in the memory that they were received in: for who hands on a lot. All others get a copy by
-     * {@link #chunk(Bytes)}.
+     * The next bytes, never empty, in the memory that they were received in: for who hands on a lot. All others get a
+     * copy by {@link #chunk(Bytes)}.
      *
      * @param release gives the memory back; once, on any thread
      */

@@ -6,7 +6,10 @@ import java.nio.ByteBuffer;
 /** A request that is under way. On its loop; after the end all of it is without effect. */
 public interface HttpClientCall {
 
-    /** The next bytes of the body. They may be written before the connection stands, within the bound of {@link #writable}. */
+    /**
+     * The next bytes of the body. They may be written before the connection stands, within the bound of
+     * {@link #writable}.
+     */
     void write(Bytes bytes);
 
     /**

@@ -73,7 +73,10 @@ public interface HttpExchange {
     /** Stops reading the body from the socket until called with false. */
     void pauseBody(boolean paused);
 
-    /** Fields that the answer will have besides those it is given; without effect once it has started, and on {@link #upgrade}. */
+    /**
+     * Fields that the answer will have besides those it is given; without effect once it has started, and on
+     * {@link #upgrade}.
+     */
     void addToAnswer(Metadata fields);
 
     /** A whole answer; sets Content-Length. To a HEAD request the body is left out. */

@@ -10,7 +10,9 @@ public interface HttpHandler {
      */
     void handle(HttpExchange exchange);
 
-    /** Whether requests to this path come here even if they call themselves gRPC's, on a connection that carries both. */
+    /**
+     * Whether requests to this path come here even if they call themselves gRPC's, on a connection that carries both.
+     */
     default boolean claims(String path) {
         return false;
     }

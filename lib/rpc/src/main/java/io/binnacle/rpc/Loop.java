@@ -27,8 +27,8 @@ public interface Loop {
     int count();
 
     /**
-     * The same work, for another thread: what it throws there is thrown here instead, as by a task of this loop. So work
-     * that is done for a request on some other thread ends no more than that request.
+     * The same work, for another thread: what it throws there is thrown here instead, as by a task of this loop. So
+     * work that is done for a request on some other thread ends no more than that request.
      */
     default Runnable elsewhere(Runnable work) {
         return () -> {

@@ -18,8 +18,16 @@ import org.jspecify.annotations.Nullable;
  * @param suites names of the cipher suites for TLS 1.2; empty for the usual ones
  * @param versions {@code TLSv1.2}, {@code TLSv1.3} or both
  */
-public record TlsDialSettings(@Nullable Path certificate, @Nullable Path key, List<X509Certificate> authorities, boolean unchecked,
-        String serverName, List<String> serverHosts, List<String> serverNames, List<String> suites, List<String> versions) {
+public record TlsDialSettings(
+        @Nullable Path certificate,
+        @Nullable Path key,
+        List<X509Certificate> authorities,
+        boolean unchecked,
+        String serverName,
+        List<String> serverHosts,
+        List<String> serverNames,
+        List<String> suites,
+        List<String> versions) {
 
     /** Copies the lists. */
     public TlsDialSettings {

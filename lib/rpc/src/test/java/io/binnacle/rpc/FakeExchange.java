@@ -19,9 +19,11 @@ public final class FakeExchange implements HttpExchange {
     private boolean left;
     /** What the client shows over TLS; without one the connection is not encrypted. */
     public List<X509Certificate> certificates = List.of();
+
     public int status;
     /** Takes what the client of an upgraded connection sends; null before. */
     public @Nullable HttpBody upgraded;
+
     public Metadata answered = Metadata.EMPTY;
     public Bytes body = Bytes.EMPTY;
 
@@ -116,8 +118,11 @@ public final class FakeExchange implements HttpExchange {
 
     @Override
     public void readAll(int bytesMax, Consumer<Bytes> whole, Runnable tooLong) {
-        if (sent.length() > bytesMax) tooLong.run();
-        else whole.accept(sent);
+        if (sent.length() > bytesMax) {
+            tooLong.run();
+        } else {
+            whole.accept(sent);
+        }
     }
 
     @Override

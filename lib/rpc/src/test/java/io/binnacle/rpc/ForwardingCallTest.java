@@ -19,15 +19,26 @@ class ForwardingCallTest {
     private final ForwardingCall call = () -> behind;
 
     /** One of each type that calls take or answer. */
-    private final List<Object> values = List.of(7L, 3, true, "text", Bytes.utf8("message"), new Status(Code.ABORTED, "why"), Metadata.EMPTY,
-            List.of("certificate"), stub(Loop.class), stub(CallTrace.class), stub(MessageBody.class));
+    private final List<Object> values = List.of(
+            7L,
+            3,
+            true,
+            "text",
+            Bytes.utf8("message"),
+            new Status(Code.ABORTED, "why"),
+            Metadata.EMPTY,
+            List.of("certificate"),
+            stub(Loop.class),
+            stub(CallTrace.class),
+            stub(MessageBody.class));
 
     private <T> T stub(Class<T> type) {
-        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> {
-            if (method.getName().equals("toString")) return type.getSimpleName();
-            heard.add(method.getName() + (arguments == null ? "[]" : Arrays.toString(arguments)));
-            return value(method.getReturnType());
-        }));
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> {
+                    if (method.getName().equals("toString")) return type.getSimpleName();
+                    heard.add(method.getName() + (arguments == null ? "[]" : Arrays.toString(arguments)));
+                    return value(method.getReturnType());
+                }));
     }
 
     private @Nullable Object value(Class<?> type) {
@@ -40,17 +51,24 @@ class ForwardingCallTest {
     void whatIsNotOverriddenReachesTheCallBehindAndItsAnswerComesBack() throws ReflectiveOperationException {
         for (Method method : Call.class.getMethods()) {
             heard.clear();
-            Object[] arguments = Arrays.stream(method.getParameterTypes()).map(this::value).toArray();
+            Object[] arguments =
+                    Arrays.stream(method.getParameterTypes()).map(this::value).toArray();
 
             Object answer = method.invoke(call, arguments);
 
             String given = Arrays.toString(arguments);
-            assertThat(heard).isEqualTo(switch (method.getName() + arguments.length) { // two are made of others, which a wrapper may override
-                case "reply1" -> List.of("send" + given, "finish[" + Status.OK + ", " + Metadata.EMPTY + "]");
-                case "finish1" -> List.of("finish[" + arguments[0] + ", " + Metadata.EMPTY + "]");
-                default -> List.of(method.getName() + given);
-            });
-            assertThat(String.valueOf(answer)).as(method.getName()).isEqualTo(String.valueOf(value(method.getReturnType())));
+            // two are made of others, which a wrapper may override
+            assertThat(heard)
+                    .isEqualTo(
+                            switch (method.getName() + arguments.length) {
+                                case "reply1" ->
+                                    List.of("send" + given, "finish[" + Status.OK + ", " + Metadata.EMPTY + "]");
+                                case "finish1" -> List.of("finish[" + arguments[0] + ", " + Metadata.EMPTY + "]");
+                                default -> List.of(method.getName() + given);
+                            });
+            assertThat(String.valueOf(answer))
+                    .as(method.getName())
+                    .isEqualTo(String.valueOf(value(method.getReturnType())));
         }
     }
 }

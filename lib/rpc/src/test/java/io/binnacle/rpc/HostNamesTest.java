@@ -15,8 +15,16 @@ class HostNamesTest {
 
     private static String mismatch(String host, String commonName, String... names) throws Exception {
         Instant now = Instant.now();
-        return HostNames.mismatch(CertificateMaker.make(new Subject("", commonName, List.of(names), false, List.of(Subject.SERVER)), "secp256r1",
-                now, now.plus(Duration.ofHours(1)), null, new SecureRandom()).certificate(), host);
+        return HostNames.mismatch(
+                CertificateMaker.make(
+                                new Subject("", commonName, List.of(names), false, List.of(Subject.SERVER)),
+                                "secp256r1",
+                                now,
+                                now.plus(Duration.ofHours(1)),
+                                null,
+                                new SecureRandom())
+                        .certificate(),
+                host);
     }
 
     @Test
@@ -25,9 +33,12 @@ class HostNamesTest {
         assertThat(mismatch("localhost", "LocalHost")).isEqualTo(legacy);
         assertThat(mismatch("127.0.0.1", "127.0.0.1")).isEqualTo(legacy);
         assertThat(mismatch("[::1]", "::1")).isEqualTo(legacy);
-        assertThat(mismatch("127.0.0.1", "localhost")).isEqualTo("x509: cannot validate certificate for 127.0.0.1 because it doesn't contain any IP SANs");
-        assertThat(mismatch("localhost", "x")).isEqualTo("x509: certificate is not valid for any names, but wanted to match localhost");
-        assertThat(mismatch("localhost", "localhost", "other.example")).isEqualTo("x509: certificate is valid for other.example, not localhost");
+        assertThat(mismatch("127.0.0.1", "localhost"))
+                .isEqualTo("x509: cannot validate certificate for 127.0.0.1 because it doesn't contain any IP SANs");
+        assertThat(mismatch("localhost", "x"))
+                .isEqualTo("x509: certificate is not valid for any names, but wanted to match localhost");
+        assertThat(mismatch("localhost", "localhost", "other.example"))
+                .isEqualTo("x509: certificate is valid for other.example, not localhost");
     }
 
     @Test
@@ -43,7 +54,8 @@ class HostNamesTest {
     void aStarStandsForOneLeftmostLabel() throws Exception {
         assertThat(mismatch("m1.etcd.example", "x", "*.etcd.example")).isEmpty();
         for (String host : new String[] {"etcd.example", "a.m1.etcd.example", ".etcd.example"}) {
-            assertThat(mismatch(host, "x", "*.etcd.example")).isEqualTo("x509: certificate is valid for *.etcd.example, not " + host);
+            assertThat(mismatch(host, "x", "*.etcd.example"))
+                    .isEqualTo("x509: certificate is valid for *.etcd.example, not " + host);
         }
         assertThat(mismatch("m1.etcd.example", "x", "m*.etcd.example")).isNotEmpty();
         assertThat(mismatch("localhost", "x", "*")).isNotEmpty();

@@ -24,39 +24,39 @@ import org.junit.jupiter.api.Test;
 class PemFileTest {
 
     private static final String RSA = """
-            -----BEGIN RSA PRIVATE KEY-----
-            MIICXAIBAAKBgQDkMc1QIG7ArKK64etwALZpw+n3mrvS9fhc9JdjZB8Bjx+djlEU
-            Jq2E2hAuj2Bd19ZieqwTqt0vpHHug+KmnZ7Io5qd/CZhEo5Q2e21D0EHVeogAMH4
-            yysi9fVaPCUKzFGbyg42BJFp/6w45e6g5rXgLSQMc22FQNmR02C4WUUhXQIDAQAB
-            AoGAPze81XHmvOIWwwdLnl/UKUDpVHs9hZg3EimAtzxJirkH3TJMK/T7JU70JLH7
-            1IOzFN0/RsOTO1unZJiM9fO8xPrsP1epenR6rvOSPshwQgVvB9zbjndYSeqPh/9o
-            dPY7WDOyIPLZ32gNmEQYojM+JZhc7e71D5YWZEz7LFW9aNECQQD6oEh6+M+QHOll
-            KNccNPvSnXsj4yRN9/1i1Ix/lmOs8WOo0TO9Nbzoy0kZupEsOlqclzlLcrCXIO4K
-            P+UKaHTnAkEA6RZjqYyEK+jBNpln3b3IiskoOFwMOlOr/grT9JzN1N31Bvq6zlcT
-            baoOD4hKcVOik0cx2oAReWo1wgd7tLIrGwJBAIS/y0Rfb8mclr8/P5kwM0Zepa/f
-            iwZFWZA0luqppMgg37G2hZot0Y7YxjJ7kJOFoSMaMn3VFNYn2g3RxCacJ3cCQAXm
-            fjFdkD74TmPOcFWppzj0LKN4mQqk8ZaluYXYrlE0KS67DB2LEL/W7TIxdgj2YAgw
-            Zi+szERxjtjRja0eUX8CQA3uLVxcD1Cuc1JyVZQio8Cih+AU4ylbX4YQapFGqqxq
-            w8/pRh44rHIbiPhdpoVpubI22bmET2nn9t63cmcXyZ0=
-            -----END RSA PRIVATE KEY-----
-            """;
+        -----BEGIN RSA PRIVATE KEY-----
+        MIICXAIBAAKBgQDkMc1QIG7ArKK64etwALZpw+n3mrvS9fhc9JdjZB8Bjx+djlEU
+        Jq2E2hAuj2Bd19ZieqwTqt0vpHHug+KmnZ7Io5qd/CZhEo5Q2e21D0EHVeogAMH4
+        yysi9fVaPCUKzFGbyg42BJFp/6w45e6g5rXgLSQMc22FQNmR02C4WUUhXQIDAQAB
+        AoGAPze81XHmvOIWwwdLnl/UKUDpVHs9hZg3EimAtzxJirkH3TJMK/T7JU70JLH7
+        1IOzFN0/RsOTO1unZJiM9fO8xPrsP1epenR6rvOSPshwQgVvB9zbjndYSeqPh/9o
+        dPY7WDOyIPLZ32gNmEQYojM+JZhc7e71D5YWZEz7LFW9aNECQQD6oEh6+M+QHOll
+        KNccNPvSnXsj4yRN9/1i1Ix/lmOs8WOo0TO9Nbzoy0kZupEsOlqclzlLcrCXIO4K
+        P+UKaHTnAkEA6RZjqYyEK+jBNpln3b3IiskoOFwMOlOr/grT9JzN1N31Bvq6zlcT
+        baoOD4hKcVOik0cx2oAReWo1wgd7tLIrGwJBAIS/y0Rfb8mclr8/P5kwM0Zepa/f
+        iwZFWZA0luqppMgg37G2hZot0Y7YxjJ7kJOFoSMaMn3VFNYn2g3RxCacJ3cCQAXm
+        fjFdkD74TmPOcFWppzj0LKN4mQqk8ZaluYXYrlE0KS67DB2LEL/W7TIxdgj2YAgw
+        Zi+szERxjtjRja0eUX8CQA3uLVxcD1Cuc1JyVZQio8Cih+AU4ylbX4YQapFGqqxq
+        w8/pRh44rHIbiPhdpoVpubI22bmET2nn9t63cmcXyZ0=
+        -----END RSA PRIVATE KEY-----
+        """;
     private static final String RSA_PUBLIC = """
-            -----BEGIN RSA PUBLIC KEY-----
-            MIGJAoGBAOQxzVAgbsCsorrh63AAtmnD6feau9L1+Fz0l2NkHwGPH52OURQmrYTa
-            EC6PYF3X1mJ6rBOq3S+kce6D4qadnsijmp38JmESjlDZ7bUPQQdV6iAAwfjLKyL1
-            9Vo8JQrMUZvKDjYEkWn/rDjl7qDmteAtJAxzbYVA2ZHTYLhZRSFdAgMBAAE=
-            -----END RSA PUBLIC KEY-----
-            """;
+        -----BEGIN RSA PUBLIC KEY-----
+        MIGJAoGBAOQxzVAgbsCsorrh63AAtmnD6feau9L1+Fz0l2NkHwGPH52OURQmrYTa
+        EC6PYF3X1mJ6rBOq3S+kce6D4qadnsijmp38JmESjlDZ7bUPQQdV6iAAwfjLKyL1
+        9Vo8JQrMUZvKDjYEkWn/rDjl7qDmteAtJAxzbYVA2ZHTYLhZRSFdAgMBAAE=
+        -----END RSA PUBLIC KEY-----
+        """;
     private static final String EC = """
-            -----BEGIN EC PARAMETERS-----
-            BggqhkjOPQMBBw==
-            -----END EC PARAMETERS-----
-            -----BEGIN EC PRIVATE KEY-----
-            MHcCAQEEIOiGZMtPaKcvmK0pREcMkTJlUcPLmRdQM13Pyd7Re2IUoAoGCCqGSM49
-            AwEHoUQDQgAEFN34VU1Vrl9063IJcbe7dvb6ScZY17tl72k2wciLCc9qLyjj0UvO
-            j8Vioj1FmniCW3OHqArq8b0SokRPj+8Obw==
-            -----END EC PRIVATE KEY-----
-            """;
+        -----BEGIN EC PARAMETERS-----
+        BggqhkjOPQMBBw==
+        -----END EC PARAMETERS-----
+        -----BEGIN EC PRIVATE KEY-----
+        MHcCAQEEIOiGZMtPaKcvmK0pREcMkTJlUcPLmRdQM13Pyd7Re2IUoAoGCCqGSM49
+        AwEHoUQDQgAEFN34VU1Vrl9063IJcbe7dvb6ScZY17tl72k2wciLCc9qLyjj0UvO
+        j8Vioj1FmniCW3OHqArq8b0SokRPj+8Obw==
+        -----END EC PRIVATE KEY-----
+        """;
 
     @Test
     void theOlderFormsOfPrivateKeysAreRead() throws Exception {
@@ -76,7 +76,9 @@ class PemFileTest {
 
     @Test
     void whatHoldsNoKeyIsRefused() {
-        for (String text : new String[] {"", "junk", RSA_PUBLIC, "-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n"}) {
+        for (String text :
+                new String[] {"", "junk", RSA_PUBLIC, "-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n"
+                }) {
             assertThatThrownBy(() -> PemFile.privateKey(Bytes.utf8(text))).isInstanceOf(InvalidKeyException.class);
         }
         assertThatThrownBy(() -> PemFile.publicKey(Bytes.utf8(RSA))).isInstanceOf(InvalidKeyException.class);
@@ -85,12 +87,22 @@ class PemFileTest {
     @Test
     void aMadeCertificateSaysWhatItWasMadeFor() throws Exception {
         Instant now = Instant.now();
-        Subject subject = new Subject("etcd", "me", List.of("localhost", "*.example.com", "127.0.0.1", "::1"), false,
+        Subject subject = new Subject(
+                "etcd",
+                "me",
+                List.of("localhost", "*.example.com", "127.0.0.1", "::1"),
+                false,
                 List.of(Subject.SERVER));
-        Made authority = CertificateMaker.make(new Subject("", "ca", List.of(), true, List.of()), "secp256r1", now,
-                now.plus(Duration.ofDays(40_000)), null, new SecureRandom());
+        Made authority = CertificateMaker.make(
+                new Subject("", "ca", List.of(), true, List.of()),
+                "secp256r1",
+                now,
+                now.plus(Duration.ofDays(40_000)),
+                null,
+                new SecureRandom());
 
-        Made made = CertificateMaker.make(subject, "secp521r1", now, now.plus(Duration.ofDays(365)), authority, new SecureRandom());
+        Made made = CertificateMaker.make(
+                subject, "secp521r1", now, now.plus(Duration.ofDays(365)), authority, new SecureRandom());
 
         made.certificate().verify(authority.certificate().getPublicKey());
         authority.certificate().verify(authority.certificate().getPublicKey());
@@ -103,7 +115,9 @@ class PemFileTest {
         assertThat(HostNames.covers(made.certificate(), "a.example.com")).isTrue();
         assertThat(HostNames.covers(made.certificate(), "a.b.example.com")).isFalse();
         assertThat(HostNames.covers(made.certificate(), "example.com")).isFalse();
-        assertThat(HostNames.covers(made.certificate(), "me")).as("the common name is no host").isFalse();
+        assertThat(HostNames.covers(made.certificate(), "me"))
+                .as("the common name is no host")
+                .isFalse();
         Bytes text = Bytes.utf8(made.certificatePem() + made.keyPem());
         assertThat(PemFile.certificates(text)).containsExactly(made.certificate());
         Signature signature = Signature.getInstance("SHA256withECDSA");

@@ -17,8 +17,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Runs scenarios on two servers in turns (A B A B ...) and writes down how they compare. The system property {@code
- * bench.root} names the repository. Exit code 1: a run failed a check or could not be made; 2: the command line is wrong.
+ * Runs scenarios on two servers in turns (A B A B ...) and writes down how they compare. The system property
+ * {@code bench.root} names the repository. Exit code 1: a run failed a check or could not be made; 2: the command line
+ * is wrong.
  */
 public final class Bench {
 
@@ -39,7 +40,8 @@ public final class Bench {
 
     /** Runs what the arguments say. */
     public static void main(String[] arguments) throws InterruptedException {
-        Path root = Path.of(System.getProperty("bench.root", ".")).toAbsolutePath().normalize();
+        Path root =
+                Path.of(System.getProperty("bench.root", ".")).toAbsolutePath().normalize();
         try {
             Options options = Options.parse(List.of(arguments), root, System.getenv("BINNACLE_ETCD37"));
             boolean good = new Bench(options, String.join(" ", arguments), root, System.out).run();
@@ -90,8 +92,11 @@ public final class Bench {
         if (options.names().isEmpty()) return all;
         List<Scenario> chosen = new ArrayList<>();
         for (String name : options.names()) {
-            chosen.add(all.stream().filter(each -> each.name().equals(name)).findFirst()
-                    .orElseThrow(() -> new Options.UsageError("no scenario " + name + "; bin/bench --list names them")));
+            chosen.add(all.stream()
+                    .filter(each -> each.name().equals(name))
+                    .findFirst()
+                    .orElseThrow(
+                            () -> new Options.UsageError("no scenario " + name + "; bin/bench --list names them")));
         }
         return chosen;
     }
@@ -105,10 +110,21 @@ public final class Bench {
             Figures ofB = runOnce("B", run, scenario, b);
             comparison.add(ofA, ofB);
         }
-        StringBuilder body = new StringBuilder(scenario.about()).append(".\n\n").append(comparison.table()).append('\n');
-        for (String failure : comparison.failures()) body.append("**CHECK FAILED** ").append(failure).append('\n');
-        body.append(String.format(Locale.ROOT, "%n%s; %d runs each, %d s; repeat with `bin/bench %s%s`%n", setting,
-                options.runs(), (System.nanoTime() - startNanos) / 1_000_000_000L, scenario.name(), optionsGiven()));
+        StringBuilder body = new StringBuilder(scenario.about())
+                .append(".\n\n")
+                .append(comparison.table())
+                .append('\n');
+        for (String failure : comparison.failures()) {
+            body.append("**CHECK FAILED** ").append(failure).append('\n');
+        }
+        body.append(String.format(
+                Locale.ROOT,
+                "%n%s; %d runs each, %d s; repeat with `bin/bench %s%s`%n",
+                setting,
+                options.runs(),
+                (System.nanoTime() - startNanos) / 1_000_000_000L,
+                scenario.name(),
+                optionsGiven()));
         out.println(body);
         new ResultsFile(options.out()).replace(scenario.name(), body.toString());
         return comparison.failures().isEmpty();
@@ -134,9 +150,10 @@ public final class Bench {
 
     /** Date, commit, machine and both servers; asks each for its version, which builds ours if it is not yet. */
     private String setting() throws IOException, InterruptedException {
-        String commit = Tool.run(List.of("git", "-C", root.toString(), "describe", "--always", "--dirty"), 60).strip();
-        return LocalDate.now(ZoneOffset.UTC) + ", commit " + commit + ", " + Machine.describe() + "; A: " + version(options.a())
-                + "; B: " + version(options.b());
+        String commit = Tool.run(List.of("git", "-C", root.toString(), "describe", "--always", "--dirty"), 60)
+                .strip();
+        return LocalDate.now(ZoneOffset.UTC) + ", commit " + commit + ", " + Machine.describe() + "; A: "
+                + version(options.a()) + "; B: " + version(options.b());
     }
 
     /** The program, relative to the repository or its name alone, and what it says of its version. */

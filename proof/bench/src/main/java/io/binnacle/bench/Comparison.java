@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The runs of one scenario on both servers, pair by pair, and the table made of them. A ratio is taken within a pair, whose
- * runs follow each other, so that what changes slowly on the machine cancels.
+ * The runs of one scenario on both servers, pair by pair, and the table made of them. A ratio is taken within a pair,
+ * whose runs follow each other, so that what changes slowly on the machine cancels.
  */
 final class Comparison {
 
@@ -34,9 +34,9 @@ final class Comparison {
     String table() {
         if (a.isEmpty()) return "";
         StringBuilder table = new StringBuilder("""
-                | figure | A: median (min–max) | B: median (min–max) | A / B: median (min–max) | better |
-                |---|---:|---:|---:|---|
-                """);
+            | figure | A: median (min–max) | B: median (min–max) | A / B: median (min–max) | better |
+            |---|---:|---:|---:|---|
+            """);
         List<Figures.Figure> first = a.getFirst().all();
         for (int figure = 0; figure < first.size(); figure++) {
             double[] ofA = values(a, figure);
@@ -45,8 +45,14 @@ final class Comparison {
             for (int run = 0; run < ratios.length; run++) ratios[run] = ofA[run] / ofB[run];
             double ratio = Figures.median(ratios);
             boolean moreIsBetter = first.get(figure).moreIsBetter();
-            table.append(String.format(Locale.ROOT, "| %s | %s | %s | %s | %s |%n", first.get(figure).name(),
-                    spread(ofA), spread(ofB), spread(ratios), better(ratio, moreIsBetter)));
+            table.append(String.format(
+                    Locale.ROOT,
+                    "| %s | %s | %s | %s | %s |%n",
+                    first.get(figure).name(),
+                    spread(ofA),
+                    spread(ofB),
+                    spread(ratios),
+                    better(ratio, moreIsBetter)));
         }
         return table.toString();
     }
@@ -63,13 +69,17 @@ final class Comparison {
     private static String spread(double[] values) {
         double least = Arrays.stream(values).min().orElse(Double.NaN);
         double most = Arrays.stream(values).max().orElse(Double.NaN);
-        return number(Figures.median(values)) + (values.length == 1 ? "" : " (" + number(least) + "–" + number(most) + ")");
+        return number(Figures.median(values))
+                + (values.length == 1 ? "" : " (" + number(least) + "–" + number(most) + ")");
     }
 
     /** Three significant digits, which is more than the runs agree on. */
     static String number(double value) {
         if (!Double.isFinite(value)) return "–";
         double size = Math.abs(value);
-        return String.format(Locale.ROOT, size >= 100 || value == 0 ? "%.0f" : size >= 10 ? "%.1f" : size >= 1 ? "%.2f" : "%.3f", value);
+        return String.format(
+                Locale.ROOT,
+                size >= 100 || value == 0 ? "%.0f" : size >= 10 ? "%.1f" : size >= 1 ? "%.2f" : "%.3f",
+                value);
     }
 }

@@ -20,8 +20,15 @@ import org.jspecify.annotations.Nullable;
  * @param etcdBenchmark etcd's load generator, null if it was not found
  * @param out where results go
  */
-record Options(List<String> names, int runs, int part, boolean list, List<String> a, List<String> b,
-        @Nullable Path etcdBenchmark, Path out) {
+record Options(
+        List<String> names,
+        int runs,
+        int part,
+        boolean list,
+        List<String> a,
+        List<String> b,
+        @Nullable Path etcdBenchmark,
+        Path out) {
 
     private static final int RUNS = 5;
     /** Of runs and of parts. */
@@ -37,18 +44,18 @@ record Options(List<String> names, int runs, int part, boolean list, List<String
     }
 
     static final String USAGE = """
-            bin/bench [NAME...] [--runs N] [--quick] [--a COMMAND] [--b COMMAND] [--out FILE]
-            bin/bench --list
-            bin/bench micro [JMH ARGUMENTS]
+        bin/bench [NAME...] [--runs N] [--quick] [--a COMMAND] [--b COMMAND] [--out FILE]
+        bin/bench --list
+        bin/bench micro [JMH ARGUMENTS]
 
-            Runs the named scenarios, or all, on server A and server B in turns and prints A / B.
-              --runs N      runs of each server (5)
-              --part N      one Nth of the requests, keys and rests (1)
-              --quick       --part 100, one run, smaller rates: to see whether everything works
-              --a COMMAND   server A (bin/etcd)
-              --b COMMAND   server B ($BINNACLE_ETCD37/server, or what proof/interop/build made)
-              --out FILE    results (proof/bench/RESULTS.md; with --quick proof/bench/target/RESULTS-quick.md)
-            """;
+        Runs the named scenarios, or all, on server A and server B in turns and prints A / B.
+          --runs N      runs of each server (5)
+          --part N      one Nth of the requests, keys and rests (1)
+          --quick       --part 100, one run, smaller rates: to see whether everything works
+          --a COMMAND   server A (bin/etcd)
+          --b COMMAND   server B ($BINNACLE_ETCD37/server, or what proof/interop/build made)
+          --out FILE    results (proof/bench/RESULTS.md; with --quick proof/bench/target/RESULTS-quick.md)
+        """;
 
     /**
      * Reads the command line.
@@ -65,7 +72,7 @@ record Options(List<String> names, int runs, int part, boolean list, List<String
         List<String> a = List.of(root.resolve("bin/etcd").toString());
         List<String> b = List.of(etcd.resolve("server").toString());
         Path out = null;
-        for (Iterator<String> rest = arguments.iterator(); rest.hasNext();) {
+        for (Iterator<String> rest = arguments.iterator(); rest.hasNext(); ) {
             String argument = rest.next();
             switch (argument) {
                 case "--runs" -> runs = number(argument, value(argument, rest));
@@ -82,9 +89,20 @@ record Options(List<String> names, int runs, int part, boolean list, List<String
             }
         }
         Path benchmark = etcd.resolveSibling("benchmark").resolve("benchmark");
-        return new Options(List.copyOf(names), runs > 0 ? runs : part == Scale.QUICK_PART ? 1 : RUNS, part, list, a, b,
+        return new Options(
+                List.copyOf(names),
+                runs > 0 ? runs : part == Scale.QUICK_PART ? 1 : RUNS,
+                part,
+                list,
+                a,
+                b,
                 Files.isExecutable(benchmark) ? benchmark : null,
-                out != null ? out : root.resolve(part == Scale.QUICK_PART ? "proof/bench/target/RESULTS-quick.md" : "proof/bench/RESULTS.md"));
+                out != null
+                        ? out
+                        : root.resolve(
+                                part == Scale.QUICK_PART
+                                        ? "proof/bench/target/RESULTS-quick.md"
+                                        : "proof/bench/RESULTS.md"));
     }
 
     private static String value(String option, Iterator<String> rest) throws UsageError {

@@ -13,14 +13,14 @@ final class ResultsFile {
 
     private static final Pattern SECTION = Pattern.compile("(?ms)^## (\\S+)\\R(.*?)(?=^## |\\z)");
     private static final String HEAD = """
-            # Benchmark results
+        # Benchmark results
 
-            Written by `bin/bench`. Each section says when, on what and how to repeat it. A and B run in turns on one machine,
-            each run with a fresh process and directory; the ratio is taken pair by pair. Client and server share the machine,
-            so server CPU per request says more than the rate. Latencies of paced loads count from the moment a request was due.
-            What the figures are made of is in [PROFILES.md](PROFILES.md).
+        Written by `bin/bench`. Each section says when, on what and how to repeat it. A and B run in turns on one machine,
+        each run with a fresh process and directory; the ratio is taken pair by pair. Client and server share the machine,
+        so server CPU per request says more than the rate. Latencies of paced loads count from the moment a request was due.
+        What the figures are made of is in [PROFILES.md](PROFILES.md).
 
-            """;
+        """;
 
     private final Path path;
 
@@ -32,11 +32,14 @@ final class ResultsFile {
         Map<String, String> sections = new TreeMap<>();
         if (Files.exists(path)) {
             Matcher section = SECTION.matcher(Files.readString(path));
-            while (section.find()) sections.put(section.group(1), section.group(2).strip());
+            while (section.find()) {
+                sections.put(section.group(1), section.group(2).strip());
+            }
         }
         sections.put(name, body.strip());
         StringBuilder page = new StringBuilder(HEAD);
-        sections.forEach((each, text) -> page.append("## ").append(each).append("\n\n").append(text).append("\n\n"));
+        sections.forEach((each, text) ->
+                page.append("## ").append(each).append("\n\n").append(text).append("\n\n"));
         Files.createDirectories(path.toAbsolutePath().getParent());
         Files.writeString(path, page.toString().stripTrailing() + "\n");
     }

@@ -18,7 +18,10 @@ class ResultsFileTest {
 
         new ResultsFile(page).replace("put", "new put");
 
-        assertThat(Files.readString(page)).startsWith("# Benchmark results\n").contains("## get\n\na get\n")
-                .endsWith("## put\n\nnew put\n").doesNotContain("old put");
+        assertThat(Files.readString(page))
+                .startsWith("# Benchmark results\n")
+                .contains("## get\n\na get\n")
+                .endsWith("## put\n\nnew put\n")
+                .doesNotContain("old put");
     }
 }

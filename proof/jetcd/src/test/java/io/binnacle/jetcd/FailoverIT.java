@@ -32,7 +32,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** One jetcd client on three members, of which one after the other is killed: it goes on, and neither its watch nor its lease notices. */
+/**
+ * One jetcd client on three members, of which one after the other is killed: it goes on, and neither its watch nor its
+ * lease notices.
+ */
 final class FailoverIT {
     private static final int MEMBERS = 3;
     private static final int PUTS = 50;
@@ -58,15 +61,23 @@ final class FailoverIT {
         }
         for (int number = 0; number < MEMBERS; number++) {
             int clientPort = ServerSetup.freePort();
-            setups.add(new ServerSetup(directory.resolve("m" + number), ServerSetup.LOOPBACK, clientPort, ports.get(number),
-                    List.of("--name=m" + number, "--initial-cluster=" + String.join(",", names),
+            setups.add(new ServerSetup(
+                    directory.resolve("m" + number),
+                    ServerSetup.LOOPBACK,
+                    clientPort,
+                    ports.get(number),
+                    List.of(
+                            "--name=m" + number,
+                            "--initial-cluster=" + String.join(",", names),
                             "--initial-advertise-peer-urls=" + peerUrl(ports.get(number)),
                             "--advertise-client-urls=http://" + ServerSetup.LOOPBACK + ":" + clientPort),
                     List.of()));
         }
         for (ServerSetup setup : setups) members.add(ServerProcess.launch(command, setup));
         for (ServerProcess member : members) member.requireReady(Duration.ofMinutes(1));
-        client = Client.builder().endpoints(setups.stream().map(FailoverIT::url).toArray(String[]::new)).build();
+        client = Client.builder()
+                .endpoints(setups.stream().map(FailoverIT::url).toArray(String[]::new))
+                .build();
     }
 
     @AfterEach
@@ -90,7 +101,14 @@ final class FailoverIT {
         long lease = get(client.getLeaseClient().grant(LEASE_SECONDS)).getID();
         List<Long> written = new ArrayList<>();
         try (CloseableClient _ = client.getLeaseClient().keepAlive(lease, Observers.observer(_ -> {}));
-                Watcher _ = client.getWatchClient().watch(bytes("k"), WatchOption.builder().isPrefix(true).withRevision(1).build(), heard::add)) {
+                Watcher _ = client.getWatchClient()
+                        .watch(
+                                bytes("k"),
+                                WatchOption.builder()
+                                        .isPrefix(true)
+                                        .withRevision(1)
+                                        .build(),
+                                heard::add)) {
             write(written, lease);
             kill(leader());
             write(written, lease);
@@ -100,7 +118,9 @@ final class FailoverIT {
             }
             assertHeard(heard, written);
         }
-        assertThat(get(client.getKVClient().get(bytes("k0"))).getCount()).as("a key of the lease").isEqualTo(1);
+        assertThat(get(client.getKVClient().get(bytes("k0"))).getCount())
+                .as("a key of the lease")
+                .isEqualTo(1);
     }
 
     /** Puts with retries, as applications do them; one that is tried again may have been done twice. */
@@ -112,7 +132,10 @@ final class FailoverIT {
             for (int tries = 0; revision == 0; tries++) {
                 assertThat(tries).as("tries of one put").isLessThan(TRIES_MAX);
                 try {
-                    revision = kv.put(bytes("k" + number), bytes("v"), option).get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS).getHeader().getRevision();
+                    revision = kv.put(bytes("k" + number), bytes("v"), option)
+                            .get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS)
+                            .getHeader()
+                            .getRevision();
                 } catch (ExecutionException | TimeoutException again) {
                     assertThat(again).message().doesNotContain("lease not found");
                 }
@@ -124,7 +147,9 @@ final class FailoverIT {
     private int leader() throws Exception {
         StatusResponse status = get(client.getMaintenanceClient().statusMember(url(setups.getFirst())));
         for (int number = 0; number < MEMBERS; number++) {
-            long id = get(client.getMaintenanceClient().statusMember(url(setups.get(number)))).getHeader().getMemberId();
+            long id = get(client.getMaintenanceClient().statusMember(url(setups.get(number))))
+                    .getHeader()
+                    .getMemberId();
             if (id == status.getLeader()) return number;
         }
         throw new AssertionError("the leader is none of the members: " + status);
@@ -141,7 +166,11 @@ final class FailoverIT {
         List<Long> revisions = new ArrayList<>();
         while (revisions.isEmpty() || revisions.getLast() < written.getLast()) {
             WatchResponse next = heard.poll(EVENT_SECONDS_MAX, TimeUnit.SECONDS);
-            assertThat(next).as("an event behind revision %s of %s", revisions.isEmpty() ? 0 : revisions.getLast(), written.getLast()).isNotNull();
+            assertThat(next)
+                    .as(
+                            "an event behind revision %s of %s",
+                            revisions.isEmpty() ? 0 : revisions.getLast(), written.getLast())
+                    .isNotNull();
             next.getEvents().forEach(event -> revisions.add(event.getKeyValue().getModRevision()));
         }
         assertThat(revisions).isSorted().doesNotHaveDuplicates().containsAll(written);

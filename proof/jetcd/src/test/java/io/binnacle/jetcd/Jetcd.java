@@ -33,7 +33,10 @@ final class Jetcd implements AutoCloseable {
         ServerSetup setup = ServerSetup.recorded(directory.resolve("data"), List.of(flags));
         ServerProcess server = ServerProcess.start(
                 OurServer.find().orElseThrow(() -> new AssertionError("no bin/etcd in this repository")), setup);
-        return new Jetcd(directory, server, Client.builder().endpoints("http://" + setup.clientAddress()).build());
+        return new Jetcd(
+                directory,
+                server,
+                Client.builder().endpoints("http://" + setup.clientAddress()).build());
     }
 
     Client client() {

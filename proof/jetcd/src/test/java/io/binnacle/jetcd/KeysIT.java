@@ -60,8 +60,10 @@ final class KeysIT {
 
     @Test
     void aPutAnswersWithThePreviousPairWhenAsked() throws Exception {
-        PutResponse fresh = get(kv.put(bytes("prev"), bytes("a"), PutOption.builder().withPrevKV().build()));
-        PutResponse again = get(kv.put(bytes("prev"), bytes("b"), PutOption.builder().withPrevKV().build()));
+        PutResponse fresh = get(kv.put(
+                bytes("prev"), bytes("a"), PutOption.builder().withPrevKV().build()));
+        PutResponse again = get(kv.put(
+                bytes("prev"), bytes("b"), PutOption.builder().withPrevKV().build()));
 
         assertThat(fresh.hasPrevKv()).isFalse();
         assertThat(text(again.getPrevKv().getValue())).isEqualTo("a");
@@ -71,8 +73,11 @@ final class KeysIT {
     void aPrefixAndAHalfOpenRangeSelectTheirKeys() throws Exception {
         putAll("range/", 5);
 
-        GetResponse prefix = get(kv.get(bytes("range/"), GetOption.builder().isPrefix(true).build()));
-        GetResponse range = get(kv.get(bytes("range/1"), GetOption.builder().withRange(bytes("range/3")).build()));
+        GetResponse prefix =
+                get(kv.get(bytes("range/"), GetOption.builder().isPrefix(true).build()));
+        GetResponse range = get(kv.get(
+                bytes("range/1"),
+                GetOption.builder().withRange(bytes("range/3")).build()));
 
         assertThat(keys(prefix)).containsExactly("range/0", "range/1", "range/2", "range/3", "range/4");
         assertThat(keys(range)).containsExactly("range/1", "range/2");
@@ -83,7 +88,8 @@ final class KeysIT {
         long before = put("history", "old");
         put("history", "new");
 
-        GetResponse then = get(kv.get(bytes("history"), GetOption.builder().withRevision(before).build()));
+        GetResponse then = get(kv.get(
+                bytes("history"), GetOption.builder().withRevision(before).build()));
 
         assertThat(text(then.getKvs().getFirst().getValue())).isEqualTo("old");
     }
@@ -94,10 +100,21 @@ final class KeysIT {
         put("sort/b", "3");
         put("sort/c", "1");
 
-        GetResponse byValue = get(kv.get(bytes("sort/"), GetOption.builder().isPrefix(true)
-                .withSortField(SortTarget.VALUE).withSortOrder(SortOrder.ASCEND).build()));
-        GetResponse newestTwo = get(kv.get(bytes("sort/"), GetOption.builder().isPrefix(true)
-                .withSortField(SortTarget.MOD).withSortOrder(SortOrder.DESCEND).withLimit(2).build()));
+        GetResponse byValue = get(kv.get(
+                bytes("sort/"),
+                GetOption.builder()
+                        .isPrefix(true)
+                        .withSortField(SortTarget.VALUE)
+                        .withSortOrder(SortOrder.ASCEND)
+                        .build()));
+        GetResponse newestTwo = get(kv.get(
+                bytes("sort/"),
+                GetOption.builder()
+                        .isPrefix(true)
+                        .withSortField(SortTarget.MOD)
+                        .withSortOrder(SortOrder.DESCEND)
+                        .withLimit(2)
+                        .build()));
 
         assertThat(keys(byValue)).containsExactly("sort/c", "sort/a", "sort/b");
         assertThat(keys(newestTwo)).containsExactly("sort/c", "sort/b");
@@ -109,10 +126,16 @@ final class KeysIT {
     void keysOnlyLeavesOutValuesAndCountOnlyLeavesOutPairs() throws Exception {
         putAll("shape/", 4);
 
-        GetResponse keysOnly = get(kv.get(bytes("shape/"), GetOption.builder().isPrefix(true).withKeysOnly(true).build()));
-        GetResponse countOnly = get(kv.get(bytes("shape/"), GetOption.builder().isPrefix(true).withCountOnly(true).build()));
+        GetResponse keysOnly = get(kv.get(
+                bytes("shape/"),
+                GetOption.builder().isPrefix(true).withKeysOnly(true).build()));
+        GetResponse countOnly = get(kv.get(
+                bytes("shape/"),
+                GetOption.builder().isPrefix(true).withCountOnly(true).build()));
 
-        assertThat(keysOnly.getKvs()).hasSize(4).allSatisfy(pair -> assertThat(pair.getValue().isEmpty()).isTrue());
+        assertThat(keysOnly.getKvs())
+                .hasSize(4)
+                .allSatisfy(pair -> assertThat(pair.getValue().isEmpty()).isTrue());
         assertThat(countOnly.getKvs()).isEmpty();
         assertThat(countOnly.getCount()).isEqualTo(4);
     }
@@ -122,8 +145,11 @@ final class KeysIT {
         long first = put("bound/a", "1");
         put("bound/b", "2");
 
-        GetResponse serializable = get(kv.get(bytes("bound/a"), GetOption.builder().withSerializable(true).build()));
-        GetResponse younger = get(kv.get(bytes("bound/"), GetOption.builder().isPrefix(true).withMinModRevision(first + 1).build()));
+        GetResponse serializable = get(kv.get(
+                bytes("bound/a"), GetOption.builder().withSerializable(true).build()));
+        GetResponse younger = get(kv.get(
+                bytes("bound/"),
+                GetOption.builder().isPrefix(true).withMinModRevision(first + 1).build()));
 
         assertThat(serializable.getKvs()).hasSize(1);
         assertThat(keys(younger)).containsExactly("bound/b");
@@ -133,11 +159,16 @@ final class KeysIT {
     void aDeletedRangeIsCountedReturnedAndGone() throws Exception {
         putAll("gone/", 3);
 
-        DeleteResponse deleted = get(kv.delete(bytes("gone/"), DeleteOption.builder().isPrefix(true).withPrevKV(true).build()));
+        DeleteResponse deleted = get(kv.delete(
+                bytes("gone/"),
+                DeleteOption.builder().isPrefix(true).withPrevKV(true).build()));
 
         assertThat(deleted.getDeleted()).isEqualTo(3);
-        assertThat(deleted.getPrevKvs().stream().map(pair -> text(pair.getKey()))).containsExactly("gone/0", "gone/1", "gone/2");
-        assertThat(get(kv.get(bytes("gone/"), GetOption.builder().isPrefix(true).build())).getCount()).isZero();
+        assertThat(deleted.getPrevKvs().stream().map(pair -> text(pair.getKey())))
+                .containsExactly("gone/0", "gone/1", "gone/2");
+        assertThat(get(kv.get(bytes("gone/"), GetOption.builder().isPrefix(true).build()))
+                        .getCount())
+                .isZero();
         assertThat(get(kv.delete(bytes("gone/0"))).getDeleted()).isZero();
     }
 
@@ -158,14 +189,20 @@ final class KeysIT {
         };
 
         TxnResponse taken = get(kv.txn().If(holds).Then(then).commit());
-        TxnResponse refused = get(kv.txn().If(holds).Then(then).Else(Op.get(bytes("txn"), GetOption.DEFAULT)).commit());
+        TxnResponse refused = get(kv.txn()
+                .If(holds)
+                .Then(then)
+                .Else(Op.get(bytes("txn"), GetOption.DEFAULT))
+                .commit());
 
         assertThat(taken.isSucceeded()).isTrue();
         assertThat(taken.getPutResponses()).hasSize(2);
-        assertThat(text(taken.getGetResponses().getFirst().getKvs().getFirst().getValue())).isEqualTo("y");
+        assertThat(text(taken.getGetResponses().getFirst().getKvs().getFirst().getValue()))
+                .isEqualTo("y");
         assertThat(taken.getDeleteResponses().getFirst().getDeleted()).isZero();
         assertThat(refused.isSucceeded()).isFalse();
-        assertThat(refused.getGetResponses().getFirst().getKvs().getFirst().getModRevision()).isEqualTo(revision + 1);
+        assertThat(refused.getGetResponses().getFirst().getKvs().getFirst().getModRevision())
+                .isEqualTo(revision + 1);
     }
 
     @Test
@@ -188,11 +225,14 @@ final class KeysIT {
 
         get(kv.compact(now, CompactOption.builder().withCompactPhysical(true).build()));
 
-        assertThat(text(get(kv.get(bytes("compact"))).getKvs().getFirst().getValue())).isEqualTo("2");
-        assertThatThrownBy(() -> get(kv.get(bytes("compact"), GetOption.builder().withRevision(old).build())))
+        assertThat(text(get(kv.get(bytes("compact"))).getKvs().getFirst().getValue()))
+                .isEqualTo("2");
+        assertThatThrownBy(() -> get(kv.get(
+                        bytes("compact"), GetOption.builder().withRevision(old).build())))
                 .hasMessageContaining("required revision has been compacted");
         assertThatThrownBy(() -> get(kv.compact(old))).hasMessageContaining("required revision has been compacted");
-        assertThatThrownBy(() -> get(kv.compact(now + 1_000_000))).hasMessageContaining("required revision is a future revision");
+        assertThatThrownBy(() -> get(kv.compact(now + 1_000_000)))
+                .hasMessageContaining("required revision is a future revision");
     }
 
     private static long put(String key, String value) throws Exception {
@@ -200,9 +240,7 @@ final class KeysIT {
     }
 
     private static void putAll(String prefix, int count) throws Exception {
-        for (int i = 0; i < count; i++) {
-            put(prefix + i, "value " + i);
-        }
+        for (int i = 0; i < count; i++) put(prefix + i, "value " + i);
     }
 
     private static List<String> keys(GetResponse answer) {

@@ -42,12 +42,17 @@ final class LeaseIT {
         put("lease/a", id);
         put("lease/b", id);
 
-        LeaseTimeToLiveResponse answer = get(leases.timeToLive(id, LeaseOption.builder().withAttachedKeys().build()));
+        LeaseTimeToLiveResponse answer = get(
+                leases.timeToLive(id, LeaseOption.builder().withAttachedKeys().build()));
 
         assertThat(answer.getGrantedTTL()).isEqualTo(60);
         assertThat(answer.getTTL()).isBetween(50L, 60L);
         assertThat(answer.getKeys().stream().map(Jetcd::text)).containsExactlyInAnyOrder("lease/a", "lease/b");
-        assertThat(get(jetcd.client().getKVClient().get(bytes("lease/a"))).getKvs().getFirst().getLease()).isEqualTo(id);
+        assertThat(get(jetcd.client().getKVClient().get(bytes("lease/a")))
+                        .getKvs()
+                        .getFirst()
+                        .getLease())
+                .isEqualTo(id);
     }
 
     @Test
@@ -57,7 +62,8 @@ final class LeaseIT {
 
         get(leases.revoke(id));
 
-        assertThat(get(jetcd.client().getKVClient().get(bytes("revoked"))).getCount()).isZero();
+        assertThat(get(jetcd.client().getKVClient().get(bytes("revoked"))).getCount())
+                .isZero();
         assertThat(get(leases.timeToLive(id, LeaseOption.DEFAULT)).getTTL()).isEqualTo(-1);
         assertThatThrownBy(() -> get(leases.revoke(id))).hasMessageContaining("requested lease not found");
         assertThatThrownBy(() -> put("revoked", id)).hasMessageContaining("requested lease not found");
@@ -86,7 +92,11 @@ final class LeaseIT {
                 assertThat(answers.poll(10, TimeUnit.SECONDS)).isNotNull();
             }
         }
-        assertThat(text(get(jetcd.client().getKVClient().get(bytes("ephemeral"))).getKvs().getFirst().getValue())).isEqualTo("value");
+        assertThat(text(get(jetcd.client().getKVClient().get(bytes("ephemeral")))
+                        .getKvs()
+                        .getFirst()
+                        .getValue()))
+                .isEqualTo("value");
 
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
         while (get(jetcd.client().getKVClient().get(bytes("ephemeral"))).getCount() > 0) {
@@ -95,6 +105,11 @@ final class LeaseIT {
     }
 
     private static void put(String key, long lease) throws Exception {
-        get(jetcd.client().getKVClient().put(bytes(key), bytes("value"), PutOption.builder().withLeaseId(lease).build()));
+        get(jetcd.client()
+                .getKVClient()
+                .put(
+                        bytes(key),
+                        bytes("value"),
+                        PutOption.builder().withLeaseId(lease).build()));
     }
 }

@@ -105,7 +105,8 @@ final class MaintenanceIT {
         byte[] all = Files.readAllBytes(file);
         byte[] database = Arrays.copyOf(all, all.length - SHA_BYTES);
         assertThat(database.length % 512).isZero();
-        assertThat(ByteBuffer.wrap(all).order(ByteOrder.LITTLE_ENDIAN).getInt(16)).isEqualTo(BOLT_MAGIC);
+        assertThat(ByteBuffer.wrap(all).order(ByteOrder.LITTLE_ENDIAN).getInt(16))
+                .isEqualTo(BOLT_MAGIC);
         assertThat(MessageDigest.getInstance("SHA-256").digest(database))
                 .isEqualTo(Arrays.copyOfRange(all, database.length, all.length));
     }
@@ -113,11 +114,12 @@ final class MaintenanceIT {
     @Test
     void defragmentationGivesBackTheSpaceOfDeletedKeys() throws Exception {
         ByteSequence value = ByteSequence.from(new byte[32 * 1024]);
-        for (int i = 0; i < 200; i++) {
-            get(kv.put(bytes("bulk/" + i), value));
-        }
-        DeleteResponse deleted = get(kv.delete(bytes("bulk/"), DeleteOption.builder().isPrefix(true).build()));
-        get(kv.compact(deleted.getHeader().getRevision(), CompactOption.builder().withCompactPhysical(true).build()));
+        for (int i = 0; i < 200; i++) get(kv.put(bytes("bulk/" + i), value));
+        DeleteResponse deleted = get(
+                kv.delete(bytes("bulk/"), DeleteOption.builder().isPrefix(true).build()));
+        get(kv.compact(
+                deleted.getHeader().getRevision(),
+                CompactOption.builder().withCompactPhysical(true).build()));
         long before = get(maintenance.statusMember(jetcd.endpoint())).getDbSize();
 
         get(maintenance.defragmentMember(jetcd.endpoint()));
@@ -133,19 +135,23 @@ final class MaintenanceIT {
             ByteSequence value = ByteSequence.from(new byte[256 * 1024]);
 
             assertThatThrownBy(() -> {
-                for (int i = 0; i < 100; i++) {
-                    get(keys.put(bytes("fill/" + i), value));
-                }
-            }).hasMessageContaining("mvcc: database space exceeded");
+                        for (int i = 0; i < 100; i++) get(keys.put(bytes("fill/" + i), value));
+                    })
+                    .hasMessageContaining("mvcc: database space exceeded");
             List<AlarmMember> alarms = get(care.listAlarms()).getAlarms();
             assertThat(alarms).extracting(AlarmMember::getAlarmType).containsExactly(AlarmType.NOSPACE);
 
-            long deleted = get(keys.delete(bytes("fill/"), DeleteOption.builder().isPrefix(true).build())).getHeader().getRevision();
+            long deleted = get(keys.delete(
+                            bytes("fill/"),
+                            DeleteOption.builder().isPrefix(true).build()))
+                    .getHeader()
+                    .getRevision();
             get(keys.compact(deleted));
             get(care.defragmentMember(small.endpoint()));
             get(care.alarmDisarm(alarms.getFirst()));
             assertThat(get(care.listAlarms()).getAlarms()).isEmpty();
-            assertThat(get(keys.put(bytes("after"), bytes("1"))).getHeader().getRevision()).isEqualTo(deleted + 1);
+            assertThat(get(keys.put(bytes("after"), bytes("1"))).getHeader().getRevision())
+                    .isEqualTo(deleted + 1);
         }
     }
 }

@@ -50,7 +50,8 @@ final class WatchIT {
         put("past", "1");
         BlockingQueue<WatchResponse> heard = new LinkedBlockingQueue<>(1000);
 
-        try (Watcher _ = watches.watch(bytes("past"), WatchOption.builder().withRevision(from).build(), heard::add)) {
+        try (Watcher _ = watches.watch(
+                bytes("past"), WatchOption.builder().withRevision(from).build(), heard::add)) {
             List<WatchEvent> past = events(heard, 2);
             put("past", "2");
             get(kv.delete(bytes("past")));
@@ -68,18 +69,24 @@ final class WatchIT {
     void aPrefixWatchHearsItsKeysOnlyWithThePairsBefore() throws Exception {
         long from = put("prefix/a", "old") + 1;
         BlockingQueue<WatchResponse> heard = new LinkedBlockingQueue<>(1000);
-        WatchOption option = WatchOption.builder().isPrefix(true).withPrevKV(true).withRevision(from).build();
+        WatchOption option = WatchOption.builder()
+                .isPrefix(true)
+                .withPrevKV(true)
+                .withRevision(from)
+                .build();
 
         try (Watcher _ = watches.watch(bytes("prefix/"), option, heard::add)) {
             put("prefix/a", "new");
             put("elsewhere", "x");
             put("prefix/b", "first");
-            get(kv.delete(bytes("prefix/"), DeleteOption.builder().isPrefix(true).build()));
+            get(kv.delete(
+                    bytes("prefix/"), DeleteOption.builder().isPrefix(true).build()));
             List<WatchEvent> events = events(heard, 4);
 
             assertThat(events.stream().map(event -> text(event.getKeyValue().getKey())))
                     .containsExactly("prefix/a", "prefix/b", "prefix/a", "prefix/b");
-            assertThat(events.stream().map(event -> text(event.getPrevKV().getValue()))).containsExactly("old", "", "new", "first");
+            assertThat(events.stream().map(event -> text(event.getPrevKV().getValue())))
+                    .containsExactly("old", "", "new", "first");
         }
     }
 
@@ -90,11 +97,22 @@ final class WatchIT {
         BlockingQueue<WatchResponse> puts = new LinkedBlockingQueue<>(1000);
         BlockingQueue<WatchResponse> deletes = new LinkedBlockingQueue<>(1000);
 
-        try (Watcher _ = watches.watch(bytes("filtered"), WatchOption.builder().withNoDelete(true).withRevision(from).build(), puts::add);
-                Watcher _ = watches.watch(bytes("filtered"), WatchOption.builder().withNoPut(true).withRevision(from).build(), deletes::add)) {
+        try (Watcher _ = watches.watch(
+                        bytes("filtered"),
+                        WatchOption.builder()
+                                .withNoDelete(true)
+                                .withRevision(from)
+                                .build(),
+                        puts::add);
+                Watcher _ = watches.watch(
+                        bytes("filtered"),
+                        WatchOption.builder().withNoPut(true).withRevision(from).build(),
+                        deletes::add)) {
             put("filtered", "2");
 
-            assertThat(events(puts, 2)).extracting(WatchEvent::getEventType).containsExactly(EventType.PUT, EventType.PUT);
+            assertThat(events(puts, 2))
+                    .extracting(WatchEvent::getEventType)
+                    .containsExactly(EventType.PUT, EventType.PUT);
             assertThat(events(deletes, 1)).extracting(WatchEvent::getEventType).containsExactly(EventType.DELETE);
         }
     }
@@ -103,7 +121,10 @@ final class WatchIT {
     void anIdleWatchHearsOfProgress() throws Exception {
         long now = put("progress", "1");
         BlockingQueue<WatchResponse> heard = new LinkedBlockingQueue<>(1000);
-        WatchOption option = WatchOption.builder().withProgressNotify(true).withCreateNotify(true).build();
+        WatchOption option = WatchOption.builder()
+                .withProgressNotify(true)
+                .withCreateNotify(true)
+                .build();
 
         try (Watcher _ = watches.watch(bytes("quiet"), option, heard::add)) {
             WatchResponse created = next(heard);
@@ -121,7 +142,10 @@ final class WatchIT {
         long now = put("asked", "1");
         BlockingQueue<WatchResponse> heard = new LinkedBlockingQueue<>(1000);
 
-        try (Watcher _ = watches.watch(bytes("asked"), WatchOption.builder().withRevision(now).withProgressNotify(true).build(), heard::add)) {
+        try (Watcher _ = watches.watch(
+                bytes("asked"),
+                WatchOption.builder().withRevision(now).withProgressNotify(true).build(),
+                heard::add)) {
             events(heard, 1);
             watches.requestProgress();
 
@@ -136,9 +160,12 @@ final class WatchIT {
         get(kv.compact(now));
         CompletableFuture<Throwable> failed = new CompletableFuture<>();
 
-        try (Watcher _ = watches.watch(bytes("compacted"), WatchOption.builder().withRevision(old).build(), _ -> {}, failed::complete)) {
-            assertThat(get(failed)).isInstanceOfSatisfying(
-                    CompactedException.class, why -> assertThat(why.getCompactedRevision()).isGreaterThanOrEqualTo(now));
+        try (Watcher _ = watches.watch(
+                bytes("compacted"), WatchOption.builder().withRevision(old).build(), _ -> {}, failed::complete)) {
+            assertThat(get(failed))
+                    .isInstanceOfSatisfying(
+                            CompactedException.class,
+                            why -> assertThat(why.getCompactedRevision()).isGreaterThanOrEqualTo(now));
         }
     }
 
@@ -147,14 +174,11 @@ final class WatchIT {
         long from = put("many", "-1") + 1;
         BlockingQueue<WatchResponse> heard = new LinkedBlockingQueue<>(10_000);
 
-        try (Watcher _ = watches.watch(bytes("many"), WatchOption.builder().withRevision(from).build(), heard::add)) {
+        try (Watcher _ = watches.watch(
+                bytes("many"), WatchOption.builder().withRevision(from).build(), heard::add)) {
             List<CompletableFuture<?>> puts = new ArrayList<>();
-            for (int i = 0; i < 1000; i++) {
-                puts.add(kv.put(bytes("many"), bytes(Integer.toString(i))));
-            }
-            for (CompletableFuture<?> one : puts) {
-                get(one);
-            }
+            for (int i = 0; i < 1000; i++) puts.add(kv.put(bytes("many"), bytes(Integer.toString(i))));
+            for (CompletableFuture<?> one : puts) get(one);
             List<Long> revisions = revisions(events(heard, 1000));
 
             assertThat(revisions).isSorted().doesNotHaveDuplicates().hasSize(1000);
@@ -167,27 +191,27 @@ final class WatchIT {
 
     private static WatchResponse next(BlockingQueue<WatchResponse> heard) throws InterruptedException {
         WatchResponse response = heard.poll(EVENT_SECONDS_MAX, TimeUnit.SECONDS);
-        if (response == null) {
-            throw new AssertionError("nothing heard for " + EVENT_SECONDS_MAX + " s");
-        }
+        if (response == null) throw new AssertionError("nothing heard for " + EVENT_SECONDS_MAX + " s");
         return response;
     }
 
     /** The next events, exactly so many; notes of progress in between are passed over. */
     private static List<WatchEvent> events(BlockingQueue<WatchResponse> heard, int count) throws InterruptedException {
         List<WatchEvent> events = new ArrayList<>();
-        while (events.size() < count) {
-            events.addAll(next(heard).getEvents());
-        }
+        while (events.size() < count) events.addAll(next(heard).getEvents());
         assertThat(events).hasSize(count);
         return events;
     }
 
     private static List<String> values(List<WatchEvent> events) {
-        return events.stream().map(event -> text(event.getKeyValue().getValue())).toList();
+        return events.stream()
+                .map(event -> text(event.getKeyValue().getValue()))
+                .toList();
     }
 
     private static List<Long> revisions(List<WatchEvent> events) {
-        return events.stream().map(event -> event.getKeyValue().getModRevision()).toList();
+        return events.stream()
+                .map(event -> event.getKeyValue().getModRevision())
+                .toList();
     }
 }

@@ -99,22 +99,45 @@ enum Proof {
                 case GOLDEN -> golden(newer, server, directory);
                 case DAMAGE -> damage(newer, server, directory);
                 case KILL -> new KillProof(server, directory, seed).run(count).map(w -> "--seed " + seed + ": " + w);
-                case DEFRAG -> new DefragKillProof(server, newer, directory, seed).run(count).map(w -> "--seed " + seed + ": " + w);
-                case SWAP -> new SwapProof(server, newer, RealEtcd.v36().orElseThrow(), directory, seed)
-                        .run(seed % 2 == 0, seed % 4 < 2)
-                        .map(w -> "--seed " + seed + ": " + w);
+                case DEFRAG ->
+                    new DefragKillProof(server, newer, directory, seed)
+                            .run(count)
+                            .map(w -> "--seed " + seed + ": " + w);
+                case SWAP ->
+                    new SwapProof(server, newer, RealEtcd.v36().orElseThrow(), directory, seed)
+                            .run(seed % 2 == 0, seed % 4 < 2)
+                            .map(w -> "--seed " + seed + ": " + w);
                 case EXTREMES -> new ExtremesProof(server, newer.server(), directory, seed).run(count);
-                case FRAMES -> new FramesProof(server, directory, seed).run(count).map(w -> "--seed " + seed + ": " + w);
-                case SIM -> command("bin/sim", "--quiet", "--from", Long.toString(seed), "--count", Integer.toString(count));
-                case SOAK -> command("bin/sim", "--quiet", "--soak", Integer.toString(count), "--from", Long.toString(seed * SEEDS_PER_SOAK_MINUTE));
+                case FRAMES ->
+                    new FramesProof(server, directory, seed).run(count).map(w -> "--seed " + seed + ": " + w);
+                case SIM ->
+                    command("bin/sim", "--quiet", "--from", Long.toString(seed), "--count", Integer.toString(count));
+                case SOAK ->
+                    command(
+                            "bin/sim",
+                            "--quiet",
+                            "--soak",
+                            Integer.toString(count),
+                            "--from",
+                            Long.toString(seed * SEEDS_PER_SOAK_MINUTE));
                 case MUTATIONS -> command("proof/sim/mutations/run");
                 case LEADER -> new LeaderKillProof(server, directory).run(count);
                 case MIXED -> mixed(server, seed, directory);
-                case ROLLING -> new RollingProof(seed % 2 == 0 ? newer.server() : RealEtcd.v36().orElseThrow().server(), server, directory,
-                        RollingProof.GAP_MAX).run();
+                case ROLLING ->
+                    new RollingProof(
+                                    seed % 2 == 0
+                                            ? newer.server()
+                                            : RealEtcd.v36().orElseThrow().server(),
+                                    server,
+                                    directory,
+                                    RollingProof.GAP_MAX)
+                            .run();
                 case PARTITION -> partitions(newer, server, directory);
                 case ROTATION -> new RotationProof(server, directory).run(count);
-                case FUZZ -> new FuzzProof(newer.server(), server, directory, seed).run(count).map(w -> "--seed " + seed + ": " + w);
+                case FUZZ ->
+                    new FuzzProof(newer.server(), server, directory, seed)
+                            .run(count)
+                            .map(w -> "--seed " + seed + ": " + w);
             };
         } catch (StartFailure e) {
             return Optional.of(String.valueOf(e.getMessage()));
@@ -130,7 +153,9 @@ enum Proof {
         Process process = new ProcessBuilder(command).inheritIO().start();
         try {
             if (process.waitFor(COMMAND_MINUTES_MAX, TimeUnit.MINUTES)) {
-                return process.exitValue() == 0 ? Optional.empty() : Optional.of(command + " ended with " + process.exitValue());
+                return process.exitValue() == 0
+                        ? Optional.empty()
+                        : Optional.of(command + " ended with " + process.exitValue());
             }
             process.destroyForcibly();
             return Optional.of(command + " did not end within " + COMMAND_MINUTES_MAX + " minutes");
@@ -141,20 +166,26 @@ enum Proof {
         }
     }
 
-    /** One or two of ours with real etcd of either version, by the seed; every fourth, a cluster of etcd that moves to ours. */
+    /**
+     * One or two of ours with real etcd of either version, by the seed; every fourth, a cluster of etcd that moves to
+     * ours.
+     */
     private static Optional<String> mixed(ServerCommand server, long seed, Path directory) throws StartFailure {
         if (seed % 4 == 3) {
             List<Optional<RealEtcd>> versions = List.of(RealEtcd.v35(), RealEtcd.v36(), RealEtcd.v37());
             RealEtcd from = versions.get((int) (seed / 4 % versions.size())).orElseThrow();
             return new MoveProof(from.server(), server, directory).run().map(w -> "--seed " + seed + ": " + w);
         }
-        ServerCommand other = (seed % 2 == 0 ? RealEtcd.v37() : RealEtcd.v36()).orElseThrow().server();
+        ServerCommand other =
+                (seed % 2 == 0 ? RealEtcd.v37() : RealEtcd.v36()).orElseThrow().server();
         List<ServerCommand> members = List.of(server, seed / 2 % 2 == 0 ? server : other, other);
         return new MixedProof(members, directory, seed, true, List.of()).run().map(w -> "--seed " + seed + ": " + w);
     }
 
-    private static Optional<String> partitions(RealEtcd newer, ServerCommand server, Path directory) throws StartFailure {
-        try (Namespaces network = Namespaces.create(PARTITIONED).orElseThrow(() -> new IllegalStateException("no network namespaces here"))) {
+    private static Optional<String> partitions(RealEtcd newer, ServerCommand server, Path directory)
+            throws StartFailure {
+        try (Namespaces network = Namespaces.create(PARTITIONED)
+                .orElseThrow(() -> new IllegalStateException("no network namespaces here"))) {
             PartitionProof proof = new PartitionProof(server, newer, network, directory);
             Optional<String> wrong = proof.run();
             System.out.println(proof.steps());
@@ -164,12 +195,14 @@ enum Proof {
 
     private static Optional<String> transcripts(ServerCommand server, Path directory) throws IOException, StartFailure {
         boolean real = server.name().startsWith("etcd");
-        Selection promised = Selection.read(Repository.root().resolve("proof/prove/src/test/resources/transcripts.txt"));
+        Selection promised =
+                Selection.read(Repository.root().resolve("proof/prove/src/test/resources/transcripts.txt"));
         StringBuilder wrong = new StringBuilder();
         for (Scenario scenario : Scenario.readAll(recordings().resolve("api"))) {
             IntPredicate wanted = real ? _ -> true : promised.steps(scenario.name());
             if (real || promised.scenarios().contains(scenario.name())) {
-                Report report = Replayer.replay(scenario, server, Files.createDirectory(directory.resolve(scenario.name())), wanted);
+                Report report = Replayer.replay(
+                        scenario, server, Files.createDirectory(directory.resolve(scenario.name())), wanted);
                 System.out.println(report.summary());
                 wrong.append(report.detail(DIFFERENCES_SHOWN_MAX));
             }
@@ -177,29 +210,43 @@ enum Proof {
         return text(wrong);
     }
 
-    private static Optional<String> ctl(RealEtcd tools, ServerCommand server, Path directory) throws IOException, StartFailure {
+    private static Optional<String> ctl(RealEtcd tools, ServerCommand server, Path directory)
+            throws IOException, StartFailure {
         List<String> script = CtlScenario.script();
-        Map<String, String> expected =
-                new CtlScenario(tools, tools.server(), Files.createDirectory(directory.resolve("expected"))).run(script);
-        Map<String, String> actual = new CtlScenario(tools, server, Files.createDirectory(directory.resolve("actual"))).run(script);
+        Map<String, String> expected = new CtlScenario(
+                        tools, tools.server(), Files.createDirectory(directory.resolve("expected")))
+                .run(script);
+        Map<String, String> actual =
+                new CtlScenario(tools, server, Files.createDirectory(directory.resolve("actual"))).run(script);
         StringBuilder wrong = new StringBuilder();
         expected.forEach((command, output) -> {
             if (!output.equals(actual.get(command))) {
-                wrong.append(command).append("\n--- etcd\n").append(output).append("--- ").append(server.name()).append('\n')
+                wrong.append(command)
+                        .append("\n--- etcd\n")
+                        .append(output)
+                        .append("--- ")
+                        .append(server.name())
+                        .append('\n')
                         .append(actual.get(command));
             }
         });
         return text(wrong);
     }
 
-    /** The recorded runs with our tools, on this server and on real etcd; for real etcd with its own tools, which shows that the replay is right. */
+    /**
+     * The recorded runs with our tools, on this server and on real etcd; for real etcd with its own tools, which shows
+     * that the replay is right.
+     */
     private static Optional<String> tools(RealEtcd newer, ServerCommand server) {
         Path shared = Repository.shared().orElseThrow(() -> new IllegalStateException("no recorded data"));
-        List<ToolCases> all = server.name().startsWith("etcd") ? List.of(ToolCases.real(newer, server, shared))
+        List<ToolCases> all = server.name().startsWith("etcd")
+                ? List.of(ToolCases.real(newer, server, shared))
                 : List.of(ToolCases.oursInside(server, shared), ToolCases.ours(newer.server(), shared));
         StringBuilder wrong = new StringBuilder();
         for (ToolCases cases : all) {
-            cases.run(_ -> true, System.out::println).forEach((name, difference) -> wrong.append(name).append(": ").append(difference).append('\n'));
+            cases.run(_ -> true, System.out::println)
+                    .forEach((name, difference) ->
+                            wrong.append(name).append(": ").append(difference).append('\n'));
         }
         return text(wrong);
     }
@@ -211,7 +258,10 @@ enum Proof {
             List<String> differences = GoldenCheck.differences(golden, server, newer.server(), target);
             System.out.println(golden.name() + (differences.isEmpty() ? ": equal" : ": differs"));
             if (!differences.isEmpty()) {
-                wrong.append(golden.name()).append(": ").append(String.join("; ", differences)).append('\n');
+                wrong.append(golden.name())
+                        .append(": ")
+                        .append(String.join("; ", differences))
+                        .append('\n');
             }
             Directories.delete(target);
         }
@@ -225,7 +275,12 @@ enum Proof {
             Path target = directory.resolve(one.name());
             DamageCase.Outcome outcome = one.play(recordings().resolve("etcd/data"), server, target, undamaged);
             if (!one.accepts(outcome, server.name().startsWith("etcd"))) {
-                wrong.append(one.name()).append(": etcd ").append(one.expected()).append(", got ").append(outcome).append("\n\n");
+                wrong.append(one.name())
+                        .append(": etcd ")
+                        .append(one.expected())
+                        .append(", got ")
+                        .append(outcome)
+                        .append("\n\n");
             }
             Directories.delete(target);
         }
@@ -233,7 +288,9 @@ enum Proof {
     }
 
     private static Path recordings() {
-        return Repository.shared().orElseThrow(() -> new IllegalStateException("no recorded data")).resolve("golden");
+        return Repository.shared()
+                .orElseThrow(() -> new IllegalStateException("no recorded data"))
+                .resolve("golden");
     }
 
     private static Optional<String> text(StringBuilder wrong) {

@@ -23,27 +23,28 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * The command behind {@code bin/prove}: runs a proof with its full count, goes on where an earlier run of the same commit stopped,
- * and writes date, commit, seeds and verdict into the table of {@code docs/proof.md}. What is done stands in a file under
- * {@code proof/prove/target}, so a full count may be made up of many short runs.
+ * The command behind {@code bin/prove}: runs a proof with its full count, goes on where an earlier run of the same
+ * commit stopped, and writes date, commit, seeds and verdict into the table of {@code docs/proof.md}. What is done
+ * stands in a file under {@code proof/prove/target}, so a full count may be made up of many short runs.
  */
 public final class Prove {
     private static final String USAGE = """
-            usage: bin/prove [--ordinary-network] [NAME] [--server ours|etcd] [--count N] [--seed N] [--part N] [--parallel N] [--no-record]
-              NAME: transcripts, ctl, tools, golden, damage, kill (300 kills), defrag (100 kills), swap (200 histories), fuzz
-                    (1000000 requests), frames (1000000 frames), sim (10000 seeds), soak (60 minutes), mutations,
-                    leader (100 dead leaders), mixed (8 clusters with real etcd), rolling (4 swaps of all members),
-                    partition (10 rounds of cut networks), rotation (100 new certificates), extremes (1000000 requests); without it, all
-              --ordinary-network runs all in a network of its own, with packets of 1,500 bytes and small buffers
-              --server etcd runs the proof on real etcd 3.7, which proves the proof
-              --part N does about N of the count and ends; the next run of the same commit goes on from there
-              --parallel N does that many parts at a time; most of a swap is waiting
-            """;
+        usage: bin/prove [--ordinary-network] [NAME] [--server ours|etcd] [--count N] [--seed N] [--part N] [--parallel N] [--no-record]
+          NAME: transcripts, ctl, tools, golden, damage, kill (300 kills), defrag (100 kills), swap (200 histories), fuzz
+                (1000000 requests), frames (1000000 frames), sim (10000 seeds), soak (60 minutes), mutations,
+                leader (100 dead leaders), mixed (8 clusters with real etcd), rolling (4 swaps of all members),
+                partition (10 rounds of cut networks), rotation (100 new certificates), extremes (1000000 requests); without it, all
+          --ordinary-network runs all in a network of its own, with packets of 1,500 bytes and small buffers
+          --server etcd runs the proof on real etcd 3.7, which proves the proof
+          --part N does about N of the count and ends; the next run of the same commit goes on from there
+          --parallel N does that many parts at a time; most of a swap is waiting
+        """;
 
     private Prove() {}
 
     /** What is asked for; a count of 0 is each proof's own. */
-    private record Options(List<Proof> proofs, boolean real, boolean record, long seed, int count, int part, int parallel) {
+    private record Options(
+            List<Proof> proofs, boolean real, boolean record, long seed, int count, int part, int parallel) {
         static Options parse(Deque<String> words) {
             List<Proof> proofs = List.of(Proof.values());
             boolean real = false;
@@ -61,10 +62,11 @@ public final class Prove {
                     case "--part" -> part = Integer.parseInt(value(words));
                     case "--parallel" -> parallel = Integer.parseInt(value(words));
                     case "--no-record" -> record = false;
-                    default -> proofs = List.of(Arrays.stream(Proof.values())
-                            .filter(p -> p.word().equals(word))
-                            .findFirst()
-                            .orElseThrow(Prove::usage));
+                    default ->
+                        proofs = List.of(Arrays.stream(Proof.values())
+                                .filter(p -> p.word().equals(word))
+                                .findFirst()
+                                .orElseThrow(Prove::usage));
                 }
             }
             return new Options(proofs, real, record, seed, count, part, parallel);
@@ -80,18 +82,22 @@ public final class Prove {
             System.exit(2);
         }
         boolean proved = true;
-        for (Proof proof : options.proofs) {
-            proved &= run(proof, server.orElseThrow(), options);
-        }
+        for (Proof proof : options.proofs) proved &= run(proof, server.orElseThrow(), options);
         System.exit(proved ? 0 : 1);
     }
 
     private static boolean run(Proof proof, ServerCommand server, Options options) throws IOException {
-        String commit = ToolRun.of(List.of("git", "rev-parse", "--short=12", "HEAD")).output().strip();
+        String commit = ToolRun.of(List.of("git", "rev-parse", "--short=12", "HEAD"))
+                .output()
+                .strip();
         int count = options.count == 0 ? proof.fullCount() : options.count;
-        String of = proof.word() + "-" + server.name().replace(' ', '-') + "-" + commit + "-" + options.seed + "-" + count;
-        Path progress = Files.createDirectories(Repository.root().resolve("proof/prove/target/prove")).resolve(of);
-        int before = Files.exists(progress) ? Integer.parseInt(Files.readString(progress).strip()) : 0;
+        String of =
+                proof.word() + "-" + server.name().replace(' ', '-') + "-" + commit + "-" + options.seed + "-" + count;
+        Path progress = Files.createDirectories(Repository.root().resolve("proof/prove/target/prove"))
+                .resolve(of);
+        int before = Files.exists(progress)
+                ? Integer.parseInt(Files.readString(progress).strip())
+                : 0;
         int until = (int) Math.min(count, (long) before + options.part);
         int done = before;
         long started = System.nanoTime();
@@ -110,22 +116,37 @@ public final class Prove {
             System.out.println(proof.word() + " on " + server.name() + ": " + done + " of " + count);
         }
         Directories.delete(temp);
-        String verdict = wrong.isPresent() ? "REFUTED after " + done : done == count ? "holds" : "holds so far, " + done + " of " + count;
-        System.out.println(proof.word() + " on " + server.name() + ", " + commit + ", seeds from " + options.seed + ": " + verdict + " ("
-                + (System.nanoTime() - started) / 1_000_000_000 + " s)" + wrong.map(w -> "\n" + w).orElse(""));
+        String verdict = wrong.isPresent()
+                ? "REFUTED after " + done
+                : done == count ? "holds" : "holds so far, " + done + " of " + count;
+        System.out.println(proof.word() + " on " + server.name() + ", " + commit + ", seeds from " + options.seed + ": "
+                + verdict + " (" + (System.nanoTime() - started) / 1_000_000_000 + " s)"
+                + wrong.map(w -> "\n" + w).orElse(""));
         boolean over = wrong.isPresent() || (done == count && before < count);
         if (options.record && over) {
-            String line = RunTable.line(LocalDate.now(ZoneOffset.UTC).toString(), proof.word(), server.name(), commit, options.seed, count, verdict);
+            String line = RunTable.line(
+                    LocalDate.now(ZoneOffset.UTC).toString(),
+                    proof.word(),
+                    server.name(),
+                    commit,
+                    options.seed,
+                    count,
+                    verdict);
             Path page = Repository.root().resolve("docs/proof.md");
             Files.writeString(page, RunTable.with(Files.readString(page), line));
         }
         return wrong.isEmpty();
     }
 
-    /** The next parts, {@code each} so long and at most {@code parallel} at the same time; their verdicts in the order of their seeds. */
+    /**
+     * The next parts, {@code each} so long and at most {@code parallel} at the same time; their verdicts in the order
+     * of their seeds.
+     */
     private static List<Optional<String>> together(
-            Proof proof, ServerCommand server, Path temp, Options options, int done, int until, int each) throws IOException {
-        try (ExecutorService threads = Executors.newThreadPerTaskExecutor(Thread.ofPlatform().factory())) {
+            Proof proof, ServerCommand server, Path temp, Options options, int done, int until, int each)
+            throws IOException {
+        try (ExecutorService threads =
+                Executors.newThreadPerTaskExecutor(Thread.ofPlatform().factory())) {
             List<Future<Optional<String>>> parts = new ArrayList<>();
             for (int from = done; from < until && parts.size() < options.parallel; from += each) {
                 long seed = options.seed + from;
@@ -133,9 +154,7 @@ public final class Prove {
                 parts.add(threads.submit(() -> proof.run(server, temp, seed, count)));
             }
             List<Optional<String>> verdicts = new ArrayList<>();
-            for (Future<Optional<String>> part : parts) {
-                verdicts.add(part.get());
-            }
+            for (Future<Optional<String>> part : parts) verdicts.add(part.get());
             return verdicts;
         } catch (ExecutionException e) {
             throw new IOException("a part of " + proof.word() + " from " + (options.seed + done), e.getCause());
@@ -146,9 +165,7 @@ public final class Prove {
     }
 
     private static String value(Deque<String> words) {
-        if (words.isEmpty()) {
-            throw usage();
-        }
+        if (words.isEmpty()) throw usage();
         return words.pop();
     }
 

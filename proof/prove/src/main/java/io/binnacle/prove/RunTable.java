@@ -9,7 +9,17 @@ final class RunTable {
 
     /** A run as a line of the table. */
     static String line(String date, String proof, String server, String commit, long seed, int count, String verdict) {
-        return "| " + String.join(SEPARATOR, date, proof, server, commit, seed + "–" + (seed + count - 1), Integer.toString(count), verdict) + " |";
+        return "| "
+                + String.join(
+                        SEPARATOR,
+                        date,
+                        proof,
+                        server,
+                        commit,
+                        seed + "–" + (seed + count - 1),
+                        Integer.toString(count),
+                        verdict)
+                + " |";
     }
 
     /** The document with this line in place of the one of the same proof and server, or at its end if there is none. */

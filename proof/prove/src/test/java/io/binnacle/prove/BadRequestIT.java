@@ -34,7 +34,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Requests that no server should get are answered as by real etcd, which is asked in the same run, and harm nothing. */
+/**
+ * Requests that no server should get are answered as by real etcd, which is asked in the same run, and harm nothing.
+ */
 final class BadRequestIT {
     private static final Duration CALL_MAX = Duration.ofSeconds(30);
     private static final int BRIEF = 200;
@@ -73,7 +75,9 @@ final class BadRequestIT {
     }
 
     private static String brief(String answer) {
-        return answer.length() < BRIEF ? answer : answer.substring(0, BRIEF) + "… " + answer.length() + " " + answer.hashCode();
+        return answer.length() < BRIEF
+                ? answer
+                : answer.substring(0, BRIEF) + "… " + answer.length() + " " + answer.hashCode();
     }
 
     private static PutRequest.Builder put(String key, String value) {
@@ -104,7 +108,10 @@ final class BadRequestIT {
         add(all, KV + "Put just under it", put("a", "x".repeat(1_500_000)));
         add(all, KV + "Put over the message limit", put("a", "x".repeat(3_000_000)));
         add(all, KV + "Put that ignores the value it has", put("a", "v").setIgnoreValue(true));
-        add(all, KV + "Put that ignores the lease it has", put("a", "v").setIgnoreLease(true).setLease(7));
+        add(
+                all,
+                KV + "Put that ignores the lease it has",
+                put("a", "v").setIgnoreLease(true).setLease(7));
         add(all, KV + "Put that ignores the value of no key", put("none", "").setIgnoreValue(true));
         add(all, KV + "Put with a lease that is not there", put("a", "v").setLease(4711));
         add(all, KV + "Put with a negative lease", put("a", "v").setLease(-1));
@@ -114,42 +121,86 @@ final class BadRequestIT {
         add(all, KV + "Range in the future", range("a").setRevision(1_000_000));
         add(all, KV + "Range before the past", range("a").setRevision(-3));
         add(all, KV + "Range with a negative limit", range("a").setLimit(-5));
-        add(all, KV + "Range with negative bounds", range("a").setMinModRevision(-1).setMaxCreateRevision(-9));
+        add(
+                all,
+                KV + "Range with negative bounds",
+                range("a").setMinModRevision(-1).setMaxCreateRevision(-9));
         add(all, KV + "DeleteRange without a key", DeleteRangeRequest.newBuilder());
-        add(all, KV + "DeleteRange with the end first",
-                DeleteRangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("b")).setRangeEnd(ByteString.copyFromUtf8("a")));
+        add(
+                all,
+                KV + "DeleteRange with the end first",
+                DeleteRangeRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("b"))
+                        .setRangeEnd(ByteString.copyFromUtf8("a")));
         add(all, KV + "Compact in the future", CompactionRequest.newBuilder().setRevision(1_000_000));
         add(all, KV + "Compact below zero", CompactionRequest.newBuilder().setRevision(-1));
     }
 
     private static void transactions(Map<String, byte[]> all) {
         TxnRequest.Builder many = TxnRequest.newBuilder();
-        for (int i = 0; i < 129; i++) {
-            many.addSuccess(RequestOp.newBuilder().setRequestPut(put("k" + i, "v")));
-        }
+        for (int i = 0; i < 129; i++) many.addSuccess(RequestOp.newBuilder().setRequestPut(put("k" + i, "v")));
         add(all, KV + "Txn with too many operations", many);
         RequestOp twice = RequestOp.newBuilder().setRequestPut(put("k", "v")).build();
-        add(all, KV + "Txn that puts a key twice", TxnRequest.newBuilder().addSuccess(twice).addSuccess(twice));
-        add(all, KV + "Txn with an empty operation", TxnRequest.newBuilder().addSuccess(RequestOp.getDefaultInstance()));
-        add(all, KV + "Txn with a comparison without key", TxnRequest.newBuilder().addCompare(Compare.getDefaultInstance()));
-        add(all, KV + "Txn with a put without key",
+        add(
+                all,
+                KV + "Txn that puts a key twice",
+                TxnRequest.newBuilder().addSuccess(twice).addSuccess(twice));
+        add(
+                all,
+                KV + "Txn with an empty operation",
+                TxnRequest.newBuilder().addSuccess(RequestOp.getDefaultInstance()));
+        add(
+                all,
+                KV + "Txn with a comparison without key",
+                TxnRequest.newBuilder().addCompare(Compare.getDefaultInstance()));
+        add(
+                all,
+                KV + "Txn with a put without key",
                 TxnRequest.newBuilder().addFailure(RequestOp.newBuilder().setRequestPut(put("", "v"))));
-        add(all, KV + "Txn that reads the future",
-                TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestRange(range("a").setRevision(1_000_000))));
+        add(
+                all,
+                KV + "Txn that reads the future",
+                TxnRequest.newBuilder()
+                        .addSuccess(RequestOp.newBuilder()
+                                .setRequestRange(range("a").setRevision(1_000_000))));
     }
 
     private static void others(Map<String, byte[]> all) {
-        add(all, LEASE + "LeaseGrant for too long", LeaseGrantRequest.newBuilder().setTTL(10_000_000_000L));
-        add(all, LEASE + "LeaseGrant for the given id", LeaseGrantRequest.newBuilder().setID(5).setTTL(1000));
-        add(all, LEASE + "LeaseGrant for an id that is there", LeaseGrantRequest.newBuilder().setID(5).setTTL(1000));
+        add(
+                all,
+                LEASE + "LeaseGrant for too long",
+                LeaseGrantRequest.newBuilder().setTTL(10_000_000_000L));
+        add(
+                all,
+                LEASE + "LeaseGrant for the given id",
+                LeaseGrantRequest.newBuilder().setID(5).setTTL(1000));
+        add(
+                all,
+                LEASE + "LeaseGrant for an id that is there",
+                LeaseGrantRequest.newBuilder().setID(5).setTTL(1000));
         add(all, LEASE + "LeaseRevoke of none", LeaseRevokeRequest.newBuilder().setID(99));
-        add(all, LEASE + "LeaseTimeToLive of none", LeaseTimeToLiveRequest.newBuilder().setID(99));
-        add(all, MAINTENANCE + "HashKV in the future", HashKVRequest.newBuilder().setRevision(1_000_000));
+        add(
+                all,
+                LEASE + "LeaseTimeToLive of none",
+                LeaseTimeToLiveRequest.newBuilder().setID(99));
+        add(
+                all,
+                MAINTENANCE + "HashKV in the future",
+                HashKVRequest.newBuilder().setRevision(1_000_000));
         add(all, MAINTENANCE + "HashKV below zero", HashKVRequest.newBuilder().setRevision(-1));
-        add(all, MAINTENANCE + "Downgrade to no version",
-                DowngradeRequest.newBuilder().setAction(DowngradeRequest.DowngradeAction.VALIDATE).setVersion("x"));
-        add(all, MAINTENANCE + "Alarm of an unknown kind",
-                AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.DEACTIVATE).setAlarm(AlarmType.NONE).setMemberID(1));
+        add(
+                all,
+                MAINTENANCE + "Downgrade to no version",
+                DowngradeRequest.newBuilder()
+                        .setAction(DowngradeRequest.DowngradeAction.VALIDATE)
+                        .setVersion("x"));
+        add(
+                all,
+                MAINTENANCE + "Alarm of an unknown kind",
+                AlarmRequest.newBuilder()
+                        .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
+                        .setAlarm(AlarmType.NONE)
+                        .setMemberID(1));
     }
 
     private static void notMessages(Map<String, byte[]> all) {

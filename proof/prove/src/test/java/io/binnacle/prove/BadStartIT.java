@@ -34,11 +34,17 @@ final class BadStartIT {
             Wrong.of("flag provided but not defined: -no-such-flag", "--no-such-flag"),
             Wrong.of("invalid value \"abc\" for flag -heartbeat-interval: parse error", "--heartbeat-interval=abc"),
             Wrong.of("invalid boolean value \"maybe\" for -pre-vote: parse error", "--pre-vote=maybe"),
-            Wrong.of("invalid value \"odd\" for flag -initial-cluster-state: invalid value", "--initial-cluster-state=odd"),
+            Wrong.of(
+                    "invalid value \"odd\" for flag -initial-cluster-state: invalid value",
+                    "--initial-cluster-state=odd"),
             Wrong.of("first path segment in URL cannot contain colon", "--listen-client-urls=127.0.0.1:1"),
             Wrong.of("is not a valid flag", "stray"),
-            Wrong.of("expected IP in URL for binding (http://example.com:1)", "--listen-client-urls=http://example.com:1"),
-            Wrong.of("--election-timeout[100ms] should be at least as 5 times as --heartbeat-interval[100ms]", "--election-timeout=100"),
+            Wrong.of(
+                    "expected IP in URL for binding (http://example.com:1)",
+                    "--listen-client-urls=http://example.com:1"),
+            Wrong.of(
+                    "--election-timeout[100ms] should be at least as 5 times as --heartbeat-interval[100ms]",
+                    "--election-timeout=100"),
             Wrong.of("unrecognized level: \\\"odd\\\"", "--log-level=odd"));
 
     @Test
@@ -48,7 +54,8 @@ final class BadStartIT {
         ServerCommand ours = Needs.ourServer();
 
         for (Wrong wrong : WRONG_FLAGS) {
-            List<String> arguments = new ArrayList<>(ServerSetup.recorded(temp.resolve("never"), List.of()).arguments());
+            List<String> arguments = new ArrayList<>(
+                    ServerSetup.recorded(temp.resolve("never"), List.of()).arguments());
             arguments.addAll(wrong.flags);
             ToolRun expected = run(etcd, arguments);
             ToolRun actual = run(ours, arguments);
@@ -87,7 +94,9 @@ final class BadStartIT {
     }
 
     private static Path snapIn(Path directory) throws IOException {
-        Files.createDirectories(directory.resolve("member/snap"), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        Files.createDirectories(
+                directory.resolve("member/snap"),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         return directory;
     }
 
@@ -101,7 +110,9 @@ final class BadStartIT {
         try (ServerProcess server = ServerProcess.launch(command, ServerSetup.recorded(directory, List.of()))) {
             Integer exit = server.awaitExit(END_MAX);
             if (exit == null) throw new AssertionError(command.name() + " on " + directory + " does not end");
-            assertThat(server.log().tail(1000)).as("%s on %s", command.name(), directory).contains(words);
+            assertThat(server.log().tail(1000))
+                    .as("%s on %s", command.name(), directory)
+                    .contains(words);
             return exit;
         }
     }
@@ -112,10 +123,17 @@ final class BadStartIT {
         ServerSetup first = ServerSetup.recorded(temp.resolve("first"), List.of());
         try (ServerProcess _ = ServerProcess.start(Needs.etcd37().server(), first)) {
             for (ServerCommand command : List.of(Needs.etcd37().server(), Needs.ourServer())) {
-                ServerSetup second = new ServerSetup(temp.resolve(command.name()), first.host(), first.clientPort(), ServerSetup.freePort(), first.identity(), List.of());
+                ServerSetup second = new ServerSetup(
+                        temp.resolve(command.name()),
+                        first.host(),
+                        first.clientPort(),
+                        ServerSetup.freePort(),
+                        first.identity(),
+                        List.of());
                 try (ServerProcess server = ServerProcess.launch(command, second)) {
                     assertThat(server.awaitExit(END_MAX)).as(command.name()).isEqualTo(1);
-                    assertThat(server.log().tail(1000)).contains("listen tcp 127.0.0.1:" + first.clientPort() + ": bind: address already in use");
+                    assertThat(server.log().tail(1000))
+                            .contains("listen tcp 127.0.0.1:" + first.clientPort() + ": bind: address already in use");
                 }
             }
         }
@@ -131,9 +149,13 @@ final class BadStartIT {
                 server.stop();
             }
             // A process of its own holds the lock: flock(1) of the whole file, as etcd and this server take it.
-            Process holder = new ProcessBuilder("flock", setup.dataDir().resolve("member/snap/db").toString(), "sleep", "600").start();
+            Process holder = new ProcessBuilder(
+                            "flock", setup.dataDir().resolve("member/snap/db").toString(), "sleep", "600")
+                    .start();
             try (ServerProcess server = ServerProcess.launch(command, setup)) {
-                Waiting.until(command.name() + " says that it waits", END_MAX,
+                Waiting.until(
+                        command.name() + " says that it waits",
+                        END_MAX,
                         () -> server.log().contains("db file is flocked by another process, or taking too long"));
                 assertThat(server.exit()).as(command.name()).isNull();
                 holder.descendants().forEach(ProcessHandle::destroy);
@@ -161,13 +183,19 @@ final class BadStartIT {
                 Files.setPosixFilePermissions(directory.resolve(part), PosixFilePermissions.fromString("rwxr-xr-x"));
             }
             try (ServerProcess server = ServerProcess.start(command, ServerSetup.recorded(directory, List.of()))) {
-                List<String> warned = server.log().lines().stream().filter(line -> line.contains("check file permission"))
-                        .map(line -> line.substring(line.indexOf("\"msg\""), line.indexOf('}'))).toList();
-                assertThat(warned).as(command.name()).isEqualTo(List.of("", "/member", "/member/snap").stream()
-                        .map(part -> "\"msg\":\"check file permission\",\"error\":\"directory \\\"" + directory + part
-                                + "\\\" exist, but the permission is \\\"drwxr-xr-x\\\". The recommended permission is \\\"-rwx------\\\" "
-                                + "to prevent possible unprivileged access to the data\"")
-                        .toList());
+                List<String> warned = server.log().lines().stream()
+                        .filter(line -> line.contains("check file permission"))
+                        .map(line -> line.substring(line.indexOf("\"msg\""), line.indexOf('}')))
+                        .toList();
+                assertThat(warned)
+                        .as(command.name())
+                        .isEqualTo(List.of("", "/member", "/member/snap").stream()
+                                .map(part -> "\"msg\":\"check file permission\",\"error\":\"directory \\\"" + directory
+                                        + part
+                                        + "\\\" exist, but the permission is \\\"drwxr-xr-x\\\". The recommended"
+                                        + " permission is \\\"-rwx------\\\" to prevent possible unprivileged access"
+                                        + " to the data\"")
+                                .toList());
                 server.stop();
             }
         }

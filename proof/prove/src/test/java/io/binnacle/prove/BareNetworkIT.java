@@ -15,15 +15,20 @@ final class BareNetworkIT {
     @Test
     void aStartWithoutNetworkCardsNamesNone(@TempDir Path temp) {
         Needs.ownNetwork();
-        List<String> line = new ArrayList<>(List.of("unshare", "-rn", "sh", "-c", "ip link set lo up && exec \"$@\"", "sh"));
+        List<String> line =
+                new ArrayList<>(List.of("unshare", "-rn", "sh", "-c", "ip link set lo up && exec \"$@\"", "sh"));
         line.addAll(Needs.ourServer().command());
         // It opens a port first, and ends at the next one, which is on no card of this machine.
-        line.addAll(List.of("--data-dir=" + temp.resolve("data"), "--listen-client-urls=http://192.0.2.1:2379",
+        line.addAll(List.of(
+                "--data-dir=" + temp.resolve("data"),
+                "--listen-client-urls=http://192.0.2.1:2379",
                 "--advertise-client-urls=http://192.0.2.1:2379"));
 
         ToolRun run = ToolRun.of(line);
 
         assertThat(run.exit()).isEqualTo(1);
-        assertThat(run.stderr()).contains("listen tcp 192.0.2.1:2379: bind: ").doesNotContain("netty", "hardware address");
+        assertThat(run.stderr())
+                .contains("listen tcp 192.0.2.1:2379: bind: ")
+                .doesNotContain("netty", "hardware address");
     }
 }

@@ -26,8 +26,8 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * Every bad certificate, version, suite and protocol, towards the client port and the peer port: our server answers with the alert of
- * real etcd, asked in the same run, and logs its line.
+ * Every bad certificate, version, suite and protocol, towards the client port and the peer port: our server answers
+ * with the alert of real etcd, asked in the same run, and logs its line.
  */
 @Execution(ExecutionMode.CONCURRENT) // it measures no time
 final class CertificateIT {
@@ -72,39 +72,55 @@ final class CertificateIT {
             String mine = String.valueOf(actual.get(name));
             return isSame(outcome, mine) ? mine : outcome;
         });
-        long equal = expected.entrySet().stream().filter(each -> each.getValue().equals(actual.get(each.getKey()))).count();
+        long equal = expected.entrySet().stream()
+                .filter(each -> each.getValue().equals(actual.get(each.getKey())))
+                .count();
         System.out.println("certificates: " + equal + " of " + expected.size() + " equal");
         assertThat(actual).isEqualTo(expected);
-        assertThat(expected.values()).as("what is refused is refused for its reason").anyMatch(line -> line.contains("unknown authority"));
+        assertThat(expected.values())
+                .as("what is refused is refused for its reason")
+                .anyMatch(line -> line.contains("unknown authority"));
     }
 
     /** A server that closes while its client still speaks may make the system drop the alert that it has sent. */
     private static boolean isSame(String one, String other) {
         String droppable = "^(closed|alert \\w+) \\|";
         boolean dropped = one.startsWith("closed |") || other.startsWith("closed |");
-        return one.equals(other) || (dropped && one.replaceFirst(droppable, "").equals(other.replaceFirst(droppable, "")));
+        return one.equals(other)
+                || (dropped && one.replaceFirst(droppable, "").equals(other.replaceFirst(droppable, "")));
     }
 
-    private Map<String, String> run(ServerCommand command, TestCertificates certificates, Path directory) throws Exception {
+    private Map<String, String> run(ServerCommand command, TestCertificates certificates, Path directory)
+            throws Exception {
         outcomes.clear();
         int number = 0;
         for (Bed bed : beds(certificates)) {
             int port = ServerSetup.freePort();
             int peerPort = ServerSetup.freePort();
             String peer = "https://127.0.0.1:" + peerPort;
-            List<String> flags = new ArrayList<>(List.of("--listen-client-urls=https://127.0.0.1:" + port,
-                    "--advertise-client-urls=https://127.0.0.1:" + port, "--listen-peer-urls=" + peer,
-                    "--initial-advertise-peer-urls=" + peer, "--initial-cluster=default=" + peer));
+            List<String> flags = new ArrayList<>(List.of(
+                    "--listen-client-urls=https://127.0.0.1:" + port,
+                    "--advertise-client-urls=https://127.0.0.1:" + port,
+                    "--listen-peer-urls=" + peer,
+                    "--initial-advertise-peer-urls=" + peer,
+                    "--initial-cluster=default=" + peer));
             int metricsPort = ServerSetup.freePort();
             if (!bed.scrapers.isEmpty()) flags.add("--listen-metrics-urls=https://127.0.0.1:" + metricsPort);
             flags.addAll(bed.flags);
-            ServerSetup setup = new ServerSetup(directory.resolve("m" + number++), ServerSetup.LOOPBACK, port, peerPort,
-                    List.of("--name=default"), flags);
+            ServerSetup setup = new ServerSetup(
+                    directory.resolve("m" + number++),
+                    ServerSetup.LOOPBACK,
+                    port,
+                    peerPort,
+                    List.of("--name=default"),
+                    flags);
             try (ServerProcess server = ServerProcess.start(command, setup)) {
                 Waiting.until("the port is served", LINE_MAX, () -> server.log().contains("serving client traffic"));
                 for (Case each : bed.clients) run(server, bed.name + " client " + each.name, each, port, "client");
                 for (Case each : bed.peers) run(server, bed.name + " peer " + each.name, each, peerPort, "peer");
-                for (Case each : bed.scrapers) run(server, bed.name + " metrics " + each.name, each, metricsPort, "client");
+                for (Case each : bed.scrapers) {
+                    run(server, bed.name + " metrics " + each.name, each, metricsPort, "client");
+                }
             }
         }
         return new LinkedHashMap<>(outcomes);
@@ -113,9 +129,13 @@ final class CertificateIT {
     private void run(ServerProcess server, String name, Case each, int port, String side) {
         int before = refusals(server, side).size();
         String outcome = each.act.apply(port);
-        boolean served = outcome.matches(".*(200|404|agreed)") || (side.equals("peer") && server.setup().flags().contains("--peer-auto-tls"));
+        boolean served = outcome.matches(".*(200|404|agreed)")
+                || (side.equals("peer") && server.setup().flags().contains("--peer-auto-tls"));
         if (!served) {
-            Waiting.until(name + ": " + outcome + ", and a line about it", LINE_MAX, () -> refusals(server, side).size() > before);
+            Waiting.until(
+                    name + ": " + outcome + ", and a line about it",
+                    LINE_MAX,
+                    () -> refusals(server, side).size() > before);
         }
         List<String> lines = refusals(server, side);
         outcomes.put(name, outcome + " | " + String.join(" ", lines.subList(before, lines.size())));
@@ -127,9 +147,11 @@ final class CertificateIT {
             if (!line.contains("rejected connection on " + side + " endpoint")) continue;
             try {
                 JsonNode fields = JSON.readTree(line);
-                String text = fields.path("level").asText() + " server-name=" + fields.path("server-name").asText() + " ips="
-                        + fields.path("ip-addresses") + " names=" + fields.path("dns-names") + " " + fields.path("error").asText();
-                found.add(text.replaceAll("127\\.0\\.0\\.1:\\d+", "HOST:PORT").replaceAll("current time [^ ]+", "current time NOW")
+                String text = fields.path("level").asText() + " server-name="
+                        + fields.path("server-name").asText() + " ips=" + fields.path("ip-addresses") + " names="
+                        + fields.path("dns-names") + " " + fields.path("error").asText();
+                found.add(text.replaceAll("127\\.0\\.0\\.1:\\d+", "HOST:PORT")
+                        .replaceAll("current time [^ ]+", "current time NOW")
                         .replaceAll("DNSNames (\\[[^]]*]).*", "DNSNames $1")); // the resolver's words differ
             } catch (IOException malformed) {
                 throw new UncheckedIOException(line, malformed);
@@ -156,42 +178,107 @@ final class CertificateIT {
         List<Bed> beds = new ArrayList<>();
         beds.add(new Bed("no client certificates", flags(certificates), anonymous(), anonymous()));
 
-        List<Case> mutual = shown(certificates, "good", "nameless", "any-use", "strange", "twinned", "server-only", "strange-server-only",
-                "expired", "early", "strange-expired", "ca", "elsewhere");
+        List<Case> mutual = shown(
+                certificates,
+                "good",
+                "nameless",
+                "any-use",
+                "strange",
+                "twinned",
+                "server-only",
+                "strange-server-only",
+                "expired",
+                "early",
+                "strange-expired",
+                "ca",
+                "elsewhere");
         mutual.add(probe("none", TlsProbe.with(null)));
-        mutual.add(probe("strange, named", TlsProbe.with(certificates.get("strange")).asking("localhost")));
-        mutual.add(probe("strange, TLS 1.2", TlsProbe.with(certificates.get("strange")).versions("TLSv1.2")));
-        mutual.add(probe("good, TLS 1.2", TlsProbe.with(certificates.get("good")).versions("TLSv1.2")));
+        mutual.add(probe(
+                "strange, named", TlsProbe.with(certificates.get("strange")).asking("localhost")));
+        mutual.add(probe(
+                "strange, TLS 1.2", TlsProbe.with(certificates.get("strange")).versions("TLSv1.2")));
+        mutual.add(
+                probe("good, TLS 1.2", TlsProbe.with(certificates.get("good")).versions("TLSv1.2")));
         List<Case> members = new ArrayList<>(mutual);
-        members.addAll(shown(certificates, "server", "elsewhere6", "nowhere", "elsewhere-nowhere", "by-name", "by-both"));
-        beds.add(new Bed("authorities", flags(certificates, "--trusted-ca-file=" + certificates.file("ca.crt"),
-                "--peer-trusted-ca-file=" + certificates.file("ca.crt")), mutual, members));
+        members.addAll(
+                shown(certificates, "server", "elsewhere6", "nowhere", "elsewhere-nowhere", "by-name", "by-both"));
+        beds.add(new Bed(
+                "authorities",
+                flags(
+                        certificates,
+                        "--trusted-ca-file=" + certificates.file("ca.crt"),
+                        "--peer-trusted-ca-file=" + certificates.file("ca.crt")),
+                mutual,
+                members));
 
         String list = certificates.file("revoked.crl").toString();
-        beds.add(new Bed("revocations", flags(certificates, "--trusted-ca-file=" + certificates.file("ca.crt"), "--client-crl-file=" + list,
-                "--peer-trusted-ca-file=" + certificates.file("ca.crt"), "--peer-crl-file=" + list),
-                shown(certificates, "good", "revoked", "strange"), shown(certificates, "server", "revoked", "elsewhere"),
+        beds.add(new Bed(
+                "revocations",
+                flags(
+                        certificates,
+                        "--trusted-ca-file=" + certificates.file("ca.crt"),
+                        "--client-crl-file=" + list,
+                        "--peer-trusted-ca-file=" + certificates.file("ca.crt"),
+                        "--peer-crl-file=" + list),
+                shown(certificates, "good", "revoked", "strange"),
+                shown(certificates, "server", "revoked", "elsewhere"),
                 shown(certificates, "nameless", "revoked")));
-        beds.add(new Bed("bad lists", flags(certificates, "--trusted-ca-file=" + certificates.file("ca.crt"),
-                "--client-crl-file=" + certificates.file("pem.crl"), "--peer-trusted-ca-file=" + certificates.file("ca.crt"),
-                "--peer-crl-file=" + certificates.file("none.crl")), shown(certificates, "good"), shown(certificates, "server")));
+        beds.add(new Bed(
+                "bad lists",
+                flags(
+                        certificates,
+                        "--trusted-ca-file=" + certificates.file("ca.crt"),
+                        "--client-crl-file=" + certificates.file("pem.crl"),
+                        "--peer-trusted-ca-file=" + certificates.file("ca.crt"),
+                        "--peer-crl-file=" + certificates.file("none.crl")),
+                shown(certificates, "good"),
+                shown(certificates, "server")));
 
-        beds.add(new Bed("names", flags(certificates, "--trusted-ca-file=" + certificates.file("ca.crt"),
-                "--client-cert-allowed-hostname=bob.example,x.wild.example", "--peer-trusted-ca-file=" + certificates.file("ca.crt"),
-                "--peer-cert-allowed-cn=server,bob", "--peer-skip-client-san-verification"),
-                shown(certificates, "good", "bob", "wild", "nameless", "strange"), shown(certificates, "good", "bob", "elsewhere", "server")));
-        beds.add(new Bed("peer names", flags(certificates, "--client-cert-auth", "--peer-client-cert-auth", "--tls-min-version=TLS1.3",
-                "--peer-trusted-ca-file=" + certificates.file("ca.crt"), "--peer-cert-allowed-hostname=localhost,127.0.0.1"),
-                shown(certificates, "good"), shown(certificates, "server", "good", "elsewhere", "by-name")));
+        beds.add(new Bed(
+                "names",
+                flags(
+                        certificates,
+                        "--trusted-ca-file=" + certificates.file("ca.crt"),
+                        "--client-cert-allowed-hostname=bob.example,x.wild.example",
+                        "--peer-trusted-ca-file=" + certificates.file("ca.crt"),
+                        "--peer-cert-allowed-cn=server,bob",
+                        "--peer-skip-client-san-verification"),
+                shown(certificates, "good", "bob", "wild", "nameless", "strange"),
+                shown(certificates, "good", "bob", "elsewhere", "server")));
+        beds.add(new Bed(
+                "peer names",
+                flags(
+                        certificates,
+                        "--client-cert-auth",
+                        "--peer-client-cert-auth",
+                        "--tls-min-version=TLS1.3",
+                        "--peer-trusted-ca-file=" + certificates.file("ca.crt"),
+                        "--peer-cert-allowed-hostname=localhost,127.0.0.1"),
+                shown(certificates, "good"),
+                shown(certificates, "server", "good", "elsewhere", "by-name")));
 
         List<Case> limited = List.of(
                 probe("TLS 1.3", TlsProbe.with(null).versions("TLSv1.3")),
-                probe("the suite", TlsProbe.with(null).versions("TLSv1.2").suites("TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256")),
-                probe("another suite", TlsProbe.with(null).versions("TLSv1.2").suites("TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384")));
-        beds.add(new Bed("suites", flags(certificates, "--tls-max-version=TLS1.2",
-                "--cipher-suites=TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256"), limited, limited));
-        beds.add(new Bed("TLS 1.3", flags(certificates, "--tls-min-version=TLS1.3"), List.of(
-                probe("TLS 1.2", TlsProbe.with(null).versions("TLSv1.2")), probe("TLS 1.3", TlsProbe.with(null).versions("TLSv1.3"))),
+                probe(
+                        "the suite",
+                        TlsProbe.with(null).versions("TLSv1.2").suites("TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256")),
+                probe(
+                        "another suite",
+                        TlsProbe.with(null).versions("TLSv1.2").suites("TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384")));
+        beds.add(new Bed(
+                "suites",
+                flags(
+                        certificates,
+                        "--tls-max-version=TLS1.2",
+                        "--cipher-suites=TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256"),
+                limited,
+                limited));
+        beds.add(new Bed(
+                "TLS 1.3",
+                flags(certificates, "--tls-min-version=TLS1.3"),
+                List.of(
+                        probe("TLS 1.2", TlsProbe.with(null).versions("TLSv1.2")),
+                        probe("TLS 1.3", TlsProbe.with(null).versions("TLSv1.3"))),
                 List.of(probe("TLS 1.2", TlsProbe.with(null).versions("TLSv1.2")))));
         return beds;
     }
@@ -210,9 +297,13 @@ final class CertificateIT {
                 probe("TLS 1.2", TlsProbe.with(null).versions("TLSv1.2")),
                 probe("http/1.1", TlsProbe.with(null).protocols("http/1.1")),
                 probe("foo", TlsProbe.with(null).protocols("foo")),
-                probe("foo and bar, named", TlsProbe.with(null).protocols("foo", "bar").asking("localhost")),
+                probe(
+                        "foo and bar, named",
+                        TlsProbe.with(null).protocols("foo", "bar").asking("localhost")),
                 probe("distrustful", TlsProbe.with(null).distrustful()),
-                probe("distrustful, TLS 1.2", TlsProbe.with(null).versions("TLSv1.2").distrustful()),
+                probe(
+                        "distrustful, TLS 1.2",
+                        TlsProbe.with(null).versions("TLSv1.2").distrustful()),
                 raw("plain text", PLAIN),
                 raw("TLS 1.1", hello(0x302)),
                 raw("TLS 1.0", hello(0x301)));
@@ -221,7 +312,19 @@ final class CertificateIT {
     /** A hello of nothing but an old version and two suites. */
     private static byte[] hello(int version) {
         byte[] hello = new byte[5 + 4 + 2 + 32 + 1 + 6 + 2];
-        byte[] head = {22, 3, 1, 0, (byte) (hello.length - 5), 1, 0, 0, (byte) (hello.length - 9), (byte) (version >> 8), (byte) version};
+        byte[] head = {
+            22,
+            3,
+            1,
+            0,
+            (byte) (hello.length - 5),
+            1,
+            0,
+            0,
+            (byte) (hello.length - 9),
+            (byte) (version >> 8),
+            (byte) version
+        };
         System.arraycopy(head, 0, hello, 0, head.length);
         byte[] tail = {0, 4, (byte) 0xc0, 0x2b, (byte) 0xc0, 0x2f, 1, 0}; // suites, compression
         System.arraycopy(tail, 0, hello, hello.length - tail.length, tail.length);

@@ -47,7 +47,10 @@ final class ClusterIT {
         assertThat(ours).containsExactlyEntriesOf(theirs);
     }
 
-    /** Each asks the others for their hash before it serves clients; so does every control plane that kubeadm has set up. */
+    /**
+     * Each asks the others for their hash before it serves clients; so does every control plane that kubeadm has set
+     * up.
+     */
     @Test
     void membersThatStartTogetherDoNotWaitForEachOthersHash(@TempDir Path temp) throws Exception {
         ServerCommand ours = Needs.ourServer();
@@ -58,14 +61,19 @@ final class ClusterIT {
             cluster.startAll(all);
 
             for (int member = 0; member < cluster.size(); member++) {
-                assertThat(cluster.process(member).log().lines()).as("m%d", member)
+                assertThat(cluster.process(member).log().lines())
+                        .as("m%d", member)
                         .anyMatch(line -> line.contains("initial corruption checking passed"))
-                        .noneMatch(line -> line.contains("failed hash kv request") && line.contains("deadline exceeded"));
+                        .noneMatch(
+                                line -> line.contains("failed hash kv request") && line.contains("deadline exceeded"));
             }
         }
     }
 
-    /** Etcd applies beside its raft loop; a member that did all on one thread without pause would lose its lead over this. */
+    /**
+     * Etcd applies beside its raft loop; a member that did all on one thread without pause would lose its lead over
+     * this.
+     */
     @Test
     void aDeletionOfManyKeysEndsNoLead(@TempDir Path temp) throws Exception {
         Needs.longRun();
@@ -73,15 +81,24 @@ final class ClusterIT {
         try (Cluster cluster = Cluster.found(temp, List.of(ours, ours, ours), List.of("--max-txn-ops=1000"))) {
             int leader = cluster.awaitLeader();
             try (EtcdClient client = new EtcdClient(cluster.address(leader), "")) {
-                for (int from = 0; from < KEYS; from += TXN_KEYS) client.txn(puts(from)).orThrow();
+                for (int from = 0; from < KEYS; from += TXN_KEYS) {
+                    client.txn(puts(from)).orThrow();
+                }
                 long term = client.status().orThrow().getRaftTerm();
 
                 long begun = System.nanoTime();
-                long deleted = client.delete(DeleteRangeRequest.newBuilder().setKey(ANY).setRangeEnd(ANY).build()).orThrow().getDeleted();
+                long deleted = client.delete(DeleteRangeRequest.newBuilder()
+                                .setKey(ANY)
+                                .setRangeEnd(ANY)
+                                .build())
+                        .orThrow()
+                        .getDeleted();
                 System.out.printf("%d keys deleted in %d ms%n", deleted, (System.nanoTime() - begun) / 1_000_000);
 
                 assertThat(deleted).isEqualTo(KEYS);
-                assertThat(client.status().orThrow().getRaftTerm()).as("the term: an election would have begun another").isEqualTo(term);
+                assertThat(client.status().orThrow().getRaftTerm())
+                        .as("the term: an election would have begun another")
+                        .isEqualTo(term);
             }
             cluster.awaitEqualHashes();
         }
@@ -90,7 +107,8 @@ final class ClusterIT {
     private static TxnRequest puts(int from) {
         TxnRequest.Builder txn = TxnRequest.newBuilder();
         for (int number = from; number < from + TXN_KEYS; number++) {
-            txn.addSuccess(RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k" + number))));
+            txn.addSuccess(RequestOp.newBuilder()
+                    .setRequestPut(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k" + number))));
         }
         return txn.build();
     }

@@ -35,12 +35,15 @@ final class CtlIT {
     private static void compare(RealEtcd etcd, ServerCommand server, Path temp) throws Exception {
         List<String> script = CtlScenario.script();
 
-        Map<String, String> expected = new CtlScenario(etcd, etcd.server(), Files.createDirectory(temp.resolve("real"))).run(script);
-        Map<String, String> actual = new CtlScenario(etcd, server, Files.createDirectory(temp.resolve("tested"))).run(script);
+        Map<String, String> expected =
+                new CtlScenario(etcd, etcd.server(), Files.createDirectory(temp.resolve("real"))).run(script);
+        Map<String, String> actual =
+                new CtlScenario(etcd, server, Files.createDirectory(temp.resolve("tested"))).run(script);
 
         int all = expected.size();
         expected.entrySet().removeIf(output -> actual.remove(output.getKey(), output.getValue()));
-        System.out.println("etcdctl on " + server.name() + ": " + (all - expected.size()) + " of " + all + " outputs equal");
+        System.out.println(
+                "etcdctl on " + server.name() + ": " + (all - expected.size()) + " of " + all + " outputs equal");
         assertThat(actual).as("outputs that differ").isEqualTo(expected);
     }
 }

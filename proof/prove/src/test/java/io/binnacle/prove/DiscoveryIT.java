@@ -14,7 +14,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members that know nothing but a discovery service, which is real etcd, found a cluster: ours and real etcd's together. */
+/**
+ * Members that know nothing but a discovery service, which is real etcd, found a cluster: ours and real etcd's
+ * together.
+ */
 final class DiscoveryIT {
     private static final Duration READY_MAX = Duration.ofMinutes(3);
     private static final Duration END_MAX = Duration.ofMinutes(1);
@@ -26,17 +29,22 @@ final class DiscoveryIT {
         RealEtcd etcd = Needs.etcd37();
         ServerCommand ours = Needs.ourServer();
 
-        try (ServerProcess service = ServerProcess.start(etcd.server(), ServerSetup.recorded(temp.resolve("service"), List.of()))) {
+        try (ServerProcess service =
+                ServerProcess.start(etcd.server(), ServerSetup.recorded(temp.resolve("service"), List.of()))) {
             String endpoint = "http://" + service.setup().clientAddress();
             ctl(etcd, endpoint, "put", "/_etcd/registry/" + TOKEN + "/_config/size", "2");
             ServerSetup first = member(temp, "ours", endpoint);
             ServerSetup second = member(temp, "real", endpoint);
-            try (ServerProcess one = ServerProcess.launch(ours, first); ServerProcess two = ServerProcess.launch(etcd.server(), second)) {
+            try (ServerProcess one = ServerProcess.launch(ours, first);
+                    ServerProcess two = ServerProcess.launch(etcd.server(), second)) {
                 one.requireReady(READY_MAX);
                 two.requireReady(READY_MAX);
-                assertThat(ctl(etcd, "http://" + first.clientAddress(), "put", "k", "v")).isEqualTo("OK\n");
-                assertThat(ctl(etcd, "http://" + second.clientAddress(), "get", "k", "--print-value-only")).isEqualTo("v\n");
-                assertThat(ctl(etcd, "http://" + first.clientAddress(), "member", "list")).hasLineCount(2)
+                assertThat(ctl(etcd, "http://" + first.clientAddress(), "put", "k", "v"))
+                        .isEqualTo("OK\n");
+                assertThat(ctl(etcd, "http://" + second.clientAddress(), "get", "k", "--print-value-only"))
+                        .isEqualTo("v\n");
+                assertThat(ctl(etcd, "http://" + first.clientAddress(), "member", "list"))
+                        .hasLineCount(2)
                         .contains("started, ours,", "started, real,");
 
                 List<String> refused = refusal(ours, member(temp, "late", endpoint));
@@ -49,9 +57,18 @@ final class DiscoveryIT {
     private static ServerSetup member(Path temp, String name, String endpoint) {
         int client = ServerSetup.freePort();
         int peer = ServerSetup.freePort();
-        return new ServerSetup(temp.resolve(name), ServerSetup.LOOPBACK, client, peer, List.of("--name=" + name,
-                "--advertise-client-urls=http://127.0.0.1:" + client, "--initial-advertise-peer-urls=http://127.0.0.1:" + peer,
-                "--discovery-token=" + TOKEN, "--discovery-endpoints=" + endpoint), List.of());
+        return new ServerSetup(
+                temp.resolve(name),
+                ServerSetup.LOOPBACK,
+                client,
+                peer,
+                List.of(
+                        "--name=" + name,
+                        "--advertise-client-urls=http://127.0.0.1:" + client,
+                        "--initial-advertise-peer-urls=http://127.0.0.1:" + peer,
+                        "--discovery-token=" + TOKEN,
+                        "--discovery-endpoints=" + endpoint),
+                List.of());
     }
 
     /** The messages of warnings and errors of a start that ends. */

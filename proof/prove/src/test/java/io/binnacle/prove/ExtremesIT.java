@@ -7,7 +7,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** No request ends a member, whatever it holds. The same beside real etcd is a proof of its own: {@code bin/prove extremes}. */
+/**
+ * No request ends a member, whatever it holds. The same beside real etcd is a proof of its own: {@code bin/prove
+ * extremes}.
+ */
 final class ExtremesIT {
     private static final int REQUESTS = Integer.getInteger("test.count", 2_000);
 
@@ -16,6 +19,7 @@ final class ExtremesIT {
     @Test
     void aMemberOutlivesOddRequests(@TempDir Path temp) throws Exception {
         System.out.println("reproduce: -Dtest.seed=" + seed);
-        assertThat(new ExtremesProof(Needs.ourServer(), null, temp, seed).run(REQUESTS)).isEmpty();
+        assertThat(new ExtremesProof(Needs.ourServer(), null, temp, seed).run(REQUESTS))
+                .isEmpty();
     }
 }

@@ -32,7 +32,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.opentest4j.TestAbortedException;
 
-/** No room left: by quota, and on the disk itself. What was acknowledged stays, nothing hangs, etcd's words and codes. */
+/**
+ * No room left: by quota, and on the disk itself. What was acknowledged stays, nothing hangs, etcd's words and codes.
+ */
 final class FullDiskIT {
     private static final Duration END_MAX = Duration.ofSeconds(60);
     private static final Duration PUT_MAX = Duration.ofSeconds(15);
@@ -43,7 +45,10 @@ final class FullDiskIT {
     }
 
     private static Answer<PutResponse> put(EtcdClient client, int number, int bytes) {
-        return client.put(PutRequest.newBuilder().setKey(key(number)).setValue(ByteString.copyFrom(new byte[bytes])).build());
+        return client.put(PutRequest.newBuilder()
+                .setKey(key(number))
+                .setValue(ByteString.copyFrom(new byte[bytes]))
+                .build());
     }
 
     @Test
@@ -71,7 +76,8 @@ final class FullDiskIT {
             }
             server.stop();
         }
-        // both look at the size of the last commit, which is up to 100 ms old: how many puts come in between is the machine's matter
+        // both look at the size of the last commit, which is up to 100 ms old: how many puts come in between is the
+        // machine's matter
         assertThat(accepted).as(command.name()).isBetween(20, PUTS_MAX - 1);
         try (ServerProcess _ = ServerProcess.start(command, setup);
                 EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
@@ -80,17 +86,25 @@ final class FullDiskIT {
             assertThat(client.everything().getKvsCount()).as(command.name()).isBetween(accepted, accepted + 1);
             assertThat(put(client, 0, 1)).as("the alarm outlives a restart").isInstanceOf(Answer.Failed.class);
 
-            client.delete(DeleteRangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).setRangeEnd(ByteString.copyFromUtf8("l")).build())
+            client.delete(DeleteRangeRequest.newBuilder()
+                            .setKey(ByteString.copyFromUtf8("k"))
+                            .setRangeEnd(ByteString.copyFromUtf8("l"))
+                            .build())
                     .orThrow();
             long revision = client.everything().getHeader().getRevision();
             client.compact(revision, true).orThrow();
-            client.call("/etcdserverpb.Maintenance/Defragment", DefragmentRequest.getDefaultInstance(), DefragmentResponse.parser()).orThrow();
+            client.call(
+                            "/etcdserverpb.Maintenance/Defragment",
+                            DefragmentRequest.getDefaultInstance(),
+                            DefragmentResponse.parser())
+                    .orThrow();
             AlarmRequest disarm = AlarmRequest.newBuilder()
                     .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
                     .setAlarm(AlarmType.NOSPACE)
                     .setMemberID(client.everything().getHeader().getMemberId())
                     .build();
-            client.call("/etcdserverpb.Maintenance/Alarm", disarm, AlarmResponse.parser()).orThrow();
+            client.call("/etcdserverpb.Maintenance/Alarm", disarm, AlarmResponse.parser())
+                    .orThrow();
             put(client, 0, 64 << 10).orThrow();
         }
         return refusal;
@@ -122,7 +136,9 @@ final class FullDiskIT {
             EtcdClient client = cluster.client(0);
             int accepted = 0;
             for (; cluster.process(1).exit() == null && accepted < PUTS_MAX; accepted++) putAtLast(client, accepted);
-            assertThat(cluster.awaitEnd(1)).as("exit code after %d puts of 1 MB", accepted).isEqualTo(1);
+            assertThat(cluster.awaitEnd(1))
+                    .as("exit code after %d puts of 1 MB", accepted)
+                    .isEqualTo(1);
             putAtLast(client, accepted);
 
             enlarge(small);
@@ -138,8 +154,12 @@ final class FullDiskIT {
         int leader = cluster.awaitLeader();
         if (leader == member) return;
         long id = cluster.client(member).status().orThrow().getHeader().getMemberId();
-        cluster.client(leader).call("/etcdserverpb.Maintenance/MoveLeader", MoveLeaderRequest.newBuilder().setTargetID(id).build(),
-                MoveLeaderResponse.parser()).orThrow();
+        cluster.client(leader)
+                .call(
+                        "/etcdserverpb.Maintenance/MoveLeader",
+                        MoveLeaderRequest.newBuilder().setTargetID(id).build(),
+                        MoveLeaderResponse.parser())
+                .orThrow();
     }
 
     /** A put may be lost with the leader that it was passed on to; then the client's time ends, and it tries again. */
@@ -153,21 +173,30 @@ final class FullDiskIT {
     }
 
     private static void mount(Path directory, int megabytes) {
-        ToolRun mounted = ToolRun.of(List.of("mount", "-t", "tmpfs", "-o", "size=" + megabytes + "m", "tmpfs", directory.toString()));
+        ToolRun mounted = ToolRun.of(
+                List.of("mount", "-t", "tmpfs", "-o", "size=" + megabytes + "m", "tmpfs", directory.toString()));
         if (mounted.exit() == 0) return;
-        System.out.println("skipped: this user may not mount a small disk: " + mounted.stderr().strip());
+        System.out.println("skipped: this user may not mount a small disk: "
+                + mounted.stderr().strip());
         throw new TestAbortedException("no right to mount");
     }
 
     private static void enlarge(Path mounted) {
-        ToolRun.of(List.of("mount", "-o", "remount,size=1g", mounted.toString())).output();
+        ToolRun.of(List.of("mount", "-o", "remount,size=1g", mounted.toString()))
+                .output();
     }
 
-    /** Etcd makes its second log file while it opens its database. Where there is room for one of them, the file may come first: then it ends at once. */
+    /**
+     * Etcd makes its second log file while it opens its database. Where there is room for one of them, the file may
+     * come first: then it ends at once.
+     */
     private static int fillOfEtcd(Path temp, int megabytes) throws Exception {
-        for (int attempt = 1;; attempt++) {
+        for (int attempt = 1; ; attempt++) {
             try {
-                return fill(Needs.etcd37().server(), Files.createDirectory(temp.resolve("etcd" + megabytes + "-" + attempt)), megabytes);
+                return fill(
+                        Needs.etcd37().server(),
+                        Files.createDirectory(temp.resolve("etcd" + megabytes + "-" + attempt)),
+                        megabytes);
             } catch (StartFailure early) {
                 if (attempt == STARTS_MAX) throw early;
             }
@@ -189,12 +218,15 @@ final class FullDiskIT {
         try (ServerProcess server = ServerProcess.start(command, setup);
                 EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
             client.awaitReads();
-            while (server.exit() == null && accepted < PUTS_MAX && put(client, accepted, 1_000_000) instanceof Answer.Done) {
+            while (server.exit() == null
+                    && accepted < PUTS_MAX
+                    && put(client, accepted, 1_000_000) instanceof Answer.Done) {
                 accepted++;
             }
             exit = server.awaitExit(END_MAX);
             if (exit == null) {
-                throw new AssertionError(command.name() + " does not end after " + accepted + " puts; its log:\n" + server.log().tail(5));
+                throw new AssertionError(command.name() + " does not end after " + accepted + " puts; its log:\n"
+                        + server.log().tail(5));
             }
             assertThat(server.log().tail(1000)).as(command.name()).containsIgnoringCase("no space left on device");
         }
@@ -204,7 +236,13 @@ final class FullDiskIT {
                 EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
             client.awaitReads();
             for (int number = 0; number < accepted; number++) {
-                assertThat(client.range(RangeRequest.newBuilder().setKey(key(number)).build()).orThrow().getKvs(0).getValue().size())
+                assertThat(client.range(RangeRequest.newBuilder()
+                                        .setKey(key(number))
+                                        .build())
+                                .orThrow()
+                                .getKvs(0)
+                                .getValue()
+                                .size())
                         .as("%s, key %d", command.name(), number)
                         .isEqualTo(1_000_000);
             }
@@ -212,7 +250,11 @@ final class FullDiskIT {
         }
         Optional<String> bbolt = Needs.etcd37().bbolt();
         if (bbolt.isPresent()) {
-            ToolRun.of(List.of(bbolt.get(), "check", setup.dataDir().resolve("member/snap/db").toString())).output();
+            ToolRun.of(List.of(
+                            bbolt.get(),
+                            "check",
+                            setup.dataDir().resolve("member/snap/db").toString()))
+                    .output();
         }
         return exit;
     }

@@ -32,8 +32,12 @@ final class GrpcProxyIT {
 
         Map<String, String> expected = run(etcd, etcd.server(), etcd.server(), temp.resolve("expected"), script);
 
-        assertThat(run(etcd, etcd.server(), ours, temp.resolve("before-etcd"), script)).as("before real etcd").isEqualTo(expected);
-        assertThat(run(etcd, ours, ours, temp.resolve("before-ours"), script)).as("before our server").isEqualTo(expected);
+        assertThat(run(etcd, etcd.server(), ours, temp.resolve("before-etcd"), script))
+                .as("before real etcd")
+                .isEqualTo(expected);
+        assertThat(run(etcd, ours, ours, temp.resolve("before-ours"), script))
+                .as("before our server")
+                .isEqualTo(expected);
         System.out.println("etcdctl through grpc-proxy: " + expected.size() + " outputs equal, before both servers");
     }
 
@@ -43,18 +47,22 @@ final class GrpcProxyIT {
         ServerCommand ours = Needs.ourServer();
         try (ServerProcess member = ServerProcess.start(ours, ServerSetup.recorded(temp.resolve("data"), List.of()));
                 ProxyProcess own = ProxyProcess.start(ours, member.setup().clientAddress(), LEASING);
-                ProxyProcess real = ProxyProcess.start(etcd.server(), member.setup().clientAddress(), LEASING)) {
+                ProxyProcess real =
+                        ProxyProcess.start(etcd.server(), member.setup().clientAddress(), LEASING)) {
             List<ProxyProcess> proxies = List.of(own, real);
             for (int round = 0; round < 6; round++) {
                 String value = "round " + round;
                 ProxyProcess holder = proxies.get(round % 2);
                 ctl(etcd, proxies.get(1 - round % 2), "put", "key", value); // the other one has to give the key back
                 for (ProxyProcess proxy : proxies) {
-                    assertThat(ctl(etcd, proxy, "get", "key", "--print-value-only")).isEqualTo(value + "\n");
+                    assertThat(ctl(etcd, proxy, "get", "key", "--print-value-only"))
+                            .isEqualTo(value + "\n");
                 }
                 int reads = 0;
-                while (ctl(etcd, member.setup().clientAddress(), "get", "held/key").isEmpty()) {
-                    assertThat(ctl(etcd, holder, "get", "key", "--print-value-only")).isEqualTo(value + "\n");
+                while (ctl(etcd, member.setup().clientAddress(), "get", "held/key")
+                        .isEmpty()) {
+                    assertThat(ctl(etcd, holder, "get", "key", "--print-value-only"))
+                            .isEqualTo(value + "\n");
                     assertThat(reads++).as("until the key is held").isLessThan(1_000);
                 }
             }
@@ -66,15 +74,19 @@ final class GrpcProxyIT {
     }
 
     private static String ctl(RealEtcd etcd, String endpoint, String... words) {
-        return ToolRun.of(Stream.concat(Stream.of(etcd.ctl(), "--endpoints=" + endpoint), Stream.of(words)).toList()).output();
+        return ToolRun.of(Stream.concat(Stream.of(etcd.ctl(), "--endpoints=" + endpoint), Stream.of(words))
+                        .toList())
+                .output();
     }
 
     /** Etcd's proxy loses the codes of some refusals, which the tool shows in its warnings alone. */
-    private static Map<String, String> run(RealEtcd etcd, ServerCommand server, ServerCommand proxy, Path directory, List<String> script)
+    private static Map<String, String> run(
+            RealEtcd etcd, ServerCommand server, ServerCommand proxy, Path directory, List<String> script)
             throws Exception {
         Map<String, String> outputs = new LinkedHashMap<>();
-        new CtlScenario(etcd, server, proxy, Files.createDirectory(directory)).run(script).forEach((line, output) ->
-                outputs.put(line, output.replaceAll("(code = )[A-Za-z]+", "$1ANY")));
+        new CtlScenario(etcd, server, proxy, Files.createDirectory(directory))
+                .run(script)
+                .forEach((line, output) -> outputs.put(line, output.replaceAll("(code = )[A-Za-z]+", "$1ANY")));
         return outputs;
     }
 }

@@ -17,17 +17,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The server keeps to HTTP/2 (RFC 9113 in its older numbers, RFC 7541) as far as h2spec can tell, and no less than real etcd but for what is
- * listed here.
+ * The server keeps to HTTP/2 (RFC 9113 in its older numbers, RFC 7541) as far as h2spec can tell, and no less than real
+ * etcd but for what is listed here.
  */
 final class H2specIT {
     private static final String TIMEOUT_SECONDS = "5"; // a busy machine is not a silent server
-    private static final Pattern SUMMARY = Pattern.compile("(\\d+) tests, (\\d+) passed, (\\d+) skipped, (\\d+) failed");
+    private static final Pattern SUMMARY =
+            Pattern.compile("(\\d+) tests, (\\d+) passed, (\\d+) skipped, (\\d+) failed");
     private static final Pattern CASE = Pattern.compile("[×x] *(\\d+): (.*)");
 
     /**
-     * What the codec does otherwise than h2spec wants, and etcd's too or not: a request for a stream that is over ends that stream, not
-     * the connection; and the answer to a request may already be on its way when something follows that must not.
+     * What the codec does otherwise than h2spec wants, and etcd's too or not: a request for a stream that is over ends
+     * that stream, not the connection; and the answer to a request may already be on its way when something follows
+     * that must not.
      */
     private static final List<String> OURS = List.of(
             "closed: Sends a HEADERS frame",
@@ -50,14 +52,25 @@ final class H2specIT {
     private static Set<String> failures(String h2spec, ServerCommand command, Path directory) throws StartFailure {
         ServerSetup setup = ServerSetup.recorded(directory, List.of());
         try (ServerProcess _ = ServerProcess.start(command, setup)) {
-            String output = ToolRun.of(List.of(h2spec, "-h", "127.0.0.1", "-p", Integer.toString(setup.clientPort()), "-P", "/health", "-o", TIMEOUT_SECONDS))
+            String output = ToolRun.of(List.of(
+                            h2spec,
+                            "-h",
+                            "127.0.0.1",
+                            "-p",
+                            Integer.toString(setup.clientPort()),
+                            "-P",
+                            "/health",
+                            "-o",
+                            TIMEOUT_SECONDS))
                     .stdout()
                     .replaceAll("\u001B\\[[0-9;]*m", "");
             Matcher summary = SUMMARY.matcher(output);
             assertThat(summary.find()).as("h2spec came to its end:%n%s", output).isTrue();
             System.out.println("h2spec on " + command.name() + ": " + summary.group());
             Set<String> failures = new TreeSet<>();
-            CASE.matcher(output).results().forEach(one -> failures.add(one.group(2).strip()));
+            CASE.matcher(output)
+                    .results()
+                    .forEach(one -> failures.add(one.group(2).strip()));
             failures.forEach(failure -> System.out.println("  " + failure));
             return failures;
         }

@@ -36,18 +36,25 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What probes and the JSON gateway were told by real etcd without a quorum, by a learner and before a member is ready, asked of ours. */
+/**
+ * What probes and the JSON gateway were told by real etcd without a quorum, by a learner and before a member is ready,
+ * asked of ours.
+ */
 final class HealthStatesIT {
     private static final Pattern REQUEST = Pattern.compile("(GET|POST) (\\S+)( \\{.*?\\})?( with (\\S+): (\\S+))?");
     private static final Duration STATE_MAX = Duration.ofSeconds(30);
     private static final int SILENCE_MILLIS = 1_000;
     private static final double SLOW_SECONDS = 5;
 
-    /** May only shrink, and stands in docs/compat.md: a read whose leader steps down is told so at once, not after the request timeout. */
+    /**
+     * May only shrink, and stands in docs/compat.md: a read whose leader steps down is told so at once, not after the
+     * request timeout.
+     */
     private static final String DIFFERENT = "RANGE ERROR:context deadline exceeded";
 
     /** The recorded version is another one. */
-    private static final Map<String, String> VERSIONS = Map.of("\"etcdserver\":\"3.7.1\"", "\"etcdserver\":\"" + Release.ETCD + "\"");
+    private static final Map<String, String> VERSIONS =
+            Map.of("\"etcdserver\":\"3.7.1\"", "\"etcdserver\":\"" + Release.ETCD + "\"");
 
     @Test
     void aMemberThatLostTheOthersSaysWhatItCannotDo(@TempDir Path temp) throws Exception {
@@ -60,8 +67,11 @@ final class HealthStatesIT {
             }
             int port = cluster.process(leader).setup().clientPort();
             ask(rows.subList(0, 5), port); // at once, while it still leads
-            Waiting.until("no leader", STATE_MAX,
-                    () -> cluster.client(leader).status() instanceof Answer.Done<StatusResponse>(StatusResponse now) && now.getLeader() == 0);
+            Waiting.until(
+                    "no leader",
+                    STATE_MAX,
+                    () -> cluster.client(leader).status() instanceof Answer.Done<StatusResponse>(StatusResponse now)
+                            && now.getLeader() == 0);
             ask(rows.subList(5, 10), port);
         }
     }
@@ -71,9 +81,15 @@ final class HealthStatesIT {
         Needs.longRun();
         ServerCommand ours = Needs.ourServer();
         try (Cluster cluster = Cluster.foundOne(temp, ours, 2, List.of())) {
-            MemberAddRequest learner = MemberAddRequest.newBuilder().addPeerURLs(cluster.peerUrl(1)).setIsLearner(true).build();
-            Waiting.until("a learner is taken", STATE_MAX, () -> cluster.client(0).call("/etcdserverpb.Cluster/MemberAdd", learner,
-                    MemberAddResponse.parser()) instanceof Answer.Done<MemberAddResponse>);
+            MemberAddRequest learner = MemberAddRequest.newBuilder()
+                    .addPeerURLs(cluster.peerUrl(1))
+                    .setIsLearner(true)
+                    .build();
+            Waiting.until(
+                    "a learner is taken",
+                    STATE_MAX,
+                    () -> cluster.client(0).call("/etcdserverpb.Cluster/MemberAdd", learner, MemberAddResponse.parser())
+                            instanceof Answer.Done<MemberAddResponse>);
             cluster.join(1, ours, "m0=" + cluster.peerUrl(0) + ",m1=" + cluster.peerUrl(1));
             ask(rows().subList(10, 16), cluster.process(1).setup().clientPort());
         }
@@ -85,14 +101,23 @@ final class HealthStatesIT {
         int client = ServerSetup.freePort();
         int peer = ServerSetup.freePort();
         int metrics = ServerSetup.freePort();
-        String members = "m0=http://127.0.0.1:" + peer + ",m1=http://127.0.0.1:" + ServerSetup.freePort() + ",m2=http://127.0.0.1:"
-                + ServerSetup.freePort();
-        ServerSetup setup = new ServerSetup(temp.resolve("data"), ServerSetup.LOOPBACK, client, peer,
-                List.of("--name=m0", "--initial-cluster=" + members, "--initial-advertise-peer-urls=http://127.0.0.1:" + peer,
-                        "--advertise-client-urls=http://127.0.0.1:" + client), List.of("--listen-metrics-urls=http://127.0.0.1:" + metrics));
+        String members = "m0=http://127.0.0.1:" + peer + ",m1=http://127.0.0.1:" + ServerSetup.freePort()
+                + ",m2=http://127.0.0.1:" + ServerSetup.freePort();
+        ServerSetup setup = new ServerSetup(
+                temp.resolve("data"),
+                ServerSetup.LOOPBACK,
+                client,
+                peer,
+                List.of(
+                        "--name=m0",
+                        "--initial-cluster=" + members,
+                        "--initial-advertise-peer-urls=http://127.0.0.1:" + peer,
+                        "--advertise-client-urls=http://127.0.0.1:" + client),
+                List.of("--listen-metrics-urls=http://127.0.0.1:" + metrics));
         List<JsonNode> rows = rows();
         try (ServerProcess server = ServerProcess.launch(Needs.ourServer(), setup)) {
-            Waiting.until("the metrics port answers", STATE_MAX, () -> server.log().contains("serving metrics"));
+            Waiting.until(
+                    "the metrics port answers", STATE_MAX, () -> server.log().contains("serving metrics"));
             ask(rows.subList(16, 19), metrics);
             assertThat(isSilent(client)).as("%s", rows.get(19)).isTrue();
             ask(rows.subList(20, 21), peer);
@@ -130,11 +155,13 @@ final class HealthStatesIT {
         String json = request.group(3) == null ? "" : request.group(3).strip();
         Map<String, String> headers = request.group(4) == null ? Map.of() : Map.of(request.group(5), request.group(6));
         long began = System.nanoTime();
-        Exchange answer = Http1.exchange(port, request.group(1), request.group(2), headers, json.getBytes(StandardCharsets.UTF_8));
+        Exchange answer = Http1.exchange(
+                port, request.group(1), request.group(2), headers, json.getBytes(StandardCharsets.UTF_8));
         double seconds = (System.nanoTime() - began) / 1e9;
         String body = new String(answer.body(), StandardCharsets.UTF_8);
         boolean same = answer.status() == row.get("status").asInt()
-                && (!row.has("seconds") || seconds > SLOW_SECONDS == row.get("seconds").asDouble() > SLOW_SECONDS)
+                && (!row.has("seconds")
+                        || seconds > SLOW_SECONDS == row.get("seconds").asDouble() > SLOW_SECONDS)
                 && (!row.has("body") || lines(body).equals(lines(row.get("body").asText())));
         for (JsonNode part : row.path("body_has")) same &= body.contains(part.asText());
         for (JsonNode part : row.path("body_lacks")) same &= !body.contains(part.asText());
@@ -144,14 +171,17 @@ final class HealthStatesIT {
     /** The lines of checks come in any order. */
     private static List<String> lines(String body) {
         String ours = body;
-        for (Map.Entry<String, String> version : VERSIONS.entrySet()) ours = ours.replace(version.getKey(), version.getValue());
+        for (Map.Entry<String, String> version : VERSIONS.entrySet()) {
+            ours = ours.replace(version.getKey(), version.getValue());
+        }
         return ours.lines().sorted().toList();
     }
 
     private static boolean isSilent(int port) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.setSoTimeout(SILENCE_MILLIS);
-            socket.getOutputStream().write("GET /version HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            socket.getOutputStream()
+                    .write("GET /version HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             int answered = socket.getInputStream().read();
             System.out.println("not silent: " + answered);
             return false;

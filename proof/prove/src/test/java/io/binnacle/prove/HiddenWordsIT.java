@@ -18,15 +18,23 @@ final class HiddenWordsIT {
 
     @Test
     void aPasswordOnTheCommandLineIsNotShown(@TempDir Path temp) throws Exception {
-        ServerSetup setup = ServerSetup.recorded(temp.resolve("data"), List.of("--enable-pprof", "--discovery-password=letmein"));
-        try (ServerProcess server = ServerProcess.start(Needs.ourServer(), setup); HttpClient client = HttpClient.newHttpClient()) {
+        ServerSetup setup =
+                ServerSetup.recorded(temp.resolve("data"), List.of("--enable-pprof", "--discovery-password=letmein"));
+        try (ServerProcess server = ServerProcess.start(Needs.ourServer(), setup);
+                HttpClient client = HttpClient.newHttpClient()) {
             for (String path : new String[] {"/debug/vars", "/debug/pprof/cmdline"}) {
-                HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + setup.clientAddress() + path)).build();
-                assertThat(client.send(request, HttpResponse.BodyHandlers.ofString()).body()).as(path)
-                        .contains("--enable-pprof", "--discovery-password=***").doesNotContain("letmein");
+                HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + setup.clientAddress() + path))
+                        .build();
+                assertThat(client.send(request, HttpResponse.BodyHandlers.ofString())
+                                .body())
+                        .as(path)
+                        .contains("--enable-pprof", "--discovery-password=***")
+                        .doesNotContain("letmein");
             }
             server.stop();
-            assertThat(server.log().tail(1_000)).contains("--discovery-password=***").doesNotContain("letmein");
+            assertThat(server.log().tail(1_000))
+                    .contains("--discovery-password=***")
+                    .doesNotContain("letmein");
         }
     }
 }

@@ -26,7 +26,9 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What nobody should type: both etcdctls say the same, each against a real server of its own that has seen the same. */
+/**
+ * What nobody should type: both etcdctls say the same, each against a real server of its own that has seen the same.
+ */
 final class HostileInputIT {
     private static final Duration RUN_MAX = Duration.ofSeconds(60);
     private static final int ROUNDS = Integer.getInteger("test.count", 60);
@@ -46,8 +48,11 @@ final class HostileInputIT {
             }
             RunningTool run = tool.start(arguments, environment, directory, input, false);
             Integer exit = run.await(RUN_MAX);
-            String stderr = new String(run.stderr(), StandardCharsets.UTF_8).lines()
-                    .filter(line -> !line.startsWith("{\"level\"")).map(line -> line.replace(endpoint, "ENDPOINT")).collect(Collectors.joining("\n"));
+            String stderr = new String(run.stderr(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.startsWith("{\"level\""))
+                    .map(line -> line.replace(endpoint, "ENDPOINT"))
+                    .collect(Collectors.joining("\n"));
             return new Said(exit == null ? -1 : exit, HexFormat.of().formatHex(run.stdout()), stderr);
         }
     }
@@ -55,7 +60,8 @@ final class HostileInputIT {
     /** Words are bytes, which the JVM cannot hand to a process; a shell can. */
     private static Tool real(RealEtcd etcd) {
         return (arguments, environment, directory, stdin, open) -> {
-            StringBuilder script = new StringBuilder("exec '").append(etcd.ctl()).append('\'');
+            StringBuilder script =
+                    new StringBuilder("exec '").append(etcd.ctl()).append('\'');
             for (String word : arguments) {
                 script.append(" $'");
                 for (byte b : RawText.bytes(word)) {
@@ -64,7 +70,8 @@ final class HostileInputIT {
                 }
                 script.append('\'');
             }
-            return new ProcessTool(List.of("bash", "-c", script.toString())).start(List.of(), environment, directory, stdin, open);
+            return new ProcessTool(List.of("bash", "-c", script.toString()))
+                    .start(List.of(), environment, directory, stdin, open);
         };
     }
 
@@ -84,14 +91,18 @@ final class HostileInputIT {
                 EtcdClient two = new EtcdClient(second.clientAddress(), "")) {
             one.awaitReads();
             two.awaitReads();
-            talk.run(new Side(new InProcessTool(Etcdctl::run), first.clientAddress(), temp), new Side(real(etcd), second.clientAddress(), temp));
+            talk.run(
+                    new Side(new InProcessTool(Etcdctl::run), first.clientAddress(), temp),
+                    new Side(real(etcd), second.clientAddress(), temp));
         }
     }
 
     private void same(Side ours, Side theirs, byte[] input, List<String> arguments) {
         Said expected = theirs.run(arguments, input);
         String shown = arguments.toString();
-        assertThat(ours.run(arguments, input)).as("seed %d: %s", seed, shown.substring(0, Math.min(300, shown.length()))).isEqualTo(expected);
+        assertThat(ours.run(arguments, input))
+                .as("seed %d: %s", seed, shown.substring(0, Math.min(300, shown.length())))
+                .isEqualTo(expected);
     }
 
     private void same(Side ours, Side theirs, String... arguments) {
@@ -103,7 +114,9 @@ final class HostileInputIT {
         byte[] bytes = new byte[1 + random.nextInt(lengthMax)];
         random.nextBytes(bytes);
         for (int i = 0; i < bytes.length; i++) {
-            bytes[i] = bytes[i] == 0 || random.nextInt(3) == 0 ? (byte) "\"\\<&>é\u2028 \n\t\u007f".charAt(random.nextInt(5)) : bytes[i];
+            bytes[i] = bytes[i] == 0 || random.nextInt(3) == 0
+                    ? (byte) "\"\\<&>é\u2028 \n\t\u007f".charAt(random.nextInt(5))
+                    : bytes[i];
         }
         bytes[0] = bytes[0] == '-' ? (byte) 'x' : bytes[0];
         return RawText.of(bytes);
@@ -123,7 +136,18 @@ final class HostileInputIT {
                     case 2 -> same(ours, theirs, "get", "", "--prefix", "-w", form, "--hex");
                     case 3 -> same(ours, theirs, "get", key.substring(0, 1), "--prefix", "--keys-only", "-w", form);
                     case 4 -> same(ours, theirs, "del", key.substring(0, 1), "--prefix", "--prev-kv", "-w", form);
-                    default -> same(ours, theirs, "get", "", "--from-key", "--sort-by=VALUE", "--order=DESCEND", "--limit=7", "-w", form);
+                    default ->
+                        same(
+                                ours,
+                                theirs,
+                                "get",
+                                "",
+                                "--from-key",
+                                "--sort-by=VALUE",
+                                "--order=DESCEND",
+                                "--limit=7",
+                                "-w",
+                                form);
                 }
             }
         });
@@ -137,16 +161,29 @@ final class HostileInputIT {
             same(ours, theirs, "get", "k", "--prefix", "--count-only", "-w", "fields");
             same(ours, theirs, "get", "k", "--prefix", "-w", "simple");
             same(ours, theirs, script("put " + mega + mega + " v"), List.of("txn"));
-            same(ours, theirs, script("put \"\\x00\\xff\\u00e9\" '\"'", "get \"\\x00\" \"\\xff\""), List.of("txn", "-w", "fields"));
+            same(
+                    ours,
+                    theirs,
+                    script("put \"\\x00\\xff\\u00e9\" '\"'", "get \"\\x00\" \"\\xff\""),
+                    List.of("txn", "-w", "fields"));
             StringBuilder many = new StringBuilder();
-            for (int i = 0; i < 20_000; i++) {
-                many.append("put key").append(i).append(" value\n");
-            }
+            for (int i = 0; i < 20_000; i++) many.append("put key").append(i).append(" value\n");
             same(ours, theirs, script(many.toString().strip()), List.of("txn"));
             same(ours, theirs, new byte[3_000_000], List.of("put", "big"));
             same(ours, theirs, new byte[1_000_000], List.of("put", "big"));
             same(ours, theirs, "put", "long", "v".repeat(100_000));
-            for (String line : List.of("", "put", "put a", "bogus a b", "get a --bogus", "put a \"\\q\"", "mod(\"a\") > \"0\"", "\"", "'", "put 'a b' \"c", "get --limit x a")) {
+            for (String line : List.of(
+                    "",
+                    "put",
+                    "put a",
+                    "bogus a b",
+                    "get a --bogus",
+                    "put a \"\\q\"",
+                    "mod(\"a\") > \"0\"",
+                    "\"",
+                    "'",
+                    "put 'a b' \"c",
+                    "get --limit x a")) {
                 same(ours, theirs, script(line), List.of("txn"));
                 same(ours, theirs, (line + "\n\n\n\n").getBytes(StandardCharsets.UTF_8), List.of("txn"));
             }
@@ -164,10 +201,48 @@ final class HostileInputIT {
     @Test
     void wrongTypesAndFlagsInAnyPlaceAreAnsweredTheSame(@TempDir Path temp) throws Exception {
         Needs.fullRun();
-        List<String> flags = List.of("--limit", "--rev", "--prefix", "--hex", "-w", "--command-timeout", "--debug", "--order", "--consistency",
-                "--keys-only", "--max-mod-rev", "--endpoints", "--dial-timeout", "--max-recv-bytes", "-x", "--", "-", "--stream", "--help");
-        List<String> values = List.of("", "0", "-1", "1", "0x10", "1e3", "9223372036854775808", "true", "yes", "5s", "5", "1h1", "ASCEND", "l", "json",
-                "\"", "a,b", "key", "\u00e9", "=", " ");
+        List<String> flags = List.of(
+                "--limit",
+                "--rev",
+                "--prefix",
+                "--hex",
+                "-w",
+                "--command-timeout",
+                "--debug",
+                "--order",
+                "--consistency",
+                "--keys-only",
+                "--max-mod-rev",
+                "--endpoints",
+                "--dial-timeout",
+                "--max-recv-bytes",
+                "-x",
+                "--",
+                "-",
+                "--stream",
+                "--help");
+        List<String> values = List.of(
+                "",
+                "0",
+                "-1",
+                "1",
+                "0x10",
+                "1e3",
+                "9223372036854775808",
+                "true",
+                "yes",
+                "5s",
+                "5",
+                "1h1",
+                "ASCEND",
+                "l",
+                "json",
+                "\"",
+                "a,b",
+                "key",
+                "\u00e9",
+                "=",
+                " ");
         beside(temp, (ours, theirs) -> {
             same(ours, theirs, "put", "key", "value");
             for (int round = 0; round < 2 * ROUNDS; round++) {
@@ -181,10 +256,9 @@ final class HostileInputIT {
                         default -> words.addAll(List.of(flag, value));
                     }
                 }
-                if (random.nextInt(3) == 0) {
-                    Collections.rotate(words, random.nextInt(words.size()));
-                }
-                // Where nobody answers the answer is a deadline, which both tools reach at any place; it is only kept short.
+                if (random.nextInt(3) == 0) Collections.rotate(words, random.nextInt(words.size()));
+                // Where nobody answers the answer is a deadline, which both tools reach at any place; it is only kept
+                // short.
                 if (words.stream().noneMatch(w -> w.startsWith("--endpoints") || w.startsWith("--debug"))) {
                     same(ours, theirs, new byte[0], words);
                 }
@@ -198,7 +272,16 @@ final class HostileInputIT {
             for (Side side : List.of(ours, theirs)) {
                 List<String> endpoints = new ArrayList<>(Collections.nCopies(2_000, "127.0.0.1:1"));
                 endpoints.add(random.nextInt(endpoints.size()), side.endpoint);
-                assertThat(side.run(List.of("put", "key", "value", "--command-timeout=30s", "--endpoints", String.join(",", endpoints)), new byte[0]).exit)
+                assertThat(side.run(
+                                        List.of(
+                                                "put",
+                                                "key",
+                                                "value",
+                                                "--command-timeout=30s",
+                                                "--endpoints",
+                                                String.join(",", endpoints)),
+                                        new byte[0])
+                                .exit)
                         .isZero();
             }
             same(ours, theirs, "get", "key", "--endpoints", ",".repeat(3_000), "--command-timeout=300ms");

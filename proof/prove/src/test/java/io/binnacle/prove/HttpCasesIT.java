@@ -15,8 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Every recorded HTTP request is answered as etcd answered it. */
 final class HttpCasesIT {
     /** What docs/compat.md says of these. */
-    private static final Map<String, String> DIFFERENT = Map.of(
-            "peer leases internal empty", "etcd drops the connection");
+    private static final Map<String, String> DIFFERENT =
+            Map.of("peer leases internal empty", "etcd drops the connection");
+
     private static final Map<String, String> DIFFERENT_RAW = Map.of(
             "watch-chunked", "etcd waits for the end of the request's body before it answers",
             "keepalive-stream", "the same",
@@ -36,7 +37,8 @@ final class HttpCasesIT {
     @Test
     void realEtcdAnswersRecordedBytesEqually(@TempDir Path temp) throws Exception {
         Needs.proofOfTheProof();
-        assertThat(runRaw(temp, Needs.etcd37().server(), Map.of("watch-progress", "two answers in either order"))).isEmpty();
+        assertThat(runRaw(temp, Needs.etcd37().server(), Map.of("watch-progress", "two answers in either order")))
+                .isEmpty();
     }
 
     @Test
@@ -44,7 +46,8 @@ final class HttpCasesIT {
         assertThat(runRaw(temp, Needs.ourServer(), DIFFERENT_RAW)).isEmpty();
     }
 
-    private static List<String> runRaw(Path temp, ServerCommand command, Map<String, String> different) throws Exception {
+    private static List<String> runRaw(Path temp, ServerCommand command, Map<String, String> different)
+            throws Exception {
         RawCases replay = new RawCases(command, temp, different.keySet());
         List<String> differences = replay.run(Needs.shared().resolve("golden/server/http-raw.jsonl"));
         System.out.println(command.name() + ": " + (replay.compared() - differences.size()) + " of " + replay.compared()

@@ -17,38 +17,42 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.opentest4j.TestAbortedException;
 
 /**
- * The image's recipe, run without an engine: its command or a given one, in its folder, with its variables, and with a network and the
- * folders {@code /var/lib} and {@code /usr/local/bin} of its own. The programs are those of this repository.
+ * The image's recipe, run without an engine: its command or a given one, in its folder, with its variables, and with a
+ * network and the folders {@code /var/lib} and {@code /usr/local/bin} of its own. The programs are those of this
+ * repository.
  */
 @Execution(ExecutionMode.CONCURRENT) // it measures no time
 final class ImageIT {
     /** Starts what follows, waits until it serves, writes a key, stops it, and prints where its data is. */
     private static final String CONTAINER = """
-            set -eu
-            ip link set lo up
-            mount -t tmpfs tmpfs /var/lib
-            mount -t tmpfs tmpfs /usr/local/bin
-            eval "$STEP"
-            mkdir -p "${FOLDER:=/}"
-            cd "$FOLDER"
-            exec 3< <(exec "$@" 2>&1)
-            member=$!
-            line=
-            until [[ $line == *'ready to serve client requests'* ]]; do
-              said=$line
-              IFS= read -r line <&3 || { echo "it has ended: $said"; exit 1; }
-            done
-            etcdctl --endpoints="http://127.0.0.1:$PORT" put a b
-            kill "$member"
-            cat <&3 >/dev/null
-            find /var/lib -name member
-            """;
+        set -eu
+        ip link set lo up
+        mount -t tmpfs tmpfs /var/lib
+        mount -t tmpfs tmpfs /usr/local/bin
+        eval "$STEP"
+        mkdir -p "${FOLDER:=/}"
+        cd "$FOLDER"
+        exec 3< <(exec "$@" 2>&1)
+        member=$!
+        line=
+        until [[ $line == *'ready to serve client requests'* ]]; do
+          said=$line
+          IFS= read -r line <&3 || { echo "it has ended: $said"; exit 1; }
+        done
+        etcdctl --endpoints="http://127.0.0.1:$PORT" put a b
+        kill "$member"
+        cat <&3 >/dev/null
+        find /var/lib -name member
+        """;
 
     private final List<String> recipe;
 
     ImageIT() throws Exception {
         String text = Files.readString(Repository.root().resolve("packages/oci/Containerfile"));
-        recipe = text.replaceAll("\\\\\n *", "").replace("${PATH}", System.getenv("PATH")).lines().toList();
+        recipe = text.replaceAll("\\\\\n *", "")
+                .replace("${PATH}", System.getenv("PATH"))
+                .lines()
+                .toList();
     }
 
     @Test
@@ -58,22 +62,46 @@ final class ImageIT {
 
     @Test
     void variablesCountWithoutACommand() throws Exception {
-        Map<String, String> given = Map.of("ETCD_LISTEN_CLIENT_URLS", "http://0.0.0.0:4001", "ETCD_DATA_DIR", "/var/lib/other",
-                "ETCD_NAME", "s1", "ETCD_INITIAL_CLUSTER", "s1=http://localhost:2380");
+        Map<String, String> given = Map.of(
+                "ETCD_LISTEN_CLIENT_URLS",
+                "http://0.0.0.0:4001",
+                "ETCD_DATA_DIR",
+                "/var/lib/other",
+                "ETCD_NAME",
+                "s1",
+                "ETCD_INITIAL_CLUSTER",
+                "s1=http://localhost:2380");
         assertThat(run(command(), 4001, given)).isEqualTo("OK\n/var/lib/other/member\n");
     }
 
-    /** Flags that kubeadm writes and those of the examples of etcd's own image: each has a variable that must not stand beside it. */
+    /**
+     * Flags that kubeadm writes and those of the examples of etcd's own image: each has a variable that must not stand
+     * beside it.
+     */
     @Test
     void aGivenCommandStandsAlone() throws Exception {
-        List<String> kubeadm = List.of("etcd", "--advertise-client-urls=http://127.0.0.1:2379", "--data-dir=/var/lib/etcd",
-                "--feature-gates=InitialCorruptCheck=true", "--initial-advertise-peer-urls=http://127.0.0.1:2380",
-                "--initial-cluster=node-1=http://127.0.0.1:2380", "--listen-client-urls=http://127.0.0.1:2379",
-                "--listen-metrics-urls=http://127.0.0.1:2381", "--listen-peer-urls=http://127.0.0.1:2380", "--name=node-1",
-                "--snapshot-count=10000", "--watch-progress-notify-interval=5s");
+        List<String> kubeadm = List.of(
+                "etcd",
+                "--advertise-client-urls=http://127.0.0.1:2379",
+                "--data-dir=/var/lib/etcd",
+                "--feature-gates=InitialCorruptCheck=true",
+                "--initial-advertise-peer-urls=http://127.0.0.1:2380",
+                "--initial-cluster=node-1=http://127.0.0.1:2380",
+                "--listen-client-urls=http://127.0.0.1:2379",
+                "--listen-metrics-urls=http://127.0.0.1:2381",
+                "--listen-peer-urls=http://127.0.0.1:2380",
+                "--name=node-1",
+                "--snapshot-count=10000",
+                "--watch-progress-notify-interval=5s");
         assertThat(run(kubeadm, 2379, Map.of())).isEqualTo("OK\n/var/lib/etcd/member\n");
-        List<String> example = List.of("/usr/local/bin/etcd", "--name", "s1", "--listen-client-urls", "http://0.0.0.0:2379",
-                "--advertise-client-urls", "http://0.0.0.0:2379");
+        List<String> example = List.of(
+                "/usr/local/bin/etcd",
+                "--name",
+                "s1",
+                "--listen-client-urls",
+                "http://0.0.0.0:2379",
+                "--advertise-client-urls",
+                "http://0.0.0.0:2379");
         assertThat(run(example, 2379, Map.of())).isEqualTo("OK\n/var/lib/etcd/member\n");
     }
 
@@ -84,18 +112,28 @@ final class ImageIT {
     /** What the last line with this instruction says; empty if there is none. */
     private String last(String instruction) {
         String start = instruction + " ";
-        return recipe.stream().filter(line -> line.startsWith(start)).reduce("", (_, line) -> line.substring(start.length()));
+        return recipe.stream()
+                .filter(line -> line.startsWith(start))
+                .reduce("", (_, line) -> line.substring(start.length()));
     }
 
     private String run(List<String> command, int port, Map<String, String> given) {
         Needs.ourServer();
-        if (ToolRun.of(List.of("unshare", "-rnm", "mount", "-t", "tmpfs", "tmpfs", "/var/lib")).exit() != 0) {
+        if (ToolRun.of(List.of("unshare", "-rnm", "mount", "-t", "tmpfs", "tmpfs", "/var/lib"))
+                        .exit()
+                != 0) {
             throw new TestAbortedException("skipped: this user may have no network and mounts of their own");
         }
         assertThat(last("ENTRYPOINT")).as("a program before every command").isEmpty();
-        String step = last("RUN").replace("/usr/lib/binnacle/bin", String.valueOf(Repository.root().resolve("bin")));
-        List<String> line = new ArrayList<>(List.of("unshare", "-rnm", "env", "STEP=" + step, "FOLDER=" + last("WORKDIR"), "PORT=" + port));
-        Stream.of(last("ENV").split(" ", -1)).filter(variable -> !variable.isEmpty()).forEach(line::add);
+        String step = last("RUN")
+                .replace(
+                        "/usr/lib/binnacle/bin",
+                        String.valueOf(Repository.root().resolve("bin")));
+        List<String> line = new ArrayList<>(
+                List.of("unshare", "-rnm", "env", "STEP=" + step, "FOLDER=" + last("WORKDIR"), "PORT=" + port));
+        Stream.of(last("ENV").split(" ", -1))
+                .filter(variable -> !variable.isEmpty())
+                .forEach(line::add);
         given.forEach((name, value) -> line.add(name + "=" + value));
         line.addAll(List.of("bash", "-c", CONTAINER, "container"));
         line.addAll(command);

@@ -30,12 +30,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Each algorithm of web tokens in a cluster of one member of ours and one real etcd: each takes the tokens of the other, and neither those
- * that were tampered with. {@code -Dtest.count=13} tries all algorithms, the default some.
+ * Each algorithm of web tokens in a cluster of one member of ours and one real etcd: each takes the tokens of the
+ * other, and neither those that were tampered with. {@code -Dtest.count=13} tries all algorithms, the default some.
  */
 final class JwtIT {
-    private static final List<String> ALGORITHMS = List.of("ES256", "EdDSA", "PS256", "HS512", "RS256", "HS384", "RS384", "RS512", "PS384", "PS512",
-            "ES384", "ES512", "HS256");
+    private static final List<String> ALGORITHMS = List.of(
+            "ES256", "EdDSA", "PS256", "HS512", "RS256", "HS384", "RS384", "RS512", "PS384", "PS512", "ES384", "ES512",
+            "HS256");
     private static final int COUNT = Integer.getInteger("test.count", 4);
 
     @Test
@@ -44,22 +45,31 @@ final class JwtIT {
         List<ServerCommand> commands = List.of(Needs.ourServer(), Needs.etcd37().server());
         for (String algorithm : ALGORITHMS.subList(0, Math.min(COUNT, ALGORITHMS.size()))) {
             Path directory = Files.createDirectory(temp.resolve(algorithm));
-            try (Cluster cluster = Cluster.found(directory, commands, List.of("--auth-token=" + tokenFlag(algorithm, directory), "--bcrypt-cost=4"))) {
+            try (Cluster cluster = Cluster.found(
+                    directory,
+                    commands,
+                    List.of("--auth-token=" + tokenFlag(algorithm, directory), "--bcrypt-cost=4"))) {
                 cluster.awaitLeader();
                 enable(cluster.client(0));
                 for (int maker = 0; maker < 2; maker++) {
                     String token = login(cluster, maker);
                     for (int taker = 0; taker < 2; taker++) {
-                        String what = algorithm + " of " + commands.get(maker).name() + " at " + commands.get(taker).name();
+                        String what = algorithm + " of " + commands.get(maker).name() + " at "
+                                + commands.get(taker).name();
                         assertThat(put(cluster, taker, token)).as(what).isEqualTo("OK");
-                        assertThat(put(cluster, taker, tampered(token))).as(what).isEqualTo("16 etcdserver: invalid auth token");
+                        assertThat(put(cluster, taker, tampered(token)))
+                                .as(what)
+                                .isEqualTo("16 etcdserver: invalid auth token");
                     }
-                    String header = new String(Base64.getUrlDecoder().decode(token.substring(0, token.indexOf('.'))), StandardCharsets.UTF_8);
+                    String header = new String(
+                            Base64.getUrlDecoder().decode(token.substring(0, token.indexOf('.'))),
+                            StandardCharsets.UTF_8);
                     assertThat(header).contains("\"alg\":\"" + algorithm + "\"");
                 }
             }
         }
-        System.out.println("algorithms of web tokens: " + Math.min(COUNT, ALGORITHMS.size()) + " of " + ALGORITHMS.size());
+        System.out.println(
+                "algorithms of web tokens: " + Math.min(COUNT, ALGORITHMS.size()) + " of " + ALGORITHMS.size());
     }
 
     private static String tokenFlag(String algorithm, Path directory) throws GeneralSecurityException, IOException {
@@ -70,12 +80,16 @@ final class JwtIT {
         }
         KeyPair pair = pair(algorithm);
         Files.writeString(secret, pem("PRIVATE KEY", pair.getPrivate().getEncoded()));
-        Path open = Files.writeString(directory.resolve("public.pem"), pem("PUBLIC KEY", pair.getPublic().getEncoded()));
+        Path open = Files.writeString(
+                directory.resolve("public.pem"),
+                pem("PUBLIC KEY", pair.getPublic().getEncoded()));
         return "jwt,pub-key=" + open + ",priv-key=" + secret + ",sign-method=" + algorithm + ",ttl=10m";
     }
 
     private static KeyPair pair(String algorithm) throws GeneralSecurityException {
-        if (algorithm.equals("EdDSA")) return KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
+        if (algorithm.equals("EdDSA")) {
+            return KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
+        }
         if (!algorithm.startsWith("ES")) {
             KeyPairGenerator rsa = KeyPairGenerator.getInstance("RSA");
             rsa.initialize(2048);
@@ -87,26 +101,54 @@ final class JwtIT {
     }
 
     private static String pem(String label, byte[] der) {
-        String body = Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII)).encodeToString(der);
+        String body = Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII))
+                .encodeToString(der);
         return "-----BEGIN " + label + "-----\n" + body + "\n-----END " + label + "-----\n";
     }
 
     private static void enable(EtcdClient client) {
-        client.call("/etcdserverpb.Auth/UserAdd", AuthUserAddRequest.newBuilder().setName("root").setPassword("p").build(),
-                AuthUserAddResponse.parser()).orThrow();
-        client.call("/etcdserverpb.Auth/UserGrantRole", AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root").build(),
-                AuthUserGrantRoleResponse.parser()).orThrow();
-        client.call("/etcdserverpb.Auth/AuthEnable", AuthEnableRequest.getDefaultInstance(), AuthEnableResponse.parser()).orThrow();
+        client.call(
+                        "/etcdserverpb.Auth/UserAdd",
+                        AuthUserAddRequest.newBuilder()
+                                .setName("root")
+                                .setPassword("p")
+                                .build(),
+                        AuthUserAddResponse.parser())
+                .orThrow();
+        client.call(
+                        "/etcdserverpb.Auth/UserGrantRole",
+                        AuthUserGrantRoleRequest.newBuilder()
+                                .setUser("root")
+                                .setRole("root")
+                                .build(),
+                        AuthUserGrantRoleResponse.parser())
+                .orThrow();
+        client.call(
+                        "/etcdserverpb.Auth/AuthEnable",
+                        AuthEnableRequest.getDefaultInstance(),
+                        AuthEnableResponse.parser())
+                .orThrow();
     }
 
     private static String login(Cluster cluster, int member) {
-        return cluster.client(member).call("/etcdserverpb.Auth/Authenticate",
-                AuthenticateRequest.newBuilder().setName("root").setPassword("p").build(), AuthenticateResponse.parser()).orThrow().getToken();
+        return cluster.client(member)
+                .call(
+                        "/etcdserverpb.Auth/Authenticate",
+                        AuthenticateRequest.newBuilder()
+                                .setName("root")
+                                .setPassword("p")
+                                .build(),
+                        AuthenticateResponse.parser())
+                .orThrow()
+                .getToken();
     }
 
     private static String put(Cluster cluster, int member, String token) {
         try (EtcdClient client = new EtcdClient(cluster.address(member), token)) {
-            PutRequest put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).setValue(ByteString.copyFromUtf8("v")).build();
+            PutRequest put = PutRequest.newBuilder()
+                    .setKey(ByteString.copyFromUtf8("k"))
+                    .setValue(ByteString.copyFromUtf8("v"))
+                    .build();
             return switch (client.put(put)) {
                 case Answer.Done<?> _ -> "OK";
                 case Answer.Failed<?>(int code, String message) -> String.format(Locale.ROOT, "%d %s", code, message);

@@ -27,7 +27,9 @@ final class KillIT {
         Needs.longRun();
         long seed = Long.getLong("test.seed", System.nanoTime() >>> 20);
         int count = Integer.getInteger("test.count", 3);
-        assertThat(new DefragKillProof(Needs.ourServer(), Needs.etcd37(), temp, seed).run(count)).as("-Dtest.seed=%d", seed).isEmpty();
+        assertThat(new DefragKillProof(Needs.ourServer(), Needs.etcd37(), temp, seed).run(count))
+                .as("-Dtest.seed=%d", seed)
+                .isEmpty();
     }
 
     private static void kills(ServerCommand server, Path temp, int count) throws Exception {

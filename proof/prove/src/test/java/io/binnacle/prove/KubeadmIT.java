@@ -48,14 +48,16 @@ final class KubeadmIT {
             assertThat(ctl(etcdctl, pki, "put", "/registry/x", "1")).isEqualTo("OK\n");
             assertThat(ctl(etcdctl, pki, "endpoint", "health")).contains("is healthy");
             assertThat(ctl(etcdctl, pki, "member", "list"))
-                    .contains("started, " + NODE + ", https://127.0.0.1:" + peer + ", https://127.0.0.1:" + client + ", false");
+                    .contains("started, " + NODE + ", https://127.0.0.1:" + peer + ", https://127.0.0.1:" + client
+                            + ", false");
             assertThat(server.stop()).isIn(0, 143);
         }
 
         // An upgrade writes the same line again, on data that is there.
         try (ServerProcess server = ServerProcess.start(ours, setup)) {
             probe("/readyz");
-            assertThat(ctl(etcdctl, pki, "get", "/registry/x", "--print-value-only")).isEqualTo("1\n");
+            assertThat(ctl(etcdctl, pki, "get", "/registry/x", "--print-value-only"))
+                    .isEqualTo("1\n");
             assertThat(server.stop()).isIn(0, 143);
         }
     }
@@ -67,7 +69,8 @@ final class KubeadmIT {
         for (String row : rows.subList(1, rows.size())) {
             String[] columns = row.split("\t", -1);
             boolean always = columns[2].startsWith("always") || columns[0].equals("--snapshot-count");
-            boolean sinceNow = columns[0].equals("--feature-gates") || columns[0].equals("--watch-progress-notify-interval");
+            boolean sinceNow =
+                    columns[0].equals("--feature-gates") || columns[0].equals("--watch-progress-notify-interval");
             if (always || sinceNow) flags.add(columns[0] + "=" + filled(columns[1], temp));
         }
         flags.add("--initial-cluster=" + NODE + "=https://127.0.0.1:" + peer);
@@ -75,10 +78,15 @@ final class KubeadmIT {
     }
 
     private String filled(String template, Path temp) {
-        return template.replace("<ADVERTISE_IP>", ServerSetup.LOOPBACK).replace("<NODE_NAME>", NODE)
-                .replace("<CERT_DIR>", temp.resolve("pki").toString()).replace("<etcd.local.dataDir>", temp.resolve("data").toString())
-                .replace(":2379", ":<client>").replace(":2380", ":<peer>").replace(":2381", ":" + metrics)
-                .replace("<client>", Integer.toString(client)).replace("<peer>", Integer.toString(peer));
+        return template.replace("<ADVERTISE_IP>", ServerSetup.LOOPBACK)
+                .replace("<NODE_NAME>", NODE)
+                .replace("<CERT_DIR>", temp.resolve("pki").toString())
+                .replace("<etcd.local.dataDir>", temp.resolve("data").toString())
+                .replace(":2379", ":<client>")
+                .replace(":2380", ":<peer>")
+                .replace(":2381", ":" + metrics)
+                .replace("<client>", Integer.toString(client))
+                .replace("<peer>", Integer.toString(peer));
     }
 
     private void probe(String path) {
@@ -88,7 +96,8 @@ final class KubeadmIT {
     private int status(String path) {
         try (HttpClient http = HttpClient.newHttpClient()) {
             HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + metrics + path))
-                    .timeout(Duration.ofSeconds(15)).build();
+                    .timeout(Duration.ofSeconds(15))
+                    .build();
             return http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
         } catch (IOException notYet) {
             return 0;
@@ -99,8 +108,11 @@ final class KubeadmIT {
     }
 
     private String ctl(String etcdctl, KubeadmPki pki, String... words) {
-        List<String> line = new ArrayList<>(List.of(etcdctl, "--endpoints=https://127.0.0.1:" + client,
-                "--cacert=" + pki.certificate("ca"), "--cert=" + pki.certificate("healthcheck-client"),
+        List<String> line = new ArrayList<>(List.of(
+                etcdctl,
+                "--endpoints=https://127.0.0.1:" + client,
+                "--cacert=" + pki.certificate("ca"),
+                "--cert=" + pki.certificate("healthcheck-client"),
                 "--key=" + pki.key("healthcheck-client")));
         line.addAll(List.of(words));
         return ToolRun.of(line).output();

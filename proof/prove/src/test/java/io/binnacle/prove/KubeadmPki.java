@@ -18,7 +18,10 @@ import java.util.List;
  */
 record KubeadmPki(Path directory) {
     private static final String PASSWORD = "changeit";
-    /** What stands before the PKCS#1 key in a PKCS#8 key of 2,048 bits (RFC 5208): version, algorithm, begin of a byte string. */
+    /**
+     * What stands before the PKCS#1 key in a PKCS#8 key of 2,048 bits (RFC 5208): version, algorithm, begin of a byte
+     * string.
+     */
     private static final int PKCS8_HEAD_BYTES = 26;
 
     static KubeadmPki make(Path directory, String node, String address) throws Exception {
@@ -26,26 +29,46 @@ record KubeadmPki(Path directory) {
         Files.createDirectories(directory.resolve("etcd"));
         pki.issue("ca", "etcd-ca", "-ext", "bc=ca:true");
         String names = "san=dns:" + node + ",dns:localhost,ip:" + address + ",ip:127.0.0.1,ip:::1";
-        for (String side : List.of("server", "peer")) pki.issue(side, node, "-signer", "ca", "-ext", names, "-ext", "eku=serverAuth,clientAuth");
+        for (String side : List.of("server", "peer")) {
+            pki.issue(side, node, "-signer", "ca", "-ext", names, "-ext", "eku=serverAuth,clientAuth");
+        }
         pki.issue("healthcheck-client", "kube-etcd-healthcheck-client", "-signer", "ca", "-ext", "eku=clientAuth");
         return pki;
     }
 
     private void issue(String file, String name, String... more) throws Exception {
         Path store = directory.resolve("keys.p12");
-        List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-                "-genkeypair", "-alias", file, "-dname", "CN=" + name, "-keyalg", "RSA", "-keysize", "2048", "-validity", "2",
-                "-keystore", store.toString(), "-storetype", "PKCS12", "-storepass", PASSWORD));
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
+                "-genkeypair",
+                "-alias",
+                file,
+                "-dname",
+                "CN=" + name,
+                "-keyalg",
+                "RSA",
+                "-keysize",
+                "2048",
+                "-validity",
+                "2",
+                "-keystore",
+                store.toString(),
+                "-storetype",
+                "PKCS12",
+                "-storepass",
+                PASSWORD));
         command.addAll(List.of(more));
         ToolRun.of(command).output();
         KeyStore keys = KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray());
         byte[] key = keys.getKey(file, PASSWORD.toCharArray()).getEncoded();
-        Files.writeString(certificate(file), pem("CERTIFICATE", keys.getCertificate(file).getEncoded()));
+        Files.writeString(
+                certificate(file), pem("CERTIFICATE", keys.getCertificate(file).getEncoded()));
         Files.writeString(key(file), pem("RSA PRIVATE KEY", Arrays.copyOfRange(key, PKCS8_HEAD_BYTES, key.length)));
     }
 
     private static String pem(String label, byte[] der) {
-        String body = Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII)).encodeToString(der);
+        String body = Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII))
+                .encodeToString(der);
         return "-----BEGIN " + label + "-----\n" + body + "\n-----END " + label + "-----\n";
     }
 

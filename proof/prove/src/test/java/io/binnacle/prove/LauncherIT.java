@@ -27,8 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.opentest4j.TestAbortedException;
 
 /**
- * The launcher says nothing of its own: whether the cache of classes is absent, in the making, good, damaged or out of reach, standard
- * output and error hold the same bytes.
+ * The launcher says nothing of its own: whether the cache of classes is absent, in the making, good, damaged or out of
+ * reach, standard output and error hold the same bytes.
  */
 final class LauncherIT {
     private static final Duration TRAINING_MAX = Duration.ofMinutes(5);
@@ -67,13 +67,19 @@ final class LauncherIT {
             if (names(caches).stream().noneMatch(name -> name.startsWith("training"))) run(copy, VERSION, AT_ONCE);
             return false;
         });
-        Waiting.until("nothing left of the training", TRAINING_MAX, () -> names(caches).stream().noneMatch(name -> name.startsWith("training")));
+        Waiting.until(
+                "nothing left of the training",
+                TRAINING_MAX,
+                () -> names(caches).stream().noneMatch(name -> name.startsWith("training")));
         assertThat(names(caches).stream().filter(name -> name.endsWith(".aot"))).hasSize(1);
 
         same("with the cache", copy, version, wrong);
         serves("with the cache", copy, temp.resolve("warm"));
 
-        Path cache = caches.resolve(names(caches).stream().filter(name -> name.endsWith(".aot")).findFirst().orElseThrow());
+        Path cache = caches.resolve(names(caches).stream()
+                .filter(name -> name.endsWith(".aot"))
+                .findFirst()
+                .orElseThrow());
         try (FileChannel open = FileChannel.open(cache, StandardOpenOption.WRITE)) {
             open.truncate(open.size() / 2);
         }
@@ -106,25 +112,44 @@ final class LauncherIT {
         assertThat(slow.exit).isEqualTo(1);
         assertThat(slow.stderr).startsWith("Error: unknown flag: --no-such-flag\n");
 
-        assertThat(tool(copy.resolve("bin/etcdctl"), words, AT_ONCE)).as("a first start").isEqualTo(slow);
+        assertThat(tool(copy.resolve("bin/etcdctl"), words, AT_ONCE))
+                .as("a first start")
+                .isEqualTo(slow);
         Path caches = copy.resolve("tools/etcdctl/target/dist/aot");
         Waiting.until("the cache", TRAINING_MAX, () -> isTrained(caches));
         assertThat(note).doesNotExist();
-        assertThat(tool(copy.resolve("bin/etcdctl"), words, AT_ONCE)).as("a second start").isEqualTo(slow);
+        assertThat(tool(copy.resolve("bin/etcdctl"), words, AT_ONCE))
+                .as("a second start")
+                .isEqualTo(slow);
         assertThat(note).exists();
-        assertThat(tool(copy.resolve("bin/etcdctl"), words, AT_ONCE)).as("the quick way").isEqualTo(slow);
+        assertThat(tool(copy.resolve("bin/etcdctl"), words, AT_ONCE))
+                .as("the quick way")
+                .isEqualTo(slow);
         assertThat(tool(link, words, AT_ONCE)).as("through a link").isEqualTo(slow);
-        Stream<String> there = Stream.of("-c", "cd \"$0\" && sh etcdctl \"$@\"", copy.resolve("bin").toString());
-        Said argument = tool(Path.of("/bin/sh"), Stream.concat(there, words.stream()).toList(), AT_ONCE);
+        Stream<String> there = Stream.of(
+                "-c", "cd \"$0\" && sh etcdctl \"$@\"", copy.resolve("bin").toString());
+        Said argument =
+                tool(Path.of("/bin/sh"), Stream.concat(there, words.stream()).toList(), AT_ONCE);
         assertThat(argument).as("as a shell's argument").isEqualTo(slow);
-        Files.writeString(caches.resolve(names(caches).stream().filter(name -> name.endsWith(".aot")).findFirst().orElseThrow()), "no cache at all");
-        assertThat(tool(copy.resolve("bin/etcdctl"), words, AT_ONCE)).as("with a cache that is none").isEqualTo(slow);
-        assertThat(tool(copy.resolve("bin/etcdctl"), words, OFF)).as("the slow way again").isEqualTo(slow);
+        Files.writeString(
+                caches.resolve(names(caches).stream()
+                        .filter(name -> name.endsWith(".aot"))
+                        .findFirst()
+                        .orElseThrow()),
+                "no cache at all");
+        assertThat(tool(copy.resolve("bin/etcdctl"), words, AT_ONCE))
+                .as("with a cache that is none")
+                .isEqualTo(slow);
+        assertThat(tool(copy.resolve("bin/etcdctl"), words, OFF))
+                .as("the slow way again")
+                .isEqualTo(slow);
 
         Path other = temp.resolve("other");
         Directories.copy(copy, other);
         Directories.delete(copy.resolve("tools/etcdctl/target/dist/lib"));
-        assertThat(tool(other.resolve("bin/etcdctl"), words, AT_ONCE)).as("a copy, by its own files").isEqualTo(slow);
+        assertThat(tool(other.resolve("bin/etcdctl"), words, AT_ONCE))
+                .as("a copy, by its own files")
+                .isEqualTo(slow);
     }
 
     @Test
@@ -136,7 +161,9 @@ final class LauncherIT {
         assertThat(said.exit).isEqualTo(1);
         String named = said.stderr.lines().findFirst().orElseThrow();
         assertThat(named).matches("member m[123] has ended; see .*\\.log");
-        assertThat(Path.of(named.substring(named.indexOf('/')))).content().startsWith("flag provided but not defined: -no-such-flag\n");
+        assertThat(Path.of(named.substring(named.indexOf('/'))))
+                .content()
+                .startsWith("flag provided but not defined: -no-such-flag\n");
     }
 
     /** As a service is started, whose environment names no language. */
@@ -144,18 +171,23 @@ final class LauncherIT {
     void withoutALocaleNothingIsLostThatIsNotAscii(@TempDir Path temp) throws Exception {
         Needs.ourServer();
         String bin = Repository.root().resolve("bin").toString();
-        ServerCommand command = new ServerCommand("no locale", "", List.of("env", "-u", "LANG", "-u", "LC_CTYPE", "LC_ALL=POSIX", bin + "/etcd"));
-        ServerSetup setup = ServerSetup.recorded(temp.resolve("dónde"), List.of("--warning-unary-request-duration=900µs"));
+        ServerCommand command = new ServerCommand(
+                "no locale", "", List.of("env", "-u", "LANG", "-u", "LC_CTYPE", "LC_ALL=POSIX", bin + "/etcd"));
+        ServerSetup setup =
+                ServerSetup.recorded(temp.resolve("dónde"), List.of("--warning-unary-request-duration=900µs"));
         try (ServerProcess _ = ServerProcess.start(command, setup)) {
             assertThat(temp.resolve("dónde/member")).isDirectory();
             Map<String, String> posix = Map.of("LC_ALL", "POSIX", "ETCDCTL_ENDPOINTS", setup.clientAddress());
-            assertThat(tool(Path.of(bin, "etcdctl"), List.of("put", "clé", "ключ"), posix)).isEqualTo(new Said(0, "OK\n", ""));
-            assertThat(tool(Path.of(bin, "etcdctl"), List.of("get", "clé"), posix)).isEqualTo(new Said(0, "clé\nключ\n", ""));
+            assertThat(tool(Path.of(bin, "etcdctl"), List.of("put", "clé", "ключ"), posix))
+                    .isEqualTo(new Said(0, "OK\n", ""));
+            assertThat(tool(Path.of(bin, "etcdctl"), List.of("get", "clé"), posix))
+                    .isEqualTo(new Said(0, "clé\nключ\n", ""));
         }
     }
 
     private static Said tool(Path program, List<String> words, Map<String, String> variables) {
-        ToolRun run = ToolRun.of(Stream.concat(Stream.of(program.toString()), words.stream()).toList(), "", variables);
+        ToolRun run = ToolRun.of(
+                Stream.concat(Stream.of(program.toString()), words.stream()).toList(), "", variables);
         return new Said(run.exit(), run.stdout(), run.stderr());
     }
 
@@ -163,7 +195,8 @@ final class LauncherIT {
         String path = copy.toString();
         ToolRun bound = ToolRun.of(List.of("mount", "--bind", "-o", "ro", path, path));
         if (bound.exit() != 0) {
-            System.out.println("skipped: this user may not mount a directory read-only: " + bound.stderr().strip());
+            System.out.println("skipped: this user may not mount a directory read-only: "
+                    + bound.stderr().strip());
             return;
         }
         try {
@@ -180,14 +213,18 @@ final class LauncherIT {
     }
 
     private static Said run(Path copy, List<String> flags, Map<String, String> variables) {
-        List<String> line = Stream.concat(Stream.of(copy.resolve("bin/etcd").toString()), flags.stream()).toList();
+        List<String> line = Stream.concat(Stream.of(copy.resolve("bin/etcd").toString()), flags.stream())
+                .toList();
         ToolRun run = ToolRun.of(line, "", variables);
         return new Said(run.exit(), run.stdout(), run.stderr());
     }
 
     /** A whole life writes JSON lines and nothing else. */
     private static void serves(String when, Path copy, Path data) throws StartFailure {
-        ServerCommand command = new ServerCommand(when, "", List.of("env", "BINNACLE_AOT=on", copy.resolve("bin/etcd").toString()));
+        ServerCommand command = new ServerCommand(
+                when,
+                "",
+                List.of("env", "BINNACLE_AOT=on", copy.resolve("bin/etcd").toString()));
         ServerSetup setup = ServerSetup.recorded(data, List.of());
         try (ServerProcess server = ServerProcess.start(command, setup);
                 EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
@@ -202,9 +239,7 @@ final class LauncherIT {
     }
 
     private static List<String> names(Path directory) {
-        if (!Files.isDirectory(directory)) {
-            return List.of();
-        }
+        if (!Files.isDirectory(directory)) return List.of();
         try (Stream<Path> entries = Files.list(directory)) {
             return entries.map(path -> String.valueOf(path.getFileName())).toList();
         } catch (IOException e) {

@@ -30,26 +30,45 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Members log the messages, levels and fields that were recorded from real etcd. */
 final class LogLinesIT {
-    private static final Pattern VARYING = Pattern.compile("\\([^)]*\\)|<[A-Z_0-9]+>(/\\S*)?|\\b[0-9a-f]{12,16}\\b|\\d+|/\\S+");
+    private static final Pattern VARYING =
+            Pattern.compile("\\([^)]*\\)|<[A-Z_0-9]+>(/\\S*)?|\\b[0-9a-f]{12,16}\\b|\\d+|/\\S+");
     private static final Set<String> NO_FIELDS = Set.of("level", "ts", "caller", "msg", "logger", "stacktrace");
 
-    /** May only shrink, like docs/compat.md, where the reasons stand: parts that are not built so here, and how Go's servers end. */
-    private static final Set<String> ABSENT = Set.of("info Opening db file # with mode", "info Opening bbolt db # successfully",
-            "info bootstrapping cluster", "info bootstrapping storage", "info bootstrapping raft", "info bootstrap successfully",
-            "info started as single-node; fast-forwarding election ticks", "info started to purge file", "info cmux::serve",
-            "error setting up serving from embedded etcd failed.", "info server has stopped; stopping storage version's monitor",
-            "info server has stopped; stopping cluster version's monitor", "warn stopping insecure grpc server due to error",
-            "warn stopped insecure grpc server due to error", "info notifying init daemon", "info successfully notified init daemon",
-            "info Bootstrapping WAL from snapshot", "info Constructed a new raft snapshot from v# state", "info Skipping snapshot backend",
-            "info constructed a snapshot from WAL record", "info ignore already added member", "info updated cluster version",
+    /**
+     * May only shrink, like docs/compat.md, where the reasons stand: parts that are not built so here, and how Go's
+     * servers end.
+     */
+    private static final Set<String> ABSENT = Set.of(
+            "info Opening db file # with mode",
+            "info Opening bbolt db # successfully",
+            "info bootstrapping cluster",
+            "info bootstrapping storage",
+            "info bootstrapping raft",
+            "info bootstrap successfully",
+            "info started as single-node; fast-forwarding election ticks",
+            "info started to purge file",
+            "info cmux::serve",
+            "error setting up serving from embedded etcd failed.",
+            "info server has stopped; stopping storage version's monitor",
+            "info server has stopped; stopping cluster version's monitor",
+            "warn stopping insecure grpc server due to error",
+            "warn stopped insecure grpc server due to error",
+            "info notifying init daemon",
+            "info successfully notified init daemon",
+            "info Bootstrapping WAL from snapshot",
+            "info Constructed a new raft snapshot from v# state",
+            "info Skipping snapshot backend",
+            "info constructed a snapshot from WAL record",
+            "info ignore already added member",
+            "info updated cluster version",
             "warn failed to find remote peer in cluster");
 
     private static final Duration LOG_MAX = Duration.ofSeconds(30);
 
     @Test
     void aStartAndAStopAreToldInEtcdsWords(@TempDir Path temp) throws Exception {
-        ServerSetup setup = ServerSetup.recorded(temp.resolve("data"),
-                List.of("--listen-metrics-urls=http://127.0.0.1:" + ServerSetup.freePort()));
+        ServerSetup setup = ServerSetup.recorded(
+                temp.resolve("data"), List.of("--listen-metrics-urls=http://127.0.0.1:" + ServerSetup.freePort()));
         try (ServerProcess server = ServerProcess.start(Needs.ourServer(), setup)) {
             awaitVersion(server);
             server.stop();
@@ -59,8 +78,8 @@ final class LogLinesIT {
 
     @Test
     void aRestartAndMaintenanceAreToldInEtcdsWords(@TempDir Path temp) throws Exception {
-        ServerSetup setup = ServerSetup.recorded(temp.resolve("data"),
-                List.of("--listen-metrics-urls=http://127.0.0.1:" + ServerSetup.freePort()));
+        ServerSetup setup = ServerSetup.recorded(
+                temp.resolve("data"), List.of("--listen-metrics-urls=http://127.0.0.1:" + ServerSetup.freePort()));
         try (ServerProcess first = ServerProcess.start(Needs.ourServer(), setup)) {
             awaitVersion(first);
             first.stop();
@@ -83,12 +102,14 @@ final class LogLinesIT {
 
     @Test
     void whatMembersHearOfEachOtherIsToldInEtcdsWords(@TempDir Path temp) throws Exception {
-        try (Cluster cluster = Cluster.found(temp, Collections.nCopies(3, Needs.ourServer()),
-                List.of("--listen-metrics-urls=http://127.0.0.1:0"))) {
+        try (Cluster cluster = Cluster.found(
+                temp, Collections.nCopies(3, Needs.ourServer()), List.of("--listen-metrics-urls=http://127.0.0.1:0"))) {
             int leader = cluster.awaitLeader();
             int follower = (leader + 1) % cluster.size();
             ServerProcess leading = cluster.process(leader);
-            ServerProcess[] members = {leading, cluster.process(follower), cluster.process((leader + 2) % cluster.size())};
+            ServerProcess[] members = {
+                leading, cluster.process(follower), cluster.process((leader + 2) % cluster.size())
+            };
             for (ServerProcess member : members) awaitVersion(member);
             cluster.stop(follower);
             Waiting.until("the follower is missed", LOG_MAX, () -> leading.log().contains("peer became inactive"));
@@ -99,15 +120,21 @@ final class LogLinesIT {
     }
 
     private static void awaitVersion(ServerProcess server) throws InterruptedException {
-        Waiting.until("the cluster's version is decided", LOG_MAX, () -> server.log().contains("updated storage version"));
+        Waiting.until(
+                "the cluster's version is decided", LOG_MAX, () -> server.log().contains("updated storage version"));
     }
 
     /** Asks and takes any answer; posts if there is a body. */
-    private static void ask(ServerProcess server, String path, @Nullable String body) throws IOException, InterruptedException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://" + server.setup().clientAddress() + path));
+    private static void ask(ServerProcess server, String path, @Nullable String body)
+            throws IOException, InterruptedException {
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(URI.create("http://" + server.setup().clientAddress() + path));
         if (body != null) request.POST(HttpRequest.BodyPublishers.ofString(body));
         try (HttpClient client = HttpClient.newHttpClient()) {
-            assertThat(client.send(request.build(), HttpResponse.BodyHandlers.discarding()).statusCode()).as(path).isIn(200, 503);
+            assertThat(client.send(request.build(), HttpResponse.BodyHandlers.discarding())
+                            .statusCode())
+                    .as(path)
+                    .isIn(200, 503);
         }
     }
 
@@ -116,19 +143,28 @@ final class LogLinesIT {
         for (ServerProcess server : servers) lines.addAll(server.log().lines());
         Map<String, Set<String>> ours = messages(lines);
         List<String> recorded = new ArrayList<>();
-        for (String recording : recordings) recorded.addAll(Files.readAllLines(Needs.shared().resolve("golden/server").resolve(recording)));
+        for (String recording : recordings) {
+            recorded.addAll(
+                    Files.readAllLines(Needs.shared().resolve("golden/server").resolve(recording)));
+        }
         List<String> missing = new ArrayList<>();
         List<String> otherFields = new ArrayList<>();
         int equal = 0;
         int documented = 0;
         for (Map.Entry<String, Set<String>> line : messages(recorded).entrySet()) {
             Set<String> fields = ours.get(line.getKey());
-            if (line.getValue().equals(fields)) equal++;
-            else if (fields != null) otherFields.add(line.getKey() + ": " + fields + " instead of " + line.getValue());
-            else if (ABSENT.stream().anyMatch(line.getKey()::startsWith)) documented++;
-            else missing.add(line.getKey() + " " + line.getValue());
+            if (line.getValue().equals(fields)) {
+                equal++;
+            } else if (fields != null) {
+                otherFields.add(line.getKey() + ": " + fields + " instead of " + line.getValue());
+            } else if (ABSENT.stream().anyMatch(line.getKey()::startsWith)) {
+                documented++;
+            } else {
+                missing.add(line.getKey() + " " + line.getValue());
+            }
         }
-        System.out.println(recordings + ": " + equal + " messages equal, " + documented + " documented differences, missing " + missing.size());
+        System.out.println(recordings + ": " + equal + " messages equal, " + documented
+                + " documented differences, missing " + missing.size());
         assertThat(missing).isEmpty();
         assertThat(otherFields).isEmpty();
     }
@@ -139,7 +175,8 @@ final class LogLinesIT {
         for (String line : lines) {
             if (!line.startsWith("{")) continue;
             JsonNode json = JsonMapper.builder().build().readTree(line);
-            String message = json.get("level").asText() + " " + VARYING.matcher(json.get("msg").asText()).replaceAll("#");
+            String message = json.get("level").asText() + " "
+                    + VARYING.matcher(json.get("msg").asText()).replaceAll("#");
             Set<String> fields = found.computeIfAbsent(message, each -> new TreeSet<>());
             json.fieldNames().forEachRemaining(name -> {
                 if (!NO_FIELDS.contains(name)) fields.add(name);

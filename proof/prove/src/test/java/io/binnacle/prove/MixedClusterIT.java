@@ -16,14 +16,21 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Clusters of our server and real etcd: either majority, both versions; {@code bin/prove mixed} and others run them in full. */
+/**
+ * Clusters of our server and real etcd: either majority, both versions; {@code bin/prove mixed} and others run them in
+ * full.
+ */
 final class MixedClusterIT {
     private static final long SEED = Long.getLong("test.seed", System.nanoTime() >>> 20);
 
     @Test
     void realEtcdsOfTwoVersionsPassTheProofOfMixedClusters(@TempDir Path temp) throws Exception {
         Needs.proofOfTheProof();
-        mixed(temp, Needs.etcd37().server(), Needs.etcd36().server(), Needs.etcd37().server());
+        mixed(
+                temp,
+                Needs.etcd37().server(),
+                Needs.etcd36().server(),
+                Needs.etcd37().server());
     }
 
     @Test
@@ -53,8 +60,13 @@ final class MixedClusterIT {
     private static void mixedByTls(Path temp, ServerCommand... commands) throws Exception {
         TestCertificates certificates = TestCertificates.in(temp);
         List<String> flags = new ArrayList<>(certificates.flags("peer-", "server"));
-        flags.addAll(List.of("--peer-trusted-ca-file=" + certificates.file("ca.crt"), "--peer-client-cert-auth", "--peer-cert-allowed-cn=server"));
-        assertThat(new MixedProof(List.of(commands), temp.resolve("members"), SEED, false, flags).run()).as("-Dtest.seed=%d", SEED).isEmpty();
+        flags.addAll(List.of(
+                "--peer-trusted-ca-file=" + certificates.file("ca.crt"),
+                "--peer-client-cert-auth",
+                "--peer-cert-allowed-cn=server"));
+        assertThat(new MixedProof(List.of(commands), temp.resolve("members"), SEED, false, flags).run())
+                .as("-Dtest.seed=%d", SEED)
+                .isEmpty();
     }
 
     /** The versions take turns; {@code bin/prove mixed} runs both. */
@@ -72,7 +84,8 @@ final class MixedClusterIT {
 
     @Test
     void aLivingClusterOfEtcd35MovesToOursAndAStepIsUndone(@TempDir Path temp) throws Exception {
-        assertThat(new MoveProof(Needs.etcd35().server(), Needs.ourServer(), temp).run()).isEmpty();
+        assertThat(new MoveProof(Needs.etcd35().server(), Needs.ourServer(), temp).run())
+                .isEmpty();
     }
 
     @Test
@@ -102,6 +115,8 @@ final class MixedClusterIT {
     }
 
     private static void mixed(Path temp, ServerCommand... commands) throws Exception {
-        assertThat(new MixedProof(List.of(commands), temp, SEED, false, List.of()).run()).as("-Dtest.seed=%d", SEED).isEmpty();
+        assertThat(new MixedProof(List.of(commands), temp, SEED, false, List.of()).run())
+                .as("-Dtest.seed=%d", SEED)
+                .isEmpty();
     }
 }

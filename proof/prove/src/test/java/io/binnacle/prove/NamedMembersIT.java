@@ -31,25 +31,37 @@ final class NamedMembersIT {
 
     /** Runs a tool beside a {@link NamedWorld}. */
     private ToolRun run(String tool, String... words) throws Exception {
-        Path settings = Files.writeString(temp.resolve("resolv.conf"),
+        Path settings = Files.writeString(
+                temp.resolve("resolv.conf"),
                 "nameserver 127.0.0.1\nsearch ns.svc.cluster.local svc.cluster.local cluster.local\noptions ndots:5\n");
-        List<String> line = new ArrayList<>(List.of("unshare", "-rnm", "sh", "-c",
-                "ip link set lo up && mount --bind \"$0\" /etc/resolv.conf && exec \"$@\"", settings.toString(),
+        List<String> line = new ArrayList<>(List.of(
+                "unshare",
+                "-rnm",
+                "sh",
+                "-c",
+                "ip link set lo up && mount --bind \"$0\" /etc/resolv.conf && exec \"$@\"",
+                settings.toString(),
                 Path.of(System.getProperty("java.home"), "bin/java").toString(),
-                Repository.root().resolve("proof/prove/src/test/java/io/binnacle/prove/NamedWorld.java").toString(), tool));
+                Repository.root()
+                        .resolve("proof/prove/src/test/java/io/binnacle/prove/NamedWorld.java")
+                        .toString(),
+                tool));
         line.addAll(List.of(words));
         line.add("--command-timeout=2s");
         return ToolRun.of(line);
     }
 
     private static List<String> tools() {
-        return List.of(Needs.etcd37().ctl(), Repository.root().resolve("bin/etcdctl").toString());
+        return List.of(
+                Needs.etcd37().ctl(), Repository.root().resolve("bin/etcdctl").toString());
     }
 
     @Test
     void aShortNameIsLookedForInTheDomainsOfTheSearchList() throws Exception {
         for (String tool : tools()) {
-            assertThat(run(tool, "get", "a", "--discovery-srv=etcd").stdout()).as(tool).isEqualTo(PLAIN);
+            assertThat(run(tool, "get", "a", "--discovery-srv=etcd").stdout())
+                    .as(tool)
+                    .isEqualTo(PLAIN);
         }
     }
 
@@ -60,7 +72,8 @@ final class NamedMembersIT {
 
             assertThat(run.exit()).as(tool).isEqualTo(1);
             assertThat(run.stdout()).as(tool).isEqualTo(SECURED);
-            assertThat(run.stderr()).as(tool)
+            assertThat(run.stderr())
+                    .as(tool)
                     .startsWith("ignoring discovered insecure endpoint \"http://m0.etcd.ns.svc.cluster.local.:2379\"\n")
                     .endsWith("\nError: context deadline exceeded\n");
         }
@@ -71,14 +84,18 @@ final class NamedMembersIT {
         for (String tool : tools()) {
             ToolRun known = run(tool, "endpoint", "health", "--discovery-srv=etcd", "--insecure-discovery=false");
             assertThat(known.stdout()).as(tool).isEqualTo(SECURED);
-            assertThat(known.stderr()).as(tool).startsWith("ignoring discovered insecure endpoint")
+            assertThat(known.stderr())
+                    .as(tool)
+                    .startsWith("ignoring discovered insecure endpoint")
                     .contains("\n127.0.0.1:2379 is unhealthy: ");
 
             ToolRun unknown = run(tool, "endpoint", "health", "--discovery-srv=other.");
             assertThat(unknown.stdout()).as(tool).isEqualTo("first bytes []\n");
-            assertThat(unknown.stderr()).as(tool).isEqualTo("Error: dns lookup errors: "
-                    + "lookup _etcd-client-ssl._tcp.other. on 127.0.0.1:53: no such host and "
-                    + "lookup _etcd-client._tcp.other. on 127.0.0.1:53: no such host\n");
+            assertThat(unknown.stderr())
+                    .as(tool)
+                    .isEqualTo("Error: dns lookup errors: "
+                            + "lookup _etcd-client-ssl._tcp.other. on 127.0.0.1:53: no such host and "
+                            + "lookup _etcd-client._tcp.other. on 127.0.0.1:53: no such host\n");
         }
     }
 }

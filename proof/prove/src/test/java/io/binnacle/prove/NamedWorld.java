@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 
 /**
- * Runs a command beside a name server that knows one plain member of the cluster {@code etcd.ns.svc.cluster.local}, on port 2379 of this
- * machine. The last line of the output says with which bytes the connections to that port began. Started from its source, in a network of
- * its own.
+ * Runs a command beside a name server that knows one plain member of the cluster {@code etcd.ns.svc.cluster.local}, on
+ * port 2379 of this machine. The last line of the output says with which bytes the connections to that port began.
+ * Started from its source, in a network of its own.
  */
 final class NamedWorld {
     private static final String SERVICE = "_etcd-client._tcp.etcd.ns.svc.cluster.local.";
@@ -31,16 +31,13 @@ final class NamedWorld {
     public static void main(String[] command) throws IOException, InterruptedException {
         InetAddress here = InetAddress.getLoopbackAddress();
         Set<Integer> firstBytes = new ConcurrentSkipListSet<>();
-        try (DatagramSocket names = new DatagramSocket(53, here); ServerSocket member = new ServerSocket(2379, 0, here)) {
+        try (DatagramSocket names = new DatagramSocket(53, here);
+                ServerSocket member = new ServerSocket(2379, 0, here)) {
             Thread.ofPlatform().daemon().start(() -> {
-                while (true) {
-                    answer(names);
-                }
+                while (true) answer(names);
             });
             Thread.ofPlatform().daemon().start(() -> {
-                while (true) {
-                    firstBytes.add(firstByte(member));
-                }
+                while (true) firstBytes.add(firstByte(member));
             });
             int exit = new ProcessBuilder(command).inheritIO().start().waitFor();
             System.out.println("first bytes " + firstBytes);
@@ -64,7 +61,8 @@ final class NamedWorld {
             StringBuilder name = new StringBuilder();
             int at = HEADER_BYTES;
             for (; question[at] != 0; at += question[at] + 1) {
-                name.append(new String(question, at + 1, question[at], StandardCharsets.US_ASCII)).append('.');
+                name.append(new String(question, at + 1, question[at], StandardCharsets.US_ASCII))
+                        .append('.');
             }
             int type = question[at + 2];
             boolean member = name.toString().startsWith("m0.");
@@ -72,11 +70,23 @@ final class NamedWorld {
 
             ByteBuffer out = ByteBuffer.allocate(1_500).put(question, 0, 2);
             out.putShort((short) (0x8180 | (known || member ? 0 : NO_SUCH_NAME)));
-            out.putShort((short) 1).putShort((short) (known ? 1 : 0)).putInt(0).put(question, HEADER_BYTES, at + 5 - HEADER_BYTES);
+            out.putShort((short) 1)
+                    .putShort((short) (known ? 1 : 0))
+                    .putInt(0)
+                    .put(question, HEADER_BYTES, at + 5 - HEADER_BYTES);
             if (known) {
-                out.putShort((short) (0xc000 | HEADER_BYTES)).putShort((short) type).putShort((short) 1).putInt(60);
-                if (member) out.putShort((short) 4).put(InetAddress.getLoopbackAddress().getAddress());
-                else out.putShort((short) (6 + MEMBER.length)).putInt(0).putShort((short) 2379).put(MEMBER);
+                out.putShort((short) (0xc000 | HEADER_BYTES))
+                        .putShort((short) type)
+                        .putShort((short) 1)
+                        .putInt(60);
+                if (member) {
+                    out.putShort((short) 4).put(InetAddress.getLoopbackAddress().getAddress());
+                } else {
+                    out.putShort((short) (6 + MEMBER.length))
+                            .putInt(0)
+                            .putShort((short) 2379)
+                            .put(MEMBER);
+                }
             }
             byte[] answer = new byte[out.position()];
             out.flip().get(answer);

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import org.opentest4j.TestAbortedException;
 
-/** What a test needs from the machine. Where it is absent the test is skipped with one line, or fails when {@code CI=true}. */
+/**
+ * What a test needs from the machine. Where it is absent the test is skipped with one line, or fails when
+ * {@code CI=true}.
+ */
 final class Needs {
     private Needs() {}
 
@@ -36,7 +39,10 @@ final class Needs {
     static String h2spec() {
         String named = System.getenv().getOrDefault("BINNACLE_H2SPEC", "");
         Path tool = named.isEmpty() ? Repository.root().resolve("proof/interop/target/h2spec/h2spec") : Path.of(named);
-        return present(Optional.of(tool).filter(Files::isExecutable), "h2spec (run proof/interop/build, or set BINNACLE_H2SPEC)").toString();
+        return present(
+                        Optional.of(tool).filter(Files::isExecutable),
+                        "h2spec (run proof/interop/build, or set BINNACLE_H2SPEC)")
+                .toString();
     }
 
     /** The server of this repository; its absence is never a failure of these tests. */
@@ -46,7 +52,8 @@ final class Needs {
 
     /** Network namespaces; a machine that does not allow them skips, in CI too. */
     static Namespaces namespaces(int size) {
-        return Namespaces.create(size).orElseThrow(() -> skip("skipped: no network namespaces here (root and ip are needed)"));
+        return Namespaces.create(size)
+                .orElseThrow(() -> skip("skipped: no network namespaces here (root and ip are needed)"));
     }
 
     /** A network and mounts of a process's own; a machine that does not allow them skips, in CI too. */
@@ -57,33 +64,25 @@ final class Needs {
     }
 
     /**
-     * What takes long and shows little that others do not, such as that real etcd passes a proof, so that the proof asks for nothing
-     * else: it runs where {@code BINNACLE_PROVE_PROOFS=1}.
+     * What takes long and shows little that others do not, such as that real etcd passes a proof, so that the proof
+     * asks for nothing else: it runs where {@code BINNACLE_PROVE_PROOFS=1}.
      */
     static void proofOfTheProof() {
-        if (!"1".equals(System.getenv("BINNACLE_PROVE_PROOFS"))) {
-            throw skip("skipped: BINNACLE_PROVE_PROOFS is not 1");
-        }
+        if (!"1".equals(System.getenv("BINNACLE_PROVE_PROOFS"))) throw skip("skipped: BINNACLE_PROVE_PROOFS is not 1");
     }
 
     /** What compares more than the check of one commit has time for: it runs where {@code BINNACLE_FULL=1}. */
     static void fullRun() {
-        if (!"1".equals(System.getenv("BINNACLE_FULL"))) {
-            throw skip("skipped: BINNACLE_FULL is not 1");
-        }
+        if (!"1".equals(System.getenv("BINNACLE_FULL"))) throw skip("skipped: BINNACLE_FULL is not 1");
     }
 
     /** The long tests run only where {@code BINNACLE_INTEROP=1}. */
     static void longRun() {
-        if (!"1".equals(System.getenv("BINNACLE_INTEROP"))) {
-            throw skip("skipped: BINNACLE_INTEROP is not 1");
-        }
+        if (!"1".equals(System.getenv("BINNACLE_INTEROP"))) throw skip("skipped: BINNACLE_INTEROP is not 1");
     }
 
     private static <T> T present(Optional<T> found, String what) {
-        if (found.isEmpty() && Repository.mustNotSkip()) {
-            throw new AssertionError("CI=true and absent: " + what);
-        }
+        if (found.isEmpty() && Repository.mustNotSkip()) throw new AssertionError("CI=true and absent: " + what);
         return found.orElseThrow(() -> skip("skipped: absent is " + what));
     }
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class PermissionIT {
     /** Changes of members, which a server may not offer. */
     private static final String NOT_SERVED = "12 unknown method Member";
+
     private static final String SECRET = "0123456789abcdef0123456789abcdef";
 
     @Test
@@ -41,10 +42,15 @@ final class PermissionIT {
         Map<String, String> actual = PermissionMatrix.of(ours, Files.createDirectory(temp.resolve("ours")), flags);
 
         Map<String, String> differing = new TreeMap<>();
-        List<String> notServed = actual.entrySet().stream().filter(e -> e.getValue().startsWith(NOT_SERVED)).map(Map.Entry::getKey).toList();
+        List<String> notServed = actual.entrySet().stream()
+                .filter(e -> e.getValue().startsWith(NOT_SERVED))
+                .map(Map.Entry::getKey)
+                .toList();
         expected.keySet().removeAll(notServed);
         expected.forEach((question, answer) -> {
-            if (!answer.equals(actual.get(question))) differing.put(question, "etcd " + answer + ", ours " + actual.get(question));
+            if (!answer.equals(actual.get(question))) {
+                differing.put(question, "etcd " + answer + ", ours " + actual.get(question));
+            }
         });
         System.out.println("permissions with " + tokens + ": " + (expected.size() - differing.size()) + " of "
                 + expected.size() + " answers equal, " + notServed.size() + " not served");

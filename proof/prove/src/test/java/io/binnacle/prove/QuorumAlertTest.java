@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The alert on lost members, computed for clusters of each size: where no further member may be lost, and never while none is. */
+/**
+ * The alert on lost members, computed for clusters of each size: where no further member may be lost, and never while
+ * none is.
+ */
 final class QuorumAlertTest {
     private static final int SIZE_MAX = 7;
     private static final String LOST = "count by (job) (up{job=\"etcd\"} == 0)";
@@ -18,16 +21,26 @@ final class QuorumAlertTest {
     @Test
     void itFiresWhereOneMoreMemberLostLeavesNoQuorum() throws Exception {
         List<String> rules = Files.readAllLines(Repository.root().resolve("packages/prometheus/etcd.rules.yaml"));
-        String rule = rules.stream().filter(line -> line.contains("expr: " + LOST)).findFirst().orElseThrow();
-        // What is left is arithmetic, which awk knows but for the name of floor; a count of nothing is no series and fires nothing.
-        String arithmetic = rule.strip().substring("expr: ".length()).replace(LOST, "lost").replace(SIZE, "size").replace("floor", "int");
-        String program = "BEGIN { for (size = 1; size <= " + SIZE_MAX + "; size++) for (lost = 1; lost <= size; lost++) "
-                + "if (" + arithmetic + ") print size, lost }";
+        String rule = rules.stream()
+                .filter(line -> line.contains("expr: " + LOST))
+                .findFirst()
+                .orElseThrow();
+        // What is left is arithmetic, which awk knows but for the name of floor; a count of nothing is no series and
+        // fires nothing.
+        String arithmetic = rule.strip()
+                .substring("expr: ".length())
+                .replace(LOST, "lost")
+                .replace(SIZE, "size")
+                .replace("floor", "int");
+        String program = "BEGIN { for (size = 1; size <= " + SIZE_MAX
+                + "; size++) for (lost = 1; lost <= size; lost++) " + "if (" + arithmetic + ") print size, lost }";
 
         List<String> expected = new ArrayList<>();
         for (int size = 1; size <= SIZE_MAX; size++) {
             int quorum = size / 2 + 1;
-            for (int lost = 1; lost <= size; lost++) if (size - lost - 1 < quorum) expected.add(size + " " + lost);
+            for (int lost = 1; lost <= size; lost++) {
+                if (size - lost - 1 < quorum) expected.add(size + " " + lost);
+            }
         }
         assertThat(ToolRun.of(List.of("awk", program)).output().lines()).containsExactlyElementsOf(expected);
     }

@@ -74,9 +74,13 @@ final class ReleasedDataIT {
         unpack(recorded, temp);
         List<ServerProcess> servers = new ArrayList<>();
         try {
-            for (int number = 0; number < 3; number++) servers.add(ServerProcess.launch(Needs.ourServer(), ofThree(temp, number)));
+            for (int number = 0; number < 3; number++) {
+                servers.add(ServerProcess.launch(Needs.ourServer(), ofThree(temp, number)));
+            }
             for (ServerProcess server : servers) server.requireReady(READY_MAX);
-            for (ServerProcess server : servers) assertServed(facts(recorded), server.setup().clientAddress());
+            for (ServerProcess server : servers) {
+                assertServed(facts(recorded), server.setup().clientAddress());
+            }
         } finally {
             servers.forEach(ServerProcess::close);
         }
@@ -86,14 +90,17 @@ final class ReleasedDataIT {
         String name = String.valueOf((char) ('a' + number));
         int clientPort = 14_000 + number;
         int peerPort = 14_010 + number;
-        List<String> identity = List.of("--name=" + name, "--initial-advertise-peer-urls=http://127.0.0.1:" + peerPort,
+        List<String> identity = List.of(
+                "--name=" + name,
+                "--initial-advertise-peer-urls=http://127.0.0.1:" + peerPort,
                 "--initial-cluster=a=http://127.0.0.1:14010,b=http://127.0.0.1:14011,c=http://127.0.0.1:14012",
                 "--advertise-client-urls=http://127.0.0.1:" + clientPort);
         return new ServerSetup(data.resolve(name), ServerSetup.LOOPBACK, clientPort, peerPort, identity, List.of());
     }
 
     private static void unpack(Path recorded, Path to) {
-        ToolRun.of(List.of("tar", "-xzSf", recorded.resolve("data.tar.gz").toString(), "-C", to.toString())).output();
+        ToolRun.of(List.of("tar", "-xzSf", recorded.resolve("data.tar.gz").toString(), "-C", to.toString()))
+                .output();
     }
 
     private static JsonNode facts(Path recorded) throws IOException {
@@ -104,34 +111,67 @@ final class ReleasedDataIT {
         try (EtcdClient client = new EtcdClient(address, token(facts, address))) {
             client.awaitReads();
             RangeResponse all = client.everything();
-            assertThat(all.getHeader().getRevision()).isEqualTo(facts.path("revision").asLong());
-            assertThat(all.getKvsList()).containsExactlyElementsOf(elements(facts, "kvs").map(ReleasedDataIT::pair).toList());
+            assertThat(all.getHeader().getRevision())
+                    .isEqualTo(facts.path("revision").asLong());
+            assertThat(all.getKvsList())
+                    .containsExactlyElementsOf(
+                            elements(facts, "kvs").map(ReleasedDataIT::pair).toList());
             Map<Long, Long> hashes = new TreeMap<>();
             Map<Long, Long> expected = new TreeMap<>();
             facts.path("hashkv").properties().forEach(hash -> {
                 long revision = Long.parseLong(hash.getKey());
                 expected.put(revision, hash.getValue().asLong());
-                hashes.put(revision, Integer.toUnsignedLong(client.hashKv(revision).orThrow().getHash()));
+                hashes.put(
+                        revision,
+                        Integer.toUnsignedLong(client.hashKv(revision).orThrow().getHash()));
             });
             assertThat(hashes).isEqualTo(expected).isNotEmpty();
-            assertThat(client.call("/etcdserverpb.Lease/LeaseLeases", LeaseLeasesRequest.getDefaultInstance(), LeaseLeasesResponse.parser())
-                    .orThrow().getLeasesList()).extracting(LeaseStatus::getID)
-                    .containsExactlyInAnyOrderElementsOf(elements(facts, "leases").map(JsonNode::asLong).toList());
-            assertThat(client.call("/etcdserverpb.Auth/UserList", AuthUserListRequest.getDefaultInstance(), AuthUserListResponse.parser())
-                    .orThrow().getUsersList()).containsExactlyInAnyOrderElementsOf(texts(facts, "users"));
-            assertThat(client.call("/etcdserverpb.Auth/RoleList", AuthRoleListRequest.getDefaultInstance(), AuthRoleListResponse.parser())
-                    .orThrow().getRolesList()).containsExactlyInAnyOrderElementsOf(texts(facts, "roles"));
-            assertThat(client.call("/etcdserverpb.Cluster/MemberList", MemberListRequest.getDefaultInstance(), MemberListResponse.parser())
-                    .orThrow().getMembersList()).extracting(Member::getName).containsExactlyInAnyOrderElementsOf(texts(facts, "members"));
+            assertThat(client.call(
+                                    "/etcdserverpb.Lease/LeaseLeases",
+                                    LeaseLeasesRequest.getDefaultInstance(),
+                                    LeaseLeasesResponse.parser())
+                            .orThrow()
+                            .getLeasesList())
+                    .extracting(LeaseStatus::getID)
+                    .containsExactlyInAnyOrderElementsOf(
+                            elements(facts, "leases").map(JsonNode::asLong).toList());
+            assertThat(client.call(
+                                    "/etcdserverpb.Auth/UserList",
+                                    AuthUserListRequest.getDefaultInstance(),
+                                    AuthUserListResponse.parser())
+                            .orThrow()
+                            .getUsersList())
+                    .containsExactlyInAnyOrderElementsOf(texts(facts, "users"));
+            assertThat(client.call(
+                                    "/etcdserverpb.Auth/RoleList",
+                                    AuthRoleListRequest.getDefaultInstance(),
+                                    AuthRoleListResponse.parser())
+                            .orThrow()
+                            .getRolesList())
+                    .containsExactlyInAnyOrderElementsOf(texts(facts, "roles"));
+            assertThat(client.call(
+                                    "/etcdserverpb.Cluster/MemberList",
+                                    MemberListRequest.getDefaultInstance(),
+                                    MemberListResponse.parser())
+                            .orThrow()
+                            .getMembersList())
+                    .extracting(Member::getName)
+                    .containsExactlyInAnyOrderElementsOf(texts(facts, "members"));
         }
     }
 
     /** Whom the recorded users make it necessary to be. */
     private static String token(JsonNode facts, String address) {
         if (facts.path("users").isEmpty()) return "";
-        AuthenticateRequest root = AuthenticateRequest.newBuilder().setName("root").setPassword("rootpw").build(); // recorded test data
+        // recorded test data
+        AuthenticateRequest root = AuthenticateRequest.newBuilder()
+                .setName("root")
+                .setPassword("rootpw")
+                .build();
         try (EtcdClient client = new EtcdClient(address, "")) {
-            return client.call("/etcdserverpb.Auth/Authenticate", root, AuthenticateResponse.parser()).orThrow().getToken();
+            return client.call("/etcdserverpb.Auth/Authenticate", root, AuthenticateResponse.parser())
+                    .orThrow()
+                    .getToken();
         }
     }
 
@@ -144,12 +184,18 @@ final class ReleasedDataIT {
     }
 
     private static KeyValue pair(JsonNode recorded) {
-        return KeyValue.newBuilder().setKey(bytes(recorded, "key")).setValue(bytes(recorded, "value"))
-                .setCreateRevision(recorded.path("create_revision").asLong()).setModRevision(recorded.path("mod_revision").asLong())
-                .setVersion(recorded.path("version").asLong()).setLease(recorded.path("lease").asLong()).build();
+        return KeyValue.newBuilder()
+                .setKey(bytes(recorded, "key"))
+                .setValue(bytes(recorded, "value"))
+                .setCreateRevision(recorded.path("create_revision").asLong())
+                .setModRevision(recorded.path("mod_revision").asLong())
+                .setVersion(recorded.path("version").asLong())
+                .setLease(recorded.path("lease").asLong())
+                .build();
     }
 
     private static ByteString bytes(JsonNode recorded, String name) {
-        return ByteString.copyFrom(Base64.getDecoder().decode(recorded.path(name).asText()));
+        return ByteString.copyFrom(
+                Base64.getDecoder().decode(recorded.path(name).asText()));
     }
 }

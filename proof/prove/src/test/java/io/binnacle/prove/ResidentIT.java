@@ -31,20 +31,20 @@ final class ResidentIT {
 
     /** Stands in for a resident, and pauses in the middle of a line for longer than its reader waits at a time. */
     private static final String SLOW_RESIDENT = """
-            folder=$0/resident-$UID
-            mkdir "$folder"
-            mkfifo "$folder/ask"
-            exec 8<>"$folder/ask" 9>"$folder/lock"
-            flock 9
-            touch -d '1 minute ago' "$0/dist/complete"
-            echo $$ >"$folder/pid"
-            echo ready
-            read -r caller words answers <&8
-            exec 7>"/proc/$caller/fd/$answers"
-            printf 'taken\\nout one\\\\0040t' >&7
-            sleep 1.5
-            printf 'wo\\\\0012\\nexit 7\\n' >&7
-            """;
+        folder=$0/resident-$UID
+        mkdir "$folder"
+        mkfifo "$folder/ask"
+        exec 8<>"$folder/ask" 9>"$folder/lock"
+        flock 9
+        touch -d '1 minute ago' "$0/dist/complete"
+        echo $$ >"$folder/pid"
+        echo ready
+        read -r caller words answers <&8
+        exec 7>"/proc/$caller/fd/$answers"
+        printf 'taken\\nout one\\\\0040t' >&7
+        sleep 1.5
+        printf 'wo\\\\0012\\nexit 7\\n' >&7
+        """;
 
     @Test
     void recordedRunsAreAsWithoutIt() {
@@ -59,24 +59,34 @@ final class ResidentIT {
     @Test
     void eachOfManyCallsGetsItsOwnAnswerAndOneThatIsKilledIsReplaced(@TempDir Path temp) throws Exception {
         Needs.longRun();
-        try (ServerProcess server = ServerProcess.start(Needs.ourServer(), ServerSetup.recorded(temp.resolve("data"), List.of()))) {
+        try (ServerProcess server =
+                ServerProcess.start(Needs.ourServer(), ServerSetup.recorded(temp.resolve("data"), List.of()))) {
             String endpoint = server.setup().clientAddress();
             try (var client = new EtcdClient(endpoint, "")) {
                 client.awaitReads();
             }
             long first = resident(endpoint, 0);
-            assertThat(modes()).as("nobody else sees what is asked").containsExactly("resident rwx------", "ask rw-------");
+            assertThat(modes())
+                    .as("nobody else sees what is asked")
+                    .containsExactly("resident rwx------", "ask rw-------");
 
             List<CompletableFuture<ToolRun>> calls = new ArrayList<>();
             for (int i = 0; i < CALLS; i++) {
                 int number = i;
-                calls.add(CompletableFuture.supplyAsync(() -> call(endpoint, "value " + number + "\0\\n", "put", "key" + number)));
+                calls.add(CompletableFuture.supplyAsync(
+                        () -> call(endpoint, "value " + number + "\0\\n", "put", "key" + number)));
             }
-            for (CompletableFuture<ToolRun> call : calls) assertThat(call.join().output()).isEqualTo("OK\n");
+            for (CompletableFuture<ToolRun> call : calls) {
+                assertThat(call.join().output()).isEqualTo("OK\n");
+            }
             for (int i = 0; i < CALLS; i++) {
-                assertThat(call(endpoint, "", "get", "key" + i, "--print-value-only").output()).isEqualTo("value " + i + "\0\\n\n");
+                assertThat(call(endpoint, "", "get", "key" + i, "--print-value-only")
+                                .output())
+                        .isEqualTo("value " + i + "\0\\n\n");
             }
-            assertThat(call(endpoint, "", "get", "key", "--prefix").output().lines()).as("more than one answer holds").hasSize(2 * CALLS);
+            assertThat(call(endpoint, "", "get", "key", "--prefix").output().lines())
+                    .as("more than one answer holds")
+                    .hasSize(2 * CALLS);
             assertThat(call(endpoint, "", "get").exit()).isEqualTo(128);
 
             ProcessHandle.of(first).orElseThrow().destroyForcibly();
@@ -87,9 +97,16 @@ final class ResidentIT {
     @Test
     void anAnswerIsReadWholeThoughItsPartsComeSlowly(@TempDir Path temp) throws Exception {
         Path bin = Files.createDirectory(temp.resolve("bin"));
-        for (String each : List.of("etcdctl", ".resident")) Files.copy(Repository.root().resolve("bin").resolve(each), bin.resolve(each));
+        for (String each : List.of("etcdctl", ".resident")) {
+            Files.copy(Repository.root().resolve("bin").resolve(each), bin.resolve(each));
+        }
         Files.createDirectories(temp.resolve("tools/etcdctl/target/dist"));
-        Process slow = new ProcessBuilder("bash", "-euc", SLOW_RESIDENT, temp.resolve("tools/etcdctl/target").toString()).start();
+        Process slow = new ProcessBuilder(
+                        "bash",
+                        "-euc",
+                        SLOW_RESIDENT,
+                        temp.resolve("tools/etcdctl/target").toString())
+                .start();
         try {
             assertThat(slow.inputReader().readLine()).isEqualTo("ready");
 
@@ -104,7 +121,8 @@ final class ResidentIT {
     }
 
     private static ToolRun call(String endpoint, String input, String... words) {
-        List<String> command = new ArrayList<>(List.of(Repository.root().resolve("bin/etcdctl").toString(), "--endpoints=" + endpoint));
+        List<String> command = new ArrayList<>(
+                List.of(Repository.root().resolve("bin/etcdctl").toString(), "--endpoints=" + endpoint));
         command.addAll(List.of(words));
         return ToolRun.of(command, input, WANTED);
     }
@@ -122,16 +140,22 @@ final class ResidentIT {
     /** Of the folder of the resident, and of the pipe in it that requests go through. */
     private static List<String> modes() throws IOException {
         try (Stream<Path> folders = Files.list(Repository.root().resolve("tools/etcdctl/target"))) {
-            Path folder = folders.filter(it -> Files.exists(it.resolve("ask"))).findFirst().orElseThrow();
-            return List.of("resident " + PosixFilePermissions.toString(Files.getPosixFilePermissions(folder)),
+            Path folder = folders.filter(it -> Files.exists(it.resolve("ask")))
+                    .findFirst()
+                    .orElseThrow();
+            return List.of(
+                    "resident " + PosixFilePermissions.toString(Files.getPosixFilePermissions(folder)),
                     "ask " + PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve("ask"))));
         }
     }
 
     private static long known() {
         try (Stream<Path> folders = Files.list(Repository.root().resolve("tools/etcdctl/target"))) {
-            for (Path each : folders.filter(it -> it.getFileName().toString().startsWith("resident-")).toList()) {
-                String pid = Files.exists(each.resolve("pid")) ? Files.readString(each.resolve("pid")).strip() : "";
+            for (Path each : folders.filter(it -> it.getFileName().toString().startsWith("resident-"))
+                    .toList()) {
+                String pid = Files.exists(each.resolve("pid"))
+                        ? Files.readString(each.resolve("pid")).strip()
+                        : "";
                 if (!pid.isEmpty()) return Long.parseLong(pid);
             }
             return 0;

@@ -27,11 +27,35 @@ final class RestoredFilesTest {
 
     @Test
     void databaseAndLogOfARestoredMemberAreEtcdsByteForByte() throws IOException {
-        check("plain", "--name", "m1", "--initial-cluster", "m1=http://127.0.0.1:12002", "--initial-advertise-peer-urls", "http://127.0.0.1:12002");
-        check("bump", "--name", "m1", "--initial-cluster", "m1=http://127.0.0.1:12002", "--initial-advertise-peer-urls", "http://127.0.0.1:12002",
-                "--bump-revision", "1000000", "--mark-compacted");
-        check("three", "--name", "b", "--initial-cluster", "a=http://127.0.0.1:12703,b=http://127.0.0.1:12713,c=http://127.0.0.1:12723",
-                "--initial-cluster-token", "tok-1", "--initial-advertise-peer-urls", "http://127.0.0.1:12713");
+        check(
+                "plain",
+                "--name",
+                "m1",
+                "--initial-cluster",
+                "m1=http://127.0.0.1:12002",
+                "--initial-advertise-peer-urls",
+                "http://127.0.0.1:12002");
+        check(
+                "bump",
+                "--name",
+                "m1",
+                "--initial-cluster",
+                "m1=http://127.0.0.1:12002",
+                "--initial-advertise-peer-urls",
+                "http://127.0.0.1:12002",
+                "--bump-revision",
+                "1000000",
+                "--mark-compacted");
+        check(
+                "three",
+                "--name",
+                "b",
+                "--initial-cluster",
+                "a=http://127.0.0.1:12703,b=http://127.0.0.1:12713,c=http://127.0.0.1:12723",
+                "--initial-cluster-token",
+                "tok-1",
+                "--initial-advertise-peer-urls",
+                "http://127.0.0.1:12713");
     }
 
     private void check(String name, String... flags) throws IOException {
@@ -39,7 +63,8 @@ final class RestoredFilesTest {
         Path recorded = golden.resolve("data/restored-3.7.1-" + name + "/files");
         Path made = temp.resolve(name);
 
-        assertThat(restore(golden.resolve("snapshots/history-3.7.1.snapshot"), made, flags)).isZero();
+        assertThat(restore(golden.resolve("snapshots/history-3.7.1.snapshot"), made, flags))
+                .isZero();
 
         assertThat(made.resolve("member/snap/db")).hasSameBinaryContentAs(recorded.resolve("member/snap/db"));
         byte[] log = Files.readAllBytes(recorded.resolve(LOG)); // without the zeros at its end
@@ -75,7 +100,8 @@ final class RestoredFilesTest {
         Path database = Needs.shared().resolve("golden/etcd/data/history-3.6.14-clean/files/member/snap/db");
 
         assertThat(restore(database, temp.resolve("refused"))).isEqualTo(1);
-        assertThat(restore(database, temp.resolve("founded"), "--skip-hash-check")).isZero();
+        assertThat(restore(database, temp.resolve("founded"), "--skip-hash-check"))
+                .isZero();
 
         assertThat(temp.resolve("refused")).doesNotExist();
         assertThat(temp.resolve("founded").resolve(LOG)).exists();
@@ -83,9 +109,18 @@ final class RestoredFilesTest {
 
     private int restore(Path snapshot, Path target, String... flags) {
         ByteArrayOutputStream nowhere = new ByteArrayOutputStream();
-        List<String> line = new java.util.ArrayList<>(List.of("snapshot", "restore", snapshot.toString(), "--data-dir", target.toString()));
+        List<String> line = new java.util.ArrayList<>(
+                List.of("snapshot", "restore", snapshot.toString(), "--data-dir", target.toString()));
         line.addAll(List.of(flags));
-        int exit = Etcdutl.run(line, new Console(Map.of(), temp, InputStream.nullInputStream(), new Output(nowhere), new Output(nowhere), false));
+        int exit = Etcdutl.run(
+                line,
+                new Console(
+                        Map.of(),
+                        temp,
+                        InputStream.nullInputStream(),
+                        new Output(nowhere),
+                        new Output(nowhere),
+                        false));
         System.out.print(exit <= 1 ? "" : nowhere.toString(StandardCharsets.UTF_8));
         return exit;
     }

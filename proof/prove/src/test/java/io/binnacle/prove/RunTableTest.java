@@ -7,13 +7,13 @@ import org.junit.jupiter.api.Test;
 class RunTableTest {
 
     private static final String BEFORE = """
-            # Proofs
+        # Proofs
 
-            | date | proof | server | commit | seeds | count | verdict |
-            |---|---|---|---|---|---|---|
-            | 2026-01-01 | kill | binnacle | aaa | 1–300 | 300 | holds |
-            | 2026-01-01 | kill | etcd 3.7.3 | aaa | 1–300 | 300 | holds |
-            """;
+        | date | proof | server | commit | seeds | count | verdict |
+        |---|---|---|---|---|---|---|
+        | 2026-01-01 | kill | binnacle | aaa | 1–300 | 300 | holds |
+        | 2026-01-01 | kill | etcd 3.7.3 | aaa | 1–300 | 300 | holds |
+        """;
 
     @Test
     void aNewRunTakesThePlaceOfTheLastOneOfItsProofAndServer() {
@@ -22,7 +22,8 @@ class RunTableTest {
         String after = RunTable.with(BEFORE, line);
 
         assertThat(line).isEqualTo("| 2026-01-02 | kill | binnacle | bbb | 7–16 | 10 | REFUTED after 3 |");
-        assertThat(after).isEqualTo(BEFORE.replace("| 2026-01-01 | kill | binnacle | aaa | 1–300 | 300 | holds |", line));
+        assertThat(after)
+                .isEqualTo(BEFORE.replace("| 2026-01-01 | kill | binnacle | aaa | 1–300 | 300 | holds |", line));
     }
 
     @Test

@@ -16,9 +16,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code packages/runtime/build} makes needs no Java but its own: a member and the tools run from it, with TLS between members. */
+/**
+ * What {@code packages/runtime/build} makes needs no Java but its own: a member and the tools run from it, with TLS
+ * between members.
+ */
 final class RuntimeIT {
-    private static final Map<String, String> WITHOUT_CACHES = Map.of("BINNACLE_AOT", "off"); // which take longer than all the rest
+    // which take longer than all the rest
+    private static final Map<String, String> WITHOUT_CACHES = Map.of("BINNACLE_AOT", "off");
 
     @Test
     void aMemberAndItsToolsRunWithoutAJdk(@TempDir Path temp) throws Exception {
@@ -34,10 +38,23 @@ final class RuntimeIT {
         ServerSetup setup = ServerSetup.recorded(temp.resolve("data"), List.of("--peer-auto-tls"));
         ServerCommand etcd = new ServerCommand("runtime", "", bare(made, "etcd"));
         try (ServerProcess _ = ServerProcess.start(etcd, setup)) {
-            assertThat(run(made, "etcdctl", "--endpoints=" + setup.clientAddress(), "put", "a", "b")).isEqualTo("OK\n");
-            run(made, "etcdctl", "--endpoints=" + setup.clientAddress(), "snapshot", "save", temp.resolve("saved").toString());
+            assertThat(run(made, "etcdctl", "--endpoints=" + setup.clientAddress(), "put", "a", "b"))
+                    .isEqualTo("OK\n");
+            run(
+                    made,
+                    "etcdctl",
+                    "--endpoints=" + setup.clientAddress(),
+                    "snapshot",
+                    "save",
+                    temp.resolve("saved").toString());
         }
-        run(made, "etcdutl", "snapshot", "restore", temp.resolve("saved").toString(), "--data-dir=" + temp.resolve("restored"));
+        run(
+                made,
+                "etcdutl",
+                "snapshot",
+                "restore",
+                temp.resolve("saved").toString(),
+                "--data-dir=" + temp.resolve("restored"));
         assertThat(temp.resolve("restored/member/snap/db")).isNotEmptyFile();
 
         Path added = Files.writeString(made.resolve("lib/server/notes.txt"), "mine");
@@ -48,7 +65,8 @@ final class RuntimeIT {
 
     @Test
     void aDirectoryOfOthersIsLeftAlone(@TempDir Path temp) throws Exception {
-        Path file = Files.writeString(Files.createDirectories(temp.resolve("home")).resolve(".profile"), "mine");
+        Path file =
+                Files.writeString(Files.createDirectories(temp.resolve("home")).resolve(".profile"), "mine");
         refused(temp.resolve("home"), ".profile");
         assertThat(file).hasContent("mine");
     }
@@ -61,21 +79,27 @@ final class RuntimeIT {
         build(temp.resolve("runtime"), Map.of("BINNACLE_AOT", "on")).output();
         Path moved = Files.move(temp.resolve("runtime"), temp.resolve("another place"));
         Map<String, String> strict = Map.of("BINNACLE_JAVA_OPTS", "-XX:AOTMode=on");
-        for (List<String> line : List.of(List.of("etcd", "--version"), List.of("etcdctl", "version"), List.of("etcdutl", "version"))) {
-            ToolRun run = ToolRun.of(List.of(moved.resolve("bin").resolve(line.getFirst()).toString(), line.getLast()), "", strict);
+        for (List<String> line :
+                List.of(List.of("etcd", "--version"), List.of("etcdctl", "version"), List.of("etcdutl", "version"))) {
+            ToolRun run = ToolRun.of(
+                    List.of(moved.resolve("bin").resolve(line.getFirst()).toString(), line.getLast()), "", strict);
             assertThat(run.output()).containsIgnoringCase(line.getFirst() + " version: ");
         }
     }
 
     private static ToolRun build(Path directory, Map<String, String> variables) {
-        return ToolRun.of(List.of(Repository.root().resolve("packages/runtime/build").toString(), directory.toString()), "", variables);
+        return ToolRun.of(
+                List.of(Repository.root().resolve("packages/runtime/build").toString(), directory.toString()),
+                "",
+                variables);
     }
 
     private static void refused(Path directory, String file) {
         ToolRun run = build(directory, WITHOUT_CACHES);
         assertThat(run.exit()).isEqualTo(1);
-        assertThat(run.stderr()).isEqualTo("packages/runtime/build: " + directory + " holds " + file
-                + ", which this script has not made: move it away, or name another directory\n");
+        assertThat(run.stderr())
+                .isEqualTo("packages/runtime/build: " + directory + " holds " + file
+                        + ", which this script has not made: move it away, or name another directory\n");
     }
 
     /** Netty's libraries for one platform each. */
@@ -88,11 +112,17 @@ final class RuntimeIT {
     }
 
     private static String run(Path made, String program, String... arguments) {
-        return ToolRun.of(Stream.concat(bare(made, program).stream(), Stream.of(arguments)).toList()).output();
+        return ToolRun.of(Stream.concat(bare(made, program).stream(), Stream.of(arguments))
+                        .toList())
+                .output();
     }
 
     /** With nothing in the environment that leads to another Java. */
     private static List<String> bare(Path made, String program) {
-        return List.of("env", "-i", "PATH=/usr/bin:/bin", made.resolve("bin").resolve(program).toString());
+        return List.of(
+                "env",
+                "-i",
+                "PATH=/usr/bin:/bin",
+                made.resolve("bin").resolve(program).toString());
     }
 }

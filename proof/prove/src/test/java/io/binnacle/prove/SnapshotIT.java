@@ -30,7 +30,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.opentest4j.TestAbortedException;
 
-/** Snapshots go between both tools and both servers in any combination; what is damaged or does not fit is refused and leaves nothing. */
+/**
+ * Snapshots go between both tools and both servers in any combination; what is damaged or does not fit is refused and
+ * leaves nothing.
+ */
 final class SnapshotIT {
     /** A tool of either kind. */
     private interface Run {
@@ -40,7 +43,10 @@ final class SnapshotIT {
     private record Said(int exit, String stdout, String stderr) {
         /** The line that begins with {@code Error:}. */
         String error() {
-            return stderr.lines().filter(line -> line.startsWith("Error:")).findFirst().orElse("");
+            return stderr.lines()
+                    .filter(line -> line.startsWith("Error:"))
+                    .findFirst()
+                    .orElse("");
         }
     }
 
@@ -50,7 +56,15 @@ final class SnapshotIT {
         return (directory, arguments) -> {
             ByteArrayOutputStream out = new ByteArrayOutputStream();
             ByteArrayOutputStream err = new ByteArrayOutputStream();
-            int exit = entry.run(arguments, new Console(Map.of(), directory, new ByteArrayInputStream(new byte[0]), new Output(out), new Output(err), false));
+            int exit = entry.run(
+                    arguments,
+                    new Console(
+                            Map.of(),
+                            directory,
+                            new ByteArrayInputStream(new byte[0]),
+                            new Output(out),
+                            new Output(err),
+                            false));
             return new Said(exit, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
         };
     }
@@ -93,9 +107,7 @@ final class SnapshotIT {
     /** Writes of all kinds, so that a hash has something to say. */
     private static void fill(Run ctl, Path directory, String endpoint) {
         String at = "--endpoints=" + endpoint;
-        for (int i = 0; i < 40; i++) {
-            good(ctl, directory, "put", "key" + i % 17, "value" + i, at);
-        }
+        for (int i = 0; i < 40; i++) good(ctl, directory, "put", "key" + i % 17, "value" + i, at);
         good(ctl, directory, "del", "key3", at);
         good(ctl, directory, "compaction", "20", "--physical", at);
         String lease = good(ctl, directory, "lease", "grant", "600", at).stdout.split(" ", -1)[1];
@@ -113,12 +125,19 @@ final class SnapshotIT {
         for (Origin from : servers) {
             ServerSetup setup = ServerSetup.recorded(temp.resolve("data-" + from.name), List.of());
             long hash;
-            try (ServerProcess server = ServerProcess.start(from.server, setup); EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
+            try (ServerProcess server = ServerProcess.start(from.server, setup);
+                    EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
                 client.awaitReads();
                 fill(ourCtl(), temp, setup.clientAddress());
                 hash = client.hashKv(0).orThrow().getHash() & 0xffffffffL;
                 for (var ctl : ctls(etcd).entrySet()) {
-                    good(ctl.getValue(), temp, "snapshot", "save", from.name + "-" + ctl.getKey() + ".snap", "--endpoints=" + setup.clientAddress());
+                    good(
+                            ctl.getValue(),
+                            temp,
+                            "snapshot",
+                            "save",
+                            from.name + "-" + ctl.getKey() + ".snap",
+                            "--endpoints=" + setup.clientAddress());
                 }
                 server.stop();
             }
@@ -126,8 +145,17 @@ final class SnapshotIT {
                 for (var utl : utls(etcd).entrySet()) {
                     for (Origin to : servers) {
                         String data = from.name + "-" + ctl + "-" + utl.getKey() + "-" + to.name;
-                        good(utl.getValue(), temp, "snapshot", "restore", from.name + "-" + ctl + ".snap", "--data-dir", data);
-                        assertThat(hashOf(to.server, temp.resolve(data))).as(data).isEqualTo(hash);
+                        good(
+                                utl.getValue(),
+                                temp,
+                                "snapshot",
+                                "restore",
+                                from.name + "-" + ctl + ".snap",
+                                "--data-dir",
+                                data);
+                        assertThat(hashOf(to.server, temp.resolve(data)))
+                                .as(data)
+                                .isEqualTo(hash);
                         Directories.delete(temp.resolve(data));
                         combinations++;
                     }
@@ -140,7 +168,8 @@ final class SnapshotIT {
 
     private static long hashOf(ServerCommand command, Path data) throws Exception {
         ServerSetup setup = ServerSetup.continuing(data, "default", "http://localhost:2380", List.of());
-        try (ServerProcess server = ServerProcess.start(command, setup); EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
+        try (ServerProcess server = ServerProcess.start(command, setup);
+                EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
             client.awaitReads();
             long hash = client.hashKv(0).orThrow().getHash() & 0xffffffffL;
             server.stop();
@@ -158,17 +187,44 @@ final class SnapshotIT {
         List<Integer> peers = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
             peers.add(ServerSetup.freePort());
-            cluster.append(i == 0 ? "" : ",").append("new").append(i).append("=http://127.0.0.1:").append(peers.get(i));
+            cluster.append(i == 0 ? "" : ",")
+                    .append("new")
+                    .append(i)
+                    .append("=http://127.0.0.1:")
+                    .append(peers.get(i));
         }
         for (int i = 0; i < 3; i++) {
             String url = "http://127.0.0.1:" + peers.get(i);
             Run utl = i == 2 ? theirUtl(etcd) : ourUtl();
-            good(utl, temp, "snapshot", "restore", snapshot.toString(), "--name", "new" + i, "--initial-cluster", cluster.toString(),
-                    "--initial-cluster-token", "again", "--initial-advertise-peer-urls", url, "--data-dir", "m" + i);
+            good(
+                    utl,
+                    temp,
+                    "snapshot",
+                    "restore",
+                    snapshot.toString(),
+                    "--name",
+                    "new" + i,
+                    "--initial-cluster",
+                    cluster.toString(),
+                    "--initial-cluster-token",
+                    "again",
+                    "--initial-advertise-peer-urls",
+                    url,
+                    "--data-dir",
+                    "m" + i);
             int port = ServerSetup.freePort();
-            setups.add(new ServerSetup(temp.resolve("m" + i), ServerSetup.LOOPBACK, port, peers.get(i),
-                    List.of("--name=new" + i, "--initial-cluster=" + cluster, "--initial-cluster-token=again",
-                            "--initial-advertise-peer-urls=" + url, "--advertise-client-urls=http://127.0.0.1:" + port), List.of()));
+            setups.add(new ServerSetup(
+                    temp.resolve("m" + i),
+                    ServerSetup.LOOPBACK,
+                    port,
+                    peers.get(i),
+                    List.of(
+                            "--name=new" + i,
+                            "--initial-cluster=" + cluster,
+                            "--initial-cluster-token=again",
+                            "--initial-advertise-peer-urls=" + url,
+                            "--advertise-client-urls=http://127.0.0.1:" + port),
+                    List.of()));
         }
         try (ServerProcess one = ServerProcess.launch(Needs.ourServer(), setups.get(0));
                 ServerProcess two = ServerProcess.launch(etcd.server(), setups.get(1));
@@ -183,7 +239,8 @@ final class SnapshotIT {
             good(ctl, temp, "put", "after", "restore", all);
             List<Long> hashes = new ArrayList<>();
             for (String endpoint : endpoints) {
-                assertThat(good(ctl, temp, "get", "after", "--print-value-only", "--endpoints=" + endpoint).stdout).isEqualTo("restore\n");
+                assertThat(good(ctl, temp, "get", "after", "--print-value-only", "--endpoints=" + endpoint).stdout)
+                        .isEqualTo("restore\n");
                 try (EtcdClient client = new EtcdClient(endpoint, "")) {
                     hashes.add((long) client.hashKv(0).orThrow().getHash());
                 }
@@ -222,7 +279,9 @@ final class SnapshotIT {
 
             assertThat(ours.exit).as(damage.getKey()).isEqualTo(theirs.exit).isNotZero();
             assertThat(ours.error()).as(damage.getKey()).isEqualTo(theirs.error());
-            assertThat(Files.exists(temp.resolve("ours"))).as("%s leaves something", damage.getKey()).isFalse();
+            assertThat(Files.exists(temp.resolve("ours")))
+                    .as("%s leaves something", damage.getKey())
+                    .isFalse();
             Directories.delete(temp.resolve("theirs"));
         }
     }
@@ -240,13 +299,16 @@ final class SnapshotIT {
         // Too small for the database; then for the log, which is made at its full size.
         for (int kilobytes : List.of(64, 20_000)) {
             Path mount = Files.createDirectory(temp.resolve("disk" + kilobytes));
-            ToolRun mounted = ToolRun.of(List.of("mount", "-t", "tmpfs", "-o", "size=" + kilobytes + "k", "tmpfs", mount.toString()));
+            ToolRun mounted = ToolRun.of(
+                    List.of("mount", "-t", "tmpfs", "-o", "size=" + kilobytes + "k", "tmpfs", mount.toString()));
             if (mounted.exit() != 0) {
-                System.out.println("skipped: this user may not mount a small disk: " + mounted.stderr().strip());
+                System.out.println("skipped: this user may not mount a small disk: "
+                        + mounted.stderr().strip());
                 throw new TestAbortedException("no right to mount");
             }
             try {
-                Said said = inside(Etcdutl::run).run(mount, List.of("snapshot", "restore", sample.toString(), "--data-dir", "data"));
+                Said said = inside(Etcdutl::run)
+                        .run(mount, List.of("snapshot", "restore", sample.toString(), "--data-dir", "data"));
 
                 assertThat(said.exit).as("%d kB", kilobytes).isEqualTo(1);
                 assertThat(said.error()).isEqualTo("Error: write data: no space left on device");

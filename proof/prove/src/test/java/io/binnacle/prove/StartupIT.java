@@ -27,22 +27,29 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Starts recorded from real etcd, again with our server as a process: the same exit code, and every warning, error and last
- * line with the same text. Cases that end; with {@code -Dstartup.all=true} also those that serve.
+ * Starts recorded from real etcd, again with our server as a process: the same exit code, and every warning, error and
+ * last line with the same text. Cases that end; with {@code -Dstartup.all=true} also those that serve.
  */
 final class StartupIT {
     private static final Duration END_MAX = Duration.ofMinutes(1);
     private static final Set<String> LEVELS = Set.of("warn", "error", "fatal", "panic");
 
     /** Lines that each program has of its own, mostly about how its parts end. */
-    private static final Set<String> OWN_LINES = Set.of("setting up serving from embedded etcd failed.", "closing client listener",
-            "stopped publish because server is stopping", "failed to publish local member to cluster through raft",
+    private static final Set<String> OWN_LINES = Set.of(
+            "setting up serving from embedded etcd failed.",
+            "closing client listener",
+            "stopped publish because server is stopping",
+            "failed to publish local member to cluster through raft",
             "Running http and grpc server on single port. This is not recommended for production.",
-            "unknown key in the configuration file; ignored", "simple token is not cryptographically signed",
-            "the flag has no effect in this release", "the feature gate has no effect in this release");
+            "unknown key in the configuration file; ignored",
+            "simple token is not cryptographically signed",
+            "the flag has no effect in this release",
+            "the feature gate has no effect in this release");
 
     /** May only shrink: cases that are known to differ; the reasons stand in docs/compat.md. */
-    private static final Set<String> DIFFERENT = Set.of("cluster-unresolvable", "corrupt-neg", "peer-and-client-same", "urls-dup");
+    private static final Set<String> DIFFERENT =
+            Set.of("cluster-unresolvable", "corrupt-neg", "peer-and-client-same", "urls-dup");
+
     private static final Pattern NAME_SERVER = Pattern.compile(" on (<DNS_SERVER>|[0-9.]+:\\d+):");
 
     private final Map<String, String> places = new LinkedHashMap<>();
@@ -56,17 +63,22 @@ final class StartupIT {
         String only = System.getProperty("startup.case", "");
         int compared = 0;
         for (String file : List.of("startup.jsonl", "config-file.jsonl")) {
-            for (String line : Files.readAllLines(Needs.shared().resolve("golden/server").resolve(file))) {
+            for (String line :
+                    Files.readAllLines(Needs.shared().resolve("golden/server").resolve(file))) {
                 JsonNode row = JsonMapper.builder().build().readTree(line);
-                boolean ends = !row.path("started").asBoolean() && row.path("exit").isInt();
-                boolean wanted = only.isEmpty() ? ends && (all || isDecidedLate(row)) : only.equals(row.get("id").asText());
+                boolean ends =
+                        !row.path("started").asBoolean() && row.path("exit").isInt();
+                boolean wanted = only.isEmpty()
+                        ? ends && (all || isDecidedLate(row))
+                        : only.equals(row.get("id").asText());
                 if (!wanted) continue;
                 compared++;
                 check(row, ours, Files.createDirectory(temp.resolve(file + compared)));
             }
         }
         differing.forEach(System.out::println);
-        System.out.println("recorded starts as processes: " + (compared - differing.size()) + " of " + compared + " equal");
+        System.out.println(
+                "recorded starts as processes: " + (compared - differing.size()) + " of " + compared + " equal");
         Set<String> unexpected = new TreeSet<>();
         for (String different : differing) unexpected.add(different.split(" ", 2)[0]);
         unexpected.removeAll(DIFFERENT);
@@ -94,8 +106,10 @@ final class StartupIT {
             command.addAll(arguments(row));
             Path out = directory.resolve("stdout");
             Path err = directory.resolve("stderr");
-            ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile())
-                    .redirectOutput(out.toFile()).redirectError(err.toFile());
+            ProcessBuilder builder = new ProcessBuilder(command)
+                    .directory(directory.toFile())
+                    .redirectOutput(out.toFile())
+                    .redirectError(err.toFile());
             builder.environment().keySet().removeIf(name -> name.startsWith("ETCD"));
             for (Map.Entry<String, JsonNode> each : row.path("env").properties()) {
                 builder.environment().put(each.getKey(), filled(each.getValue().asText()));
@@ -112,11 +126,15 @@ final class StartupIT {
         Set<String> expected = new TreeSet<>();
         for (JsonNode line : row.path("stderr")) take(expected, line);
         Set<String> actual = new TreeSet<>();
-        boolean plainExpected = !row.path("stderr").isEmpty() && row.path("stderr").path(0).isTextual();
+        boolean plainExpected =
+                !row.path("stderr").isEmpty() && row.path("stderr").path(0).isTextual();
         for (String line : lines) {
             JsonNode json = line.startsWith("{") ? JsonMapper.builder().build().readTree(line) : null;
-            if (json != null) take(actual, json);
-            else if (plainExpected && actual.isEmpty()) actual.add(line);
+            if (json != null) {
+                take(actual, json);
+            } else if (plainExpected && actual.isEmpty()) {
+                actual.add(line);
+            }
         }
         if (plainExpected) {
             String first = row.path("stderr").path(0).asText();
@@ -124,19 +142,29 @@ final class StartupIT {
             if (!first.equals("<USAGE>")) expected.add(filled(first));
         }
         for (JsonNode line : row.path("stderr")) { // a panic is one line here, and Go's text there
-            if (line.asText().startsWith("panic: ") && expected.stream().noneMatch(each -> each.startsWith("panic: "))) {
+            if (line.asText().startsWith("panic: ")
+                    && expected.stream().noneMatch(each -> each.startsWith("panic: "))) {
                 expected.add(filled(line.asText()));
             }
         }
         if (!exit.equals(row.get("exit").asText()) || !actual.equals(expected)) {
-            differing.add(id + " ended with " + exit + " instead of " + row.get("exit") + "\n    ours: " + actual + "\n    etcd: " + expected);
+            differing.add(id + " ended with " + exit + " instead of " + row.get("exit") + "\n    ours: " + actual
+                    + "\n    etcd: " + expected);
         }
     }
 
     private void take(Set<String> lines, JsonNode line) {
-        if (!LEVELS.contains(line.path("level").asText()) || OWN_LINES.contains(line.path("msg").asText())) return;
-        lines.add(line.get("level").asText() + ": " + filled(line.path("msg").asText()) + (line.has("error")
-                ? " | " + NAME_SERVER.matcher(filled(line.get("error").asText())).replaceAll(" on the name server:") : ""));
+        if (!LEVELS.contains(line.path("level").asText())
+                || OWN_LINES.contains(line.path("msg").asText())) {
+            return;
+        }
+        lines.add(line.get("level").asText() + ": " + filled(line.path("msg").asText())
+                + (line.has("error")
+                        ? " | "
+                                + NAME_SERVER
+                                        .matcher(filled(line.get("error").asText()))
+                                        .replaceAll(" on the name server:")
+                        : ""));
     }
 
     private static void prepare(String id, JsonNode row, Path directory) throws IOException {
@@ -157,7 +185,7 @@ final class StartupIT {
                     Files.setPosixFilePermissions(data.resolve(each), PosixFilePermissions.fromString("rwxr-xr-x"));
                 }
             }
-            default -> { }
+            default -> {}
         }
         if (id.startsWith("cert-missing") || id.endsWith("cert-missing")) Files.delete(directory.resolve("x"));
         if (!row.path("setup").asText().contains("junk")) {
@@ -170,16 +198,21 @@ final class StartupIT {
         if (!id.endsWith("-port-in-use")) return null;
         String port = "<" + id.substring(0, id.indexOf('-')).toUpperCase(java.util.Locale.ROOT) + "_PORT>";
         ServerSocket socket = new ServerSocket();
-        socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(String.valueOf(places.get(port)))));
+        socket.bind(new InetSocketAddress(
+                InetAddress.getLoopbackAddress(), Integer.parseInt(String.valueOf(places.get(port)))));
         return socket;
     }
 
     private List<String> arguments(JsonNode row) throws IOException {
-        for (Map.Entry<String, JsonNode> file : row.path("files").properties()) write(file.getKey(), file.getValue().asText());
+        for (Map.Entry<String, JsonNode> file : row.path("files").properties()) {
+            write(file.getKey(), file.getValue().asText());
+        }
         if (row.path("yaml").isTextual()) {
             StringBuilder yaml = new StringBuilder();
             if (row.path("yaml_base").asBoolean()) {
-                for (String[] flag : base()) yaml.append(flag[0]).append(": ").append(flag[1]).append('\n');
+                for (String[] flag : base()) {
+                    yaml.append(flag[0]).append(": ").append(flag[1]).append('\n');
+                }
             }
             write("c.yaml", yaml + row.get("yaml").asText());
         }
@@ -202,14 +235,22 @@ final class StartupIT {
     private static String[][] base() {
         String client = "http://127.0.0.1:<CLIENT_PORT>";
         String peer = "http://127.0.0.1:<PEER_PORT>";
-        return new String[][] {{"name", "m1"}, {"data-dir", "<DIR>/data"}, {"listen-client-urls", client},
-            {"advertise-client-urls", client}, {"listen-peer-urls", peer}, {"initial-advertise-peer-urls", peer},
-            {"initial-cluster", "m1=" + peer}};
+        return new String[][] {
+            {"name", "m1"},
+            {"data-dir", "<DIR>/data"},
+            {"listen-client-urls", client},
+            {"advertise-client-urls", client},
+            {"listen-peer-urls", peer},
+            {"initial-advertise-peer-urls", peer},
+            {"initial-cluster", "m1=" + peer}
+        };
     }
 
     private String filled(String text) {
         String filled = text;
-        for (Map.Entry<String, String> place : places.entrySet()) filled = filled.replace(place.getKey(), place.getValue());
+        for (Map.Entry<String, String> place : places.entrySet()) {
+            filled = filled.replace(place.getKey(), place.getValue());
+        }
         return filled;
     }
 }

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class StuckLogIT {
     /** Each of them gets a line that holds its key: the system keeps 64 KiB of what is not read. */
     private static final int PUTS = 20;
+
     private static final int KEY_BYTES = 50_000;
 
     @Test
@@ -27,8 +28,11 @@ final class StuckLogIT {
         List<String> line = new ArrayList<>(Needs.ourServer().command());
         line.addAll(setup.arguments());
         Process member = new ProcessBuilder(line).redirectErrorStream(true).start();
-        try (BufferedReader log = member.inputReader(); EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
-            assertThat(log.lines().anyMatch(said -> said.contains("ready to serve client requests"))).as("it serves").isTrue();
+        try (BufferedReader log = member.inputReader();
+                EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
+            assertThat(log.lines().anyMatch(said -> said.contains("ready to serve client requests")))
+                    .as("it serves")
+                    .isTrue();
             client.awaitReads();
 
             for (int i = 0; i < PUTS; i++) {
@@ -36,9 +40,13 @@ final class StuckLogIT {
                 client.put(PutRequest.newBuilder().setKey(key).build()).orThrow();
             }
 
-            ToolRun.of(List.of("prlimit", "--pid=" + member.pid(), "--fsize=1")).output(); // every write to a file fails from now on
-            client.put(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build());
-            assertThat(member.waitFor(30, TimeUnit.SECONDS)).as("the member ends").isTrue();
+            // every write to a file fails from now on
+            ToolRun.of(List.of("prlimit", "--pid=" + member.pid(), "--fsize=1")).output();
+            client.put(
+                    PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build());
+            assertThat(member.waitFor(30, TimeUnit.SECONDS))
+                    .as("the member ends")
+                    .isTrue();
             assertThat(member.exitValue()).isEqualTo(1);
         } finally {
             member.destroyForcibly();

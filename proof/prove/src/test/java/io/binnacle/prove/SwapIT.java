@@ -32,7 +32,9 @@ final class SwapIT {
         for (int i = 0; i < count; i++) {
             Path directory = Files.createDirectory(temp.resolve("history" + i));
             SwapProof proof = new SwapProof(server, Needs.etcd37(), Needs.etcd36(), directory, seed + i);
-            assertThat(proof.run((seed + i) % 2 == 0, (seed + i) % 4 < 2)).as("-Dtest.seed=%d", seed + i).isEmpty();
+            assertThat(proof.run((seed + i) % 2 == 0, (seed + i) % 4 < 2))
+                    .as("-Dtest.seed=%d", seed + i)
+                    .isEmpty();
             Directories.delete(directory);
         }
     }

@@ -25,7 +25,8 @@ final class TakeoverCheckTest {
     private static Said check(Path directory) {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         Output output = new Output(said);
-        int exit = Etcdutl.run(List.of("check", "takeover", "--data-dir", directory.toString()),
+        int exit = Etcdutl.run(
+                List.of("check", "takeover", "--data-dir", directory.toString()),
                 new Console(Map.of(), directory, InputStream.nullInputStream(), output, output, false));
         return new Said(exit, said.toString(StandardCharsets.UTF_8));
     }
@@ -34,11 +35,19 @@ final class TakeoverCheckTest {
     void directoriesOfEtcdCanBeTakenOverUnlessAnAlarmIsRaised() throws Exception {
         int checked = 0;
         try (Stream<Path> recorded = Files.list(Needs.shared().resolve("golden/etcd/data"))) {
-            for (Path each : recorded.filter(path -> Files.exists(path.resolve("files/member/snap/db"))).sorted().toList()) {
+            for (Path each : recorded.filter(path -> Files.exists(path.resolve("files/member/snap/db")))
+                    .sorted()
+                    .toList()) {
                 Said said = check(each.resolve("files"));
                 boolean alarmed = each.getFileName().toString().startsWith("alarm-");
-                assertThat(said.exit()).as("%s: %s", each.getFileName(), said.text()).isEqualTo(alarmed ? 1 : 0);
-                assertThat(said.text()).startsWith(alarmed ? "in the way: an alarm is raised" : "this directory can be taken over: storage version 3.");
+                assertThat(said.exit())
+                        .as("%s: %s", each.getFileName(), said.text())
+                        .isEqualTo(alarmed ? 1 : 0);
+                assertThat(said.text())
+                        .startsWith(
+                                alarmed
+                                        ? "in the way: an alarm is raised"
+                                        : "this directory can be taken over: storage version 3.");
                 checked++;
             }
         }
@@ -53,14 +62,18 @@ final class TakeoverCheckTest {
         Files.copy(recorded.resolve("member/snap/db"), database);
         Files.createDirectories(temp.resolve("member/wal"));
 
-        assertThat(check(temp)).satisfies(said -> assertThat(said.exit()).isEqualTo(1),
-                said -> assertThat(said.text()).startsWith("in the way: the log "));
+        assertThat(check(temp))
+                .satisfies(
+                        said -> assertThat(said.exit()).isEqualTo(1),
+                        said -> assertThat(said.text()).startsWith("in the way: the log "));
 
         try (RandomAccessFile file = new RandomAccessFile(database.toFile(), "rw")) {
             file.write(new byte[8192]);
         }
         assertThat(check(temp).exit()).isEqualTo(1);
-        assertThat(check(temp.resolve("nowhere"))).satisfies(said -> assertThat(said.exit()).isEqualTo(1),
-                said -> assertThat(said.text()).contains("no such file or directory"));
+        assertThat(check(temp.resolve("nowhere")))
+                .satisfies(
+                        said -> assertThat(said.exit()).isEqualTo(1),
+                        said -> assertThat(said.text()).contains("no such file or directory"));
     }
 }

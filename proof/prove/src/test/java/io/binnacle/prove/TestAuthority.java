@@ -10,8 +10,8 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * An authority with certificates for a server and some clients, as PEM files; made by the JDK's keytool. The common name
- * of each is its name; {@code stranger}'s is signed by another authority.
+ * An authority with certificates for a server and some clients, as PEM files; made by the JDK's keytool. The common
+ * name of each is its name; {@code stranger}'s is signed by another authority.
  *
  * @param directory where the files are
  */
@@ -22,27 +22,56 @@ record TestAuthority(Path directory) {
         TestAuthority authority = new TestAuthority(Files.createDirectory(temp.resolve("pki")));
         authority.make("ca", "-ext", "bc=ca:true");
         authority.make("other-ca", "-ext", "bc=ca:true");
-        authority.make("server", "-signer", "ca", "-ext", "san=ip:127.0.0.1,dns:localhost", "-ext", "eku=serverAuth,clientAuth");
-        for (String client : List.of("root", "alice", "nobody")) authority.make(client, "-signer", "ca", "-ext", "eku=clientAuth");
+        authority.make(
+                "server",
+                "-signer",
+                "ca",
+                "-ext",
+                "san=ip:127.0.0.1,dns:localhost",
+                "-ext",
+                "eku=serverAuth,clientAuth");
+        for (String client : List.of("root", "alice", "nobody")) {
+            authority.make(client, "-signer", "ca", "-ext", "eku=clientAuth");
+        }
         authority.make("stranger", "-signer", "other-ca", "-ext", "eku=clientAuth");
         return authority;
     }
 
     private void make(String name, String... more) throws Exception {
         Path store = directory.resolve("keys.p12");
-        List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-                "-genkeypair", "-alias", name, "-dname", "CN=" + name, "-keyalg", "EC", "-groupname", "secp256r1", "-validity", "2",
-                "-keystore", store.toString(), "-storetype", "PKCS12", "-storepass", PASSWORD));
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
+                "-genkeypair",
+                "-alias",
+                name,
+                "-dname",
+                "CN=" + name,
+                "-keyalg",
+                "EC",
+                "-groupname",
+                "secp256r1",
+                "-validity",
+                "2",
+                "-keystore",
+                store.toString(),
+                "-storetype",
+                "PKCS12",
+                "-storepass",
+                PASSWORD));
         command.addAll(List.of(more));
         ToolRun.of(command).output();
         KeyStore keys = KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray());
-        Files.writeString(directory.resolve(name + ".crt"), pem("CERTIFICATE", keys.getCertificate(name).getEncoded()));
-        Files.writeString(directory.resolve(name + ".key"),
+        Files.writeString(
+                directory.resolve(name + ".crt"),
+                pem("CERTIFICATE", keys.getCertificate(name).getEncoded()));
+        Files.writeString(
+                directory.resolve(name + ".key"),
                 pem("PRIVATE KEY", keys.getKey(name, PASSWORD.toCharArray()).getEncoded()));
     }
 
     private static String pem(String label, byte[] der) {
-        String body = Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII)).encodeToString(der);
+        String body = Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII))
+                .encodeToString(der);
         return "-----BEGIN " + label + "-----\n" + body + "\n-----END " + label + "-----\n";
     }
 

@@ -55,10 +55,26 @@ final class TestCertificates {
         all.add("by-name", "peer", List.of("localhost"), BOTH, "ca");
         all.add("by-both", "peer", List.of("10.0.0.5", "localhost"), BOTH, "ca");
         Instant now = Instant.now();
-        all.add("expired", "old", List.of(), CLIENT, "ca", now.minus(Duration.ofDays(9)), now.minus(Duration.ofDays(2)));
+        all.add(
+                "expired",
+                "old",
+                List.of(),
+                CLIENT,
+                "ca",
+                now.minus(Duration.ofDays(9)),
+                now.minus(Duration.ofDays(2)));
         all.add("early", "new", List.of(), CLIENT, "ca", now.plus(Duration.ofDays(2)), now.plus(Duration.ofDays(9)));
-        all.add("strange-expired", "old", List.of(), CLIENT, "other", now.minus(Duration.ofDays(9)), now.minus(Duration.ofDays(2)));
-        Files.write(all.directory.resolve("revoked.crl"), list(all.get("revoked").certificate().getSerialNumber()));
+        all.add(
+                "strange-expired",
+                "old",
+                List.of(),
+                CLIENT,
+                "other",
+                now.minus(Duration.ofDays(9)),
+                now.minus(Duration.ofDays(2)));
+        Files.write(
+                all.directory.resolve("revoked.crl"),
+                list(all.get("revoked").certificate().getSerialNumber()));
         Files.writeString(all.directory.resolve("pem.crl"), "-----BEGIN X509 CRL-----\nMAA=\n-----END X509 CRL-----\n");
         return all;
     }
@@ -69,10 +85,22 @@ final class TestCertificates {
         add(file, name, hosts, usages, issuer, now.minus(Duration.ofHours(1)), now.plus(Duration.ofDays(1)));
     }
 
-    private void add(String file, String name, List<String> hosts, List<String> usages, @Nullable String issuer, Instant from, Instant to)
+    private void add(
+            String file,
+            String name,
+            List<String> hosts,
+            List<String> usages,
+            @Nullable String issuer,
+            Instant from,
+            Instant to)
             throws GeneralSecurityException, IOException {
-        Made each = CertificateMaker.make(new Subject(name.isEmpty() ? "nobody" : "", name, hosts, issuer == null, usages), "secp256r1", from, to,
-                issuer == null ? null : get(issuer), random);
+        Made each = CertificateMaker.make(
+                new Subject(name.isEmpty() ? "nobody" : "", name, hosts, issuer == null, usages),
+                "secp256r1",
+                from,
+                to,
+                issuer == null ? null : get(issuer),
+                random);
         made.put(file, each);
         Files.writeString(file(file + ".crt"), each.certificatePem());
         Files.writeString(file(file + ".key"), each.keyPem());
@@ -80,10 +108,13 @@ final class TestCertificates {
 
     /** A list of one revoked serial number; nobody looks at its signature. */
     private static byte[] list(BigInteger serial) {
-        byte[] algorithm = der(0x30, new byte[] {6, 8, 0x2a, (byte) 0x86, 0x48, (byte) 0xce, 0x3d, 4, 3, 2}); // ECDSA with SHA-256
+        // ECDSA with SHA-256
+        byte[] algorithm = der(0x30, new byte[] {6, 8, 0x2a, (byte) 0x86, 0x48, (byte) 0xce, 0x3d, 4, 3, 2});
         byte[] time = der(23, "260101000000Z".getBytes(StandardCharsets.US_ASCII));
         byte[] until = der(23, "490101000000Z".getBytes(StandardCharsets.US_ASCII));
-        byte[] name = der(0x31, der(0x30, new byte[] {6, 3, 0x55, 4, 3}, der(12, "authority".getBytes(StandardCharsets.US_ASCII))));
+        byte[] name = der(
+                0x31,
+                der(0x30, new byte[] {6, 3, 0x55, 4, 3}, der(12, "authority".getBytes(StandardCharsets.US_ASCII))));
         byte[] issuer = der(0x30, name);
         byte[] entry = der(0x30, der(2, serial.toByteArray()), time);
         byte[] body = der(0x30, der(2, new byte[] {1}), algorithm, issuer, time, until, der(0x30, entry));
@@ -114,6 +145,7 @@ final class TestCertificates {
 
     /** Flags that name a certificate and its key; {@code prefix} such as {@code peer-}. */
     List<String> flags(String prefix, String name) {
-        return List.of("--" + prefix + "cert-file=" + file(name + ".crt"), "--" + prefix + "key-file=" + file(name + ".key"));
+        return List.of(
+                "--" + prefix + "cert-file=" + file(name + ".crt"), "--" + prefix + "key-file=" + file(name + ".key"));
     }
 }

@@ -42,8 +42,10 @@ final class TestCollector implements AutoCloseable {
                         .build();
         server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .addService(ServerServiceDefinition.builder("opentelemetry.proto.collector.trace.v1.TraceService")
-                        .addMethod(export, this::take).build())
-                .build().start();
+                        .addMethod(export, this::take)
+                        .build())
+                .build()
+                .start();
     }
 
     private ServerCall.Listener<ExportTraceServiceRequest> take(
@@ -66,7 +68,10 @@ final class TestCollector implements AutoCloseable {
 
     /** Who has sent spans, a line each. */
     List<String> senders() {
-        return received.stream().map(sent -> facts(sent.getResource().getAttributesList())).distinct().toList();
+        return received.stream()
+                .map(sent -> facts(sent.getResource().getAttributesList()))
+                .distinct()
+                .toList();
     }
 
     /** The spans of a trace in the order of their beginnings, a line each. */
@@ -74,7 +79,9 @@ final class TestCollector implements AutoCloseable {
         List<Span> spans = new ArrayList<>();
         for (ResourceSpans sent : received) {
             for (ScopeSpans scope : sent.getScopeSpansList()) {
-                scope.getSpansList().stream().filter(span -> hex(span.getTraceId().toByteArray()).equals(traceId)).forEach(spans::add);
+                scope.getSpansList().stream()
+                        .filter(span -> hex(span.getTraceId().toByteArray()).equals(traceId))
+                        .forEach(spans::add);
             }
         }
         spans.sort(Comparator.comparingLong(Span::getStartTimeUnixNano));
@@ -83,22 +90,33 @@ final class TestCollector implements AutoCloseable {
 
     /** How many traces there are. */
     long traces() {
-        return received.stream().flatMap(sent -> sent.getScopeSpansList().stream()).flatMap(scope -> scope.getSpansList().stream())
-                .map(Span::getTraceId).distinct().count();
+        return received.stream()
+                .flatMap(sent -> sent.getScopeSpansList().stream())
+                .flatMap(scope -> scope.getSpansList().stream())
+                .map(Span::getTraceId)
+                .distinct()
+                .count();
     }
 
     private static String line(Span span, List<Span> all) {
-        String parent = all.stream().filter(other -> other.getSpanId().equals(span.getParentSpanId())).map(Span::getName).findFirst()
+        String parent = all.stream()
+                .filter(other -> other.getSpanId().equals(span.getParentSpanId()))
+                .map(Span::getName)
+                .findFirst()
                 .orElse(hex(span.getParentSpanId().toByteArray()));
         String events = span.getEventsList().stream().map(Span.Event::getName).collect(Collectors.joining(", "));
         return span.getName() + " in " + parent + " {" + facts(span.getAttributesList()) + "} [" + events + "] "
-                + span.getKind().name().substring("SPAN_KIND_".length()) + " " + span.getStatus().getCode().name().substring("STATUS_CODE_".length())
+                + span.getKind().name().substring("SPAN_KIND_".length()) + " "
+                + span.getStatus().getCode().name().substring("STATUS_CODE_".length())
                 + " " + Integer.toHexString(span.getFlags()) + " " + span.getTraceState();
     }
 
     private static String facts(List<KeyValue> attributes) {
-        return attributes.stream().filter(fact -> !fact.getKey().equals("server.port")).map(fact -> fact.getKey() + "=" + text(fact.getValue()))
-                .sorted().collect(Collectors.joining(" "));
+        return attributes.stream()
+                .filter(fact -> !fact.getKey().equals("server.port"))
+                .map(fact -> fact.getKey() + "=" + text(fact.getValue()))
+                .sorted()
+                .collect(Collectors.joining(" "));
     }
 
     private static String text(AnyValue value) {

@@ -14,7 +14,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The real etcdctl, over TLS, with client certificates that name users: our server lets in and refuses as real etcd does. */
+/**
+ * The real etcdctl, over TLS, with client certificates that name users: our server lets in and refuses as real etcd
+ * does.
+ */
 final class TlsIT {
 
     @Test
@@ -29,16 +32,30 @@ final class TlsIT {
 
         System.out.println("etcdctl over TLS: " + expected.size() + " outputs");
         assertThat(actual).isEqualTo(expected);
-        assertThat(actual).as("what is refused is refused for its reason").anyMatch(line -> line.contains("permission denied"));
+        assertThat(actual)
+                .as("what is refused is refused for its reason")
+                .anyMatch(line -> line.contains("permission denied"));
     }
 
-    private static List<String> run(RealEtcd etcd, ServerCommand command, TestAuthority authority, Path directory) throws Exception {
+    private static List<String> run(RealEtcd etcd, ServerCommand command, TestAuthority authority, Path directory)
+            throws Exception {
         int port = ServerSetup.freePort();
-        ServerSetup setup = new ServerSetup(directory.resolve("data"), ServerSetup.LOOPBACK, port, ServerSetup.freePort(), List.of("--name=default"),
-                List.of("--listen-client-urls=https://127.0.0.1:" + port, "--advertise-client-urls=https://127.0.0.1:" + port,
-                        "--initial-advertise-peer-urls=http://localhost:2380", "--initial-cluster=default=http://localhost:2380",
-                        "--cert-file=" + authority.certificate("server"), "--key-file=" + authority.key("server"),
-                        "--trusted-ca-file=" + authority.authority(), "--client-cert-auth", "--bcrypt-cost=4"));
+        ServerSetup setup = new ServerSetup(
+                directory.resolve("data"),
+                ServerSetup.LOOPBACK,
+                port,
+                ServerSetup.freePort(),
+                List.of("--name=default"),
+                List.of(
+                        "--listen-client-urls=https://127.0.0.1:" + port,
+                        "--advertise-client-urls=https://127.0.0.1:" + port,
+                        "--initial-advertise-peer-urls=http://localhost:2380",
+                        "--initial-cluster=default=http://localhost:2380",
+                        "--cert-file=" + authority.certificate("server"),
+                        "--key-file=" + authority.key("server"),
+                        "--trusted-ca-file=" + authority.authority(),
+                        "--client-cert-auth",
+                        "--bcrypt-cost=4"));
         List<String> outputs = new ArrayList<>();
         try (ServerProcess server = ServerProcess.start(command, setup)) {
             Tool tool = new Tool(etcd.ctl(), "https://127.0.0.1:" + port, authority, outputs);
@@ -68,11 +85,21 @@ final class TlsIT {
 
     private record Tool(String ctl, String endpoint, TestAuthority authority, List<String> outputs) {
         void run(String as, String... arguments) {
-            List<String> command = new ArrayList<>(List.of(ctl, "--endpoints=" + endpoint, "--cacert=" + authority.authority(),
-                    "--cert=" + authority.certificate(as), "--key=" + authority.key(as), "--command-timeout=2s", "--dial-timeout=2s"));
+            List<String> command = new ArrayList<>(List.of(
+                    ctl,
+                    "--endpoints=" + endpoint,
+                    "--cacert=" + authority.authority(),
+                    "--cert=" + authority.certificate(as),
+                    "--key=" + authority.key(as),
+                    "--command-timeout=2s",
+                    "--dial-timeout=2s"));
             command.addAll(List.of(arguments));
             ToolRun run = ToolRun.of(command);
-            String error = run.stderr().lines().filter(line -> line.startsWith("Error:")).findFirst().orElse("");
+            String error = run.stderr()
+                    .lines()
+                    .filter(line -> line.startsWith("Error:"))
+                    .findFirst()
+                    .orElse("");
             outputs.add(as + " " + String.join(" ", arguments) + ": " + run.exit() + " " + run.stdout() + error);
         }
     }

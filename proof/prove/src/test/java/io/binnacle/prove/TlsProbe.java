@@ -29,8 +29,8 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that shows what it is told to and says what came of it: the status of an answer, the name of an alert, or that the connection
- * was closed. Immutable.
+ * A client that shows what it is told to and says what came of it: the status of an answer, the name of an alert, or
+ * that the connection was closed. Immutable.
  *
  * @param certificate to show, whatever the server asks for; null for none
  * @param versions to offer; empty for the usual ones
@@ -39,7 +39,12 @@ import org.jspecify.annotations.Nullable;
  * @param serverName to ask for; empty for none
  * @param trusting whether any server is accepted; else none is
  */
-record TlsProbe(@Nullable Made certificate, List<String> versions, List<String> suites, List<String> protocols, String serverName,
+record TlsProbe(
+        @Nullable Made certificate,
+        List<String> versions,
+        List<String> suites,
+        List<String> protocols,
+        String serverName,
         boolean trusting) {
     private static final Pattern ALERT = Pattern.compile("fatal alert: (\\w+)");
     private static final int ALERT_MILLIS_MAX = 400; // how long a refusal may be behind the client's last message
@@ -73,7 +78,8 @@ record TlsProbe(@Nullable Made certificate, List<String> versions, List<String> 
     String ask(InetAddress host, int port) {
         try (Socket plain = new Socket()) {
             plain.connect(new InetSocketAddress(host, port), ANSWER_MILLIS_MAX);
-            try (SSLSocket socket = (SSLSocket) context().getSocketFactory().createSocket(plain, host.getHostAddress(), port, true)) {
+            try (SSLSocket socket =
+                    (SSLSocket) context().getSocketFactory().createSocket(plain, host.getHostAddress(), port, true)) {
                 socket.setSoTimeout(ANSWER_MILLIS_MAX);
                 socket.setSSLParameters(parameters(socket));
                 socket.startHandshake();
@@ -96,7 +102,9 @@ record TlsProbe(@Nullable Made certificate, List<String> versions, List<String> 
             socket.setSoTimeout(ANSWER_MILLIS_MAX);
         }
         if (socket.getApplicationProtocol().equals("h2")) return "agreed";
-        socket.getOutputStream().write("GET /version HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+        socket.getOutputStream()
+                .write("GET /version HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n"
+                        .getBytes(StandardCharsets.US_ASCII));
         // The status line's begin and no more: etcd's peers now and then end such a connection five seconds late.
         String text = new String(in.readNBytes(12), StandardCharsets.ISO_8859_1);
         return text.startsWith("HTTP/1.1 ") ? text.substring(9) : "answer: " + text;
@@ -118,7 +126,10 @@ record TlsProbe(@Nullable Made certificate, List<String> versions, List<String> 
 
     private SSLContext context() throws GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(new KeyManager[] {new Shows(certificate)}, new TrustManager[] {new Trusts(trusting)}, new SecureRandom());
+        context.init(
+                new KeyManager[] {new Shows(certificate)},
+                new TrustManager[] {new Trusts(trusting)},
+                new SecureRandom());
         return context;
     }
 
@@ -193,12 +204,14 @@ record TlsProbe(@Nullable Made certificate, List<String> versions, List<String> 
         }
 
         @Override
-        public void checkServerTrusted(X509Certificate[] chain, String kind, Socket socket) throws CertificateException {
+        public void checkServerTrusted(X509Certificate[] chain, String kind, Socket socket)
+                throws CertificateException {
             check();
         }
 
         @Override
-        public void checkServerTrusted(X509Certificate[] chain, String kind, SSLEngine engine) throws CertificateException {
+        public void checkServerTrusted(X509Certificate[] chain, String kind, SSLEngine engine)
+                throws CertificateException {
             check();
         }
 
@@ -208,12 +221,14 @@ record TlsProbe(@Nullable Made certificate, List<String> versions, List<String> 
         }
 
         @Override
-        public void checkClientTrusted(X509Certificate[] chain, String kind, Socket socket) throws CertificateException {
+        public void checkClientTrusted(X509Certificate[] chain, String kind, Socket socket)
+                throws CertificateException {
             check();
         }
 
         @Override
-        public void checkClientTrusted(X509Certificate[] chain, String kind, SSLEngine engine) throws CertificateException {
+        public void checkClientTrusted(X509Certificate[] chain, String kind, SSLEngine engine)
+                throws CertificateException {
             check();
         }
 

@@ -12,7 +12,8 @@ final class ToolCasesIT {
     @Test
     void ourToolsOnOurServerDoAsRecorded() {
         Needs.fullRun();
-        Map<String, String> differences = ToolCases.oursInside(Needs.ourServer(), Needs.shared()).run(_ -> true, System.out::println);
+        Map<String, String> differences =
+                ToolCases.oursInside(Needs.ourServer(), Needs.shared()).run(_ -> true, System.out::println);
 
         assertThat(differences).isEmpty();
     }
@@ -22,7 +23,8 @@ final class ToolCasesIT {
         Needs.fullRun();
         RealEtcd etcd = Needs.etcd37();
 
-        Map<String, String> differences = ToolCases.ours(etcd.server(), Needs.shared()).run(_ -> true, System.out::println);
+        Map<String, String> differences =
+                ToolCases.ours(etcd.server(), Needs.shared()).run(_ -> true, System.out::println);
 
         assertThat(differences).isEmpty();
     }
@@ -32,7 +34,8 @@ final class ToolCasesIT {
         Needs.proofOfTheProof();
         RealEtcd etcd = Needs.etcd37();
 
-        Map<String, String> differences = ToolCases.real(etcd, etcd.server(), Needs.shared()).run(_ -> true, System.out::println);
+        Map<String, String> differences =
+                ToolCases.real(etcd, etcd.server(), Needs.shared()).run(_ -> true, System.out::println);
 
         assertThat(differences).isEmpty();
     }

@@ -17,7 +17,9 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The recorded runs of the tools that need no server, inside this JVM, and the recorded table of commands and flags. */
+/**
+ * The recorded runs of the tools that need no server, inside this JVM, and the recorded table of commands and flags.
+ */
 final class ToolCasesTest {
     private static final ServerCommand NO_SERVER = new ServerCommand("none", "", List.of("false"));
     private static final Map<String, Tool> TOOLS =
@@ -27,8 +29,12 @@ final class ToolCasesTest {
     void helpErrorsAndOfflineWorkAreAsRecorded() {
         Path shared = Needs.shared();
 
-        Map<String, String> differences = ToolCases.ours(NO_SERVER, shared).run(
-                it -> !it.program().equals("etcd") && !it.needsServer() && it.steps().isEmpty(), _ -> {});
+        Map<String, String> differences = ToolCases.ours(NO_SERVER, shared)
+                .run(
+                        it -> !it.program().equals("etcd")
+                                && !it.needsServer()
+                                && it.steps().isEmpty(),
+                        _ -> {});
 
         assertThat(differences).isEmpty();
     }
@@ -41,8 +47,10 @@ final class ToolCasesTest {
 
         List<String> differences = rows.stream()
                 .map(row -> CommandRows.difference(row, Objects.requireNonNull(TOOLS.get(row.program())), directory))
-                .filter(difference -> !difference.isEmpty()).toList();
-        List<CommandRows.Row> unused = rows.stream().filter(row -> CommandRows.uses(row, cases) == 0).toList();
+                .filter(difference -> !difference.isEmpty())
+                .toList();
+        List<CommandRows.Row> unused =
+                rows.stream().filter(row -> CommandRows.uses(row, cases) == 0).toList();
 
         System.out.println(rows.size() + " rows of commands and flags, " + cases.size() + " cases");
         assertThat(differences).isEmpty();

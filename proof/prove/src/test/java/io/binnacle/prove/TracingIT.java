@@ -30,7 +30,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Spans of clients' calls reach a collector as those of real etcd do; without tracing nothing of its library is loaded. */
+/**
+ * Spans of clients' calls reach a collector as those of real etcd do; without tracing nothing of its library is loaded.
+ */
 final class TracingIT {
     private static final Duration CALL_MAX = Duration.ofSeconds(20);
     private static final String TRACE = "0af7651916cd43dd8448eb211c80%04x";
@@ -38,7 +40,9 @@ final class TracingIT {
     private static final String LOGGED = "[Send raft proposal, Receive raft result]";
     private static final ByteString KEY = ByteString.copyFromUtf8("a");
 
-    /** A call, its status and whether that is the server's fault; events of the call itself; the work within, if any. */
+    /**
+     * A call, its status and whether that is the server's fault; events of the call itself; the work within, if any.
+     */
     private record Step(String method, ByteString request, String status, String events, String work) {
         Step(String method, MessageLite request, String status, String work) {
             this(method, request.toByteString(), status, "[]", work);
@@ -47,34 +51,83 @@ final class TracingIT {
 
     private static final List<Step> STEPS = List.of(
             new Step("KV/Put", PutRequest.newBuilder().setKey(KEY).build(), "OK", "put {key=\"a\"} " + LOGGED),
-            new Step("KV/Put", PutRequest.newBuilder().setKey(KEY).setLease(77).build(), "NOT_FOUND", "put {key=\"a\"} " + LOGGED),
+            new Step(
+                    "KV/Put",
+                    PutRequest.newBuilder().setKey(KEY).setLease(77).build(),
+                    "NOT_FOUND",
+                    "put {key=\"a\"} " + LOGGED),
             new Step("KV/Put", PutRequest.getDefaultInstance(), "INVALID_ARGUMENT", ""),
             new Step("KV/Put", ByteString.copyFrom(new byte[] {-1, -1}), "INTERNAL", "[]", ""),
-            new Step("KV/Range", RangeRequest.newBuilder().setKey(KEY).setRangeEnd(ByteString.copyFromUtf8("b")).setLimit(3)
-                    .setKeysOnly(true).build(),
-                    "OK", "range {count_only=false keys_only=true limit=3 range_begin=\"a\" range_end=\"b\" rev=0} []"),
-            new Step("KV/Range", RangeRequest.newBuilder().setKey(KEY).setRevision(100).build(),
-                    "OUT_OF_RANGE", "range {count_only=false keys_only=false limit=0 range_begin=\"a\" range_end=\"\" rev=100} []"),
-            new Step("KV/RangeStream", RangeRequest.newBuilder().setKey(KEY).build(),
-                    "OK", "range_streaming {count_only=false limit=0 range_begin=\"a\" range_end=\"\" rev=0} []"),
-            new Step("KV/Txn", TxnRequest.newBuilder().addCompare(Compare.newBuilder().setKey(KEY).setTarget(Compare.CompareTarget.VERSION))
-                    .addSuccess(RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder().setKey(KEY)))
-                    .addFailure(RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(KEY))).build(),
-                    "OK", "txn {compare_first_key=\"a\" compare_len=1 failure_len=1 read_only=false success_first_key=\"a\" success_first_lease=0"
-                            + " success_first_type=\"put\" success_len=1} " + LOGGED),
-            new Step("KV/Txn", TxnRequest.newBuilder()
-                    .addSuccess(RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(KEY))).build(),
-                    "OK", "txn {compare_first_key=\"\" compare_len=0 failure_len=0 read_only=true success_first_key=\"a\" success_first_lease=-1"
-                            + " success_first_type=\"range\" success_len=1} []"),
-            new Step("KV/Txn", TxnRequest.getDefaultInstance(),
-                    "OK", "txn {compare_first_key=\"\" compare_len=0 failure_len=0 read_only=true success_first_key=\"\" success_first_lease=-1"
-                            + " success_first_type=\"\" success_len=0} []"),
-            new Step("KV/DeleteRange", DeleteRangeRequest.newBuilder().setKey(KEY).build(),
-                    "OK", "delete_range {range_begin=\"a\" range_end=\"\"} " + LOGGED),
-            new Step("KV/Compact", CompactionRequest.newBuilder().setRevision(2).setPhysical(true).build(),
-                    "OK", "compact {is_physical=true rev=2} " + LOGGED),
-            new Step("Lease/LeaseGrant", LeaseGrantRequest.newBuilder().setID(7).setTTL(60).build(), "OK", "lease_grant {id=7 ttl=60} " + LOGGED),
-            new Step("Lease/LeaseRevoke", LeaseRevokeRequest.newBuilder().setID(7).build(), "OK", "lease_revoke {id=7} " + LOGGED),
+            new Step(
+                    "KV/Range",
+                    RangeRequest.newBuilder()
+                            .setKey(KEY)
+                            .setRangeEnd(ByteString.copyFromUtf8("b"))
+                            .setLimit(3)
+                            .setKeysOnly(true)
+                            .build(),
+                    "OK",
+                    "range {count_only=false keys_only=true limit=3 range_begin=\"a\" range_end=\"b\" rev=0} []"),
+            new Step(
+                    "KV/Range",
+                    RangeRequest.newBuilder().setKey(KEY).setRevision(100).build(),
+                    "OUT_OF_RANGE",
+                    "range {count_only=false keys_only=false limit=0 range_begin=\"a\" range_end=\"\" rev=100} []"),
+            new Step(
+                    "KV/RangeStream",
+                    RangeRequest.newBuilder().setKey(KEY).build(),
+                    "OK",
+                    "range_streaming {count_only=false limit=0 range_begin=\"a\" range_end=\"\" rev=0} []"),
+            new Step(
+                    "KV/Txn",
+                    TxnRequest.newBuilder()
+                            .addCompare(Compare.newBuilder().setKey(KEY).setTarget(Compare.CompareTarget.VERSION))
+                            .addSuccess(RequestOp.newBuilder()
+                                    .setRequestPut(PutRequest.newBuilder().setKey(KEY)))
+                            .addFailure(RequestOp.newBuilder()
+                                    .setRequestRange(RangeRequest.newBuilder().setKey(KEY)))
+                            .build(),
+                    "OK",
+                    "txn {compare_first_key=\"a\" compare_len=1 failure_len=1 read_only=false success_first_key=\"a\""
+                            + " success_first_lease=0 success_first_type=\"put\" success_len=1} " + LOGGED),
+            new Step(
+                    "KV/Txn",
+                    TxnRequest.newBuilder()
+                            .addSuccess(RequestOp.newBuilder()
+                                    .setRequestRange(RangeRequest.newBuilder().setKey(KEY)))
+                            .build(),
+                    "OK",
+                    "txn {compare_first_key=\"\" compare_len=0 failure_len=0 read_only=true success_first_key=\"a\""
+                            + " success_first_lease=-1 success_first_type=\"range\" success_len=1} []"),
+            new Step(
+                    "KV/Txn",
+                    TxnRequest.getDefaultInstance(),
+                    "OK",
+                    "txn {compare_first_key=\"\" compare_len=0 failure_len=0 read_only=true success_first_key=\"\""
+                            + " success_first_lease=-1 success_first_type=\"\" success_len=0} []"),
+            new Step(
+                    "KV/DeleteRange",
+                    DeleteRangeRequest.newBuilder().setKey(KEY).build(),
+                    "OK",
+                    "delete_range {range_begin=\"a\" range_end=\"\"} " + LOGGED),
+            new Step(
+                    "KV/Compact",
+                    CompactionRequest.newBuilder()
+                            .setRevision(2)
+                            .setPhysical(true)
+                            .build(),
+                    "OK",
+                    "compact {is_physical=true rev=2} " + LOGGED),
+            new Step(
+                    "Lease/LeaseGrant",
+                    LeaseGrantRequest.newBuilder().setID(7).setTTL(60).build(),
+                    "OK",
+                    "lease_grant {id=7 ttl=60} " + LOGGED),
+            new Step(
+                    "Lease/LeaseRevoke",
+                    LeaseRevokeRequest.newBuilder().setID(7).build(),
+                    "OK",
+                    "lease_revoke {id=7} " + LOGGED),
             new Step("Maintenance/Alarm", AlarmRequest.getDefaultInstance().toByteString(), "OK", LOGGED, ""),
             new Step("Maintenance/Status", StatusRequest.getDefaultInstance(), "OK", ""));
 
@@ -92,46 +145,72 @@ final class TracingIT {
     private static void sendsWhatIsExpected(ServerCommand command, Path temp) throws Exception {
         try (TestCollector collector = new TestCollector()) {
             ServerSetup setup = ServerSetup.recorded(temp.resolve("data"), flags(collector.address(), 0));
-            try (ServerProcess server = ServerProcess.start(command, setup); RawCalls calls = new RawCalls(setup.clientAddress())) {
+            try (ServerProcess server = ServerProcess.start(command, setup);
+                    RawCalls calls = new RawCalls(setup.clientAddress())) {
                 for (int at = 0; at < STEPS.size(); at++) {
-                    Map<String, String> metadata = Map.of("traceparent", "00-" + TRACE.formatted(at) + "-" + PARENT + "-01", "tracestate", "k=v");
-                    calls.unary("/etcdserverpb." + STEPS.get(at).method(), STEPS.get(at).request().toByteArray(), metadata, CALL_MAX);
+                    Map<String, String> metadata = Map.of(
+                            "traceparent", "00-" + TRACE.formatted(at) + "-" + PARENT + "-01", "tracestate", "k=v");
+                    calls.unary(
+                            "/etcdserverpb." + STEPS.get(at).method(),
+                            STEPS.get(at).request().toByteArray(),
+                            metadata,
+                            CALL_MAX);
                 }
                 calls.unary("/etcdserverpb.KV/Put", STEPS.getFirst().request().toByteArray(), Map.of(), CALL_MAX);
-                calls.unary("/etcdserverpb.KV/Put", STEPS.getFirst().request().toByteArray(),
-                        Map.of("traceparent", "00-" + TRACE.formatted(999) + "-" + PARENT + "-00"), CALL_MAX);
+                calls.unary(
+                        "/etcdserverpb.KV/Put",
+                        STEPS.getFirst().request().toByteArray(),
+                        Map.of("traceparent", "00-" + TRACE.formatted(999) + "-" + PARENT + "-00"),
+                        CALL_MAX);
                 server.stop(); // sends what is left
             }
             for (int at = 0; at < STEPS.size(); at++) {
-                assertThat(collector.spans(TRACE.formatted(at))).as("step %s", at).isEqualTo(expected(STEPS.get(at)));
+                assertThat(collector.spans(TRACE.formatted(at)))
+                        .as("step %s", at)
+                        .isEqualTo(expected(STEPS.get(at)));
             }
-            assertThat(collector.traces()).as("only what clients have decided on").isEqualTo(STEPS.size());
+            assertThat(collector.traces())
+                    .as("only what clients have decided on")
+                    .isEqualTo(STEPS.size());
             assertThat(collector.senders()).containsExactly("service.instance.id=\"inst\" service.name=\"svc\"");
         }
     }
 
     private static List<String> expected(Step step) {
         String method = "etcdserverpb." + step.method();
-        String call = method + " in " + PARENT + " {rpc.method=\"" + method + "\" rpc.response.status_code=\"" + step.status()
-                + "\" rpc.system.name=\"grpc\" server.address=\"127.0.0.1\"} " + step.events() + " SERVER "
-                + (step.status().equals("INTERNAL") ? "ERROR" : "UNSET") + " 301 k=v";
+        String call =
+                method + " in " + PARENT + " {rpc.method=\"" + method + "\" rpc.response.status_code=\"" + step.status()
+                        + "\" rpc.system.name=\"grpc\" server.address=\"127.0.0.1\"} " + step.events() + " SERVER "
+                        + (step.status().equals("INTERNAL") ? "ERROR" : "UNSET") + " 301 k=v";
         if (step.work().isEmpty()) return List.of(call);
         int name = step.work().indexOf(' ');
-        return List.of(call, step.work().substring(0, name) + " in " + method + step.work().substring(name) + " INTERNAL UNSET 101 k=v");
+        return List.of(
+                call,
+                step.work().substring(0, name) + " in " + method + step.work().substring(name)
+                        + " INTERNAL UNSET 101 k=v");
     }
 
     private static List<String> flags(String address, int rate) {
-        return List.of("--enable-distributed-tracing", "--distributed-tracing-address=" + address, "--distributed-tracing-service-name=svc",
-                "--distributed-tracing-instance-id=inst", "--distributed-tracing-sampling-rate=" + rate);
+        return List.of(
+                "--enable-distributed-tracing",
+                "--distributed-tracing-address=" + address,
+                "--distributed-tracing-service-name=svc",
+                "--distributed-tracing-instance-id=inst",
+                "--distributed-tracing-sampling-rate=" + rate);
     }
 
     @Test
     void aMemberWhoseCollectorIsAbsentServesAndEnds(@TempDir Path temp) throws Exception {
         String nobody = ServerSetup.LOOPBACK + ":" + ServerSetup.freePort();
         ServerSetup setup = ServerSetup.recorded(temp.resolve("data"), flags(nobody, 1_000_000));
-        try (ServerProcess server = ServerProcess.start(Needs.ourServer(), setup); RawCalls calls = new RawCalls(setup.clientAddress())) {
+        try (ServerProcess server = ServerProcess.start(Needs.ourServer(), setup);
+                RawCalls calls = new RawCalls(setup.clientAddress())) {
             for (int at = 0; at < 3_000; at++) { // more than waits for a collector at most
-                assertThat(calls.unary("/etcdserverpb.KV/Put", STEPS.getFirst().request().toByteArray(), Map.of(), CALL_MAX))
+                assertThat(calls.unary(
+                                "/etcdserverpb.KV/Put",
+                                STEPS.getFirst().request().toByteArray(),
+                                Map.of(),
+                                CALL_MAX))
                         .isInstanceOf(Outcome.Message.class);
             }
             assertThat(server.stop()).isIn(0, 143);
@@ -142,7 +221,8 @@ final class TracingIT {
     void withoutTracingNothingOfItsLibraryIsLoaded(@TempDir Path temp) throws Exception {
         Path loaded = temp.resolve("classes");
         ServerCommand ours = Needs.ourServer();
-        List<String> line = new ArrayList<>(List.of("env", "BINNACLE_AOT=off", "BINNACLE_JAVA_OPTS=-Xlog:class+load:file=" + loaded));
+        List<String> line = new ArrayList<>(
+                List.of("env", "BINNACLE_AOT=off", "BINNACLE_JAVA_OPTS=-Xlog:class+load:file=" + loaded));
         line.addAll(ours.command());
         ServerSetup setup = ServerSetup.recorded(temp.resolve("data"), List.of());
         try (ServerProcess server = ServerProcess.start(new ServerCommand(ours.name(), ours.version(), line), setup);
@@ -151,7 +231,8 @@ final class TracingIT {
             server.stop();
         }
         try (Stream<String> classes = Files.lines(loaded)) {
-            List<String> ofInterest = classes.filter(name -> name.contains("io.opentelemetry") || name.contains("binnacle.etcd.TracingFlags"))
+            List<String> ofInterest = classes.filter(
+                            name -> name.contains("io.opentelemetry") || name.contains("binnacle.etcd.TracingFlags"))
                     .toList();
             assertThat(ofInterest).as("the flags' class alone").hasSize(1);
         }

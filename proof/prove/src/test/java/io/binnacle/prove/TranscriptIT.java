@@ -42,13 +42,15 @@ final class TranscriptIT {
 
         StringBuilder differences = new StringBuilder();
         for (String name : promised.scenarios()) {
-            differences.append(replay(temp, Scenario.read(recordings.resolve(name + ".jsonl")), ours, promised.steps(name)));
+            differences.append(
+                    replay(temp, Scenario.read(recordings.resolve(name + ".jsonl")), ours, promised.steps(name)));
         }
 
         assertThat(differences).isEmpty();
     }
 
-    private static String replay(Path temp, Scenario scenario, ServerCommand command, IntPredicate wanted) throws Exception {
+    private static String replay(Path temp, Scenario scenario, ServerCommand command, IntPredicate wanted)
+            throws Exception {
         Path directory = Files.createDirectory(temp.resolve(scenario.name()));
         Report report = Replayer.replay(scenario, command, directory, wanted);
         Directories.delete(directory);

@@ -22,15 +22,22 @@ final class HashRound {
     }
 
     private void ask(World world, Addresses addresses, HashBook hashes, Host host) {
-        new Rpc(world).unary(host, addresses.link(1, host), "/etcdserverpb.Maintenance/HashKV", HashKVRequest.getDefaultInstance(),
-                HashKVResponse.parser(), TIMEOUT_NANOS, answer -> {
-                    if (answer instanceof Rpc.Answered<HashKVResponse>(var response)) {
-                        hashes.add(host.number(), response);
-                        open--;
-                    } else {
-                        ask(world, addresses, hashes, host);
-                    }
-                });
+        new Rpc(world)
+                .unary(
+                        host,
+                        addresses.link(1, host),
+                        "/etcdserverpb.Maintenance/HashKV",
+                        HashKVRequest.getDefaultInstance(),
+                        HashKVResponse.parser(),
+                        TIMEOUT_NANOS,
+                        answer -> {
+                            if (answer instanceof Rpc.Answered<HashKVResponse>(var response)) {
+                                hashes.add(host.number(), response);
+                                open--;
+                            } else {
+                                ask(world, addresses, hashes, host);
+                            }
+                        });
     }
 
     boolean done() {

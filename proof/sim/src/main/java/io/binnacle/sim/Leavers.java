@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Members that were removed and whose processes run on for a while, since operators are no faster. Clients know them still; they must
- * lead nobody, and whatever they answer is judged as any other answer.
+ * Members that were removed and whose processes run on for a while, since operators are no faster. Clients know them
+ * still; they must lead nobody, and whatever they answer is judged as any other answer.
  */
 final class Leavers implements Addresses {
 
@@ -83,7 +83,9 @@ final class Leavers implements Addresses {
     /** A member has won an election: none of these may. */
     void judge(Life leader) {
         if (!leaving.contains(leader.host())) return;
-        throw new Violation("membership", "host " + leader.host().number() + " leads in term "
-                + leader.member().consensus().leadership().term() + ", and its member was removed before");
+        throw new Violation(
+                "membership",
+                "host " + leader.host().number() + " leads in term "
+                        + leader.member().consensus().leadership().term() + ", and its member was removed before");
     }
 }

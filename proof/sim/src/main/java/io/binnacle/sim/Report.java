@@ -15,8 +15,20 @@ import org.jspecify.annotations.Nullable;
  * @param cpuNanos of the thread that ran it
  * @param violation what must not have happened; null if nothing
  */
-record Report(long seed, int members, long traceHash, long events, int completed, int leaderChanges, int hashesCompared,
-        int snapshots, long revision, Map<FaultKind, Integer> faults, long simulatedNanos, long cpuNanos, @Nullable Violation violation) {
+record Report(
+        long seed,
+        int members,
+        long traceHash,
+        long events,
+        int completed,
+        int leaderChanges,
+        int hashesCompared,
+        int snapshots,
+        long revision,
+        Map<FaultKind, Integer> faults,
+        long simulatedNanos,
+        long cpuNanos,
+        @Nullable Violation violation) {
 
     private static final int COMPLETED_MIN = 500;
     private static final int LEADER_CHANGES_MIN = 3;
@@ -33,7 +45,9 @@ record Report(long seed, int members, long traceHash, long events, int completed
 
     /** Whether enough happened for the seed to say something. */
     boolean counts() {
-        return completed >= COMPLETED_MIN && leaderChanges >= LEADER_CHANGES_MIN && faultCount() >= FAULTS_MIN
+        return completed >= COMPLETED_MIN
+                && leaderChanges >= LEADER_CHANGES_MIN
+                && faultCount() >= FAULTS_MIN
                 && faults.size() >= KINDS_MIN;
     }
 
@@ -49,7 +63,18 @@ record Report(long seed, int members, long traceHash, long events, int completed
 
     String line() {
         return "seed %d: %s, %d members, trace %016x, %d events, %d operations, revision %d, %d leader changes, %d hashes compared, %d snapshots, %.0f× (%s)"
-                .formatted(seed, violation != null ? "VIOLATION" : counts() ? "ok" : "ok, too little happened", members, traceHash,
-                        events, completed, revision, leaderChanges, hashesCompared, snapshots, speed(), Faults.text(faults));
+                .formatted(
+                        seed,
+                        violation != null ? "VIOLATION" : counts() ? "ok" : "ok, too little happened",
+                        members,
+                        traceHash,
+                        events,
+                        completed,
+                        revision,
+                        leaderChanges,
+                        hashesCompared,
+                        snapshots,
+                        speed(),
+                        Faults.text(faults));
     }
 }

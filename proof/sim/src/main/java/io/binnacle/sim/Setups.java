@@ -10,7 +10,10 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/** How the members of a simulated cluster are configured: as in production, with snapshots and purges so often that they happen. */
+/**
+ * How the members of a simulated cluster are configured: as in production, with snapshots and purges so often that they
+ * happen.
+ */
 final class Setups {
 
     private static final Path DATA = Path.of("/d/data");
@@ -36,7 +39,8 @@ final class Setups {
         this.logBytesMax = random.nextBoolean() ? 256L << 20 : 4L << 10;
         int tickMillis = 50 * (1 + random.nextInt(4));
         this.tickNanos = TimeUnit.MILLISECONDS.toNanos(tickMillis);
-        this.electionTicks = (ELECTION_MILLIS_MIN + random.nextInt(ELECTION_MILLIS_MIN / 2) + tickMillis - 1) / tickMillis;
+        this.electionTicks =
+                (ELECTION_MILLIS_MIN + random.nextInt(ELECTION_MILLIS_MIN / 2) + tickMillis - 1) / tickMillis;
         for (int number = 1; number <= members; number++) founders.put(name(number), List.of(peerUrl(number)));
     }
 
@@ -62,7 +66,9 @@ final class Setups {
         Map<String, List<String>> cluster = new TreeMap<>();
         for (Member member : members) {
             boolean self = member.getPeerURLsList().contains(peerUrl(number));
-            cluster.put(self || member.getName().isEmpty() ? name(number) : member.getName(), List.copyOf(member.getPeerURLsList()));
+            cluster.put(
+                    self || member.getName().isEmpty() ? name(number) : member.getName(),
+                    List.copyOf(member.getPeerURLsList()));
         }
         joiners.put(number, cluster);
     }
@@ -73,9 +79,29 @@ final class Setups {
 
     MemberSetup of(int number) {
         Map<String, List<String>> joins = joiners.get(number);
-        return new MemberSetup(name(number), DATA, DATA.resolve("member/wal"), joins == null ? founders : joins, "sim", joins != null,
-                List.of(peerUrl(number)), List.of("http://10.0.0." + number + ":2379"), tickNanos, electionTicks, true,
-                true, TimeUnit.SECONDS.toNanos(5) + 2 * electionNanos(), snapshotCount, catchupEntries, 2, 2, quotaBytes, 50, 1_000_000,
-                1, false, logBytesMax);
+        return new MemberSetup(
+                name(number),
+                DATA,
+                DATA.resolve("member/wal"),
+                joins == null ? founders : joins,
+                "sim",
+                joins != null,
+                List.of(peerUrl(number)),
+                List.of("http://10.0.0." + number + ":2379"),
+                tickNanos,
+                electionTicks,
+                true,
+                true,
+                TimeUnit.SECONDS.toNanos(5) + 2 * electionNanos(),
+                snapshotCount,
+                catchupEntries,
+                2,
+                2,
+                quotaBytes,
+                50,
+                1_000_000,
+                1,
+                false,
+                logBytesMax);
     }
 }

@@ -18,13 +18,13 @@ import org.slf4j.LoggerFactory;
 public final class Sim {
 
     private static final String USAGE = """
-            usage: bin/sim [SEED] [--count N] [--from SEED] [--soak MINUTES] [--seconds N] [--members N] [--quiet] [--trace] [--traces] [--logs] [--end-to-end]
-              SEED: one seed, with all that is worth a line; without one: --count seeds from --from on (default: 1 from 1)
-              --soak runs one seed after the other until a violation, for so many minutes at most
-              --end-to-end: only what answers, watchers, leases and hashes tell is judged, not what members do inside, nor whether they go on
-              --trace shows what happens, --traces only the hash over it, --logs what members log
-              --seconds: virtual seconds a seed (25 to 110, by the seed); --members: 1, 3 or 5 (by the seed)
-            """;
+        usage: bin/sim [SEED] [--count N] [--from SEED] [--soak MINUTES] [--seconds N] [--members N] [--quiet] [--trace] [--traces] [--logs] [--end-to-end]
+          SEED: one seed, with all that is worth a line; without one: --count seeds from --from on (default: 1 from 1)
+          --soak runs one seed after the other until a violation, for so many minutes at most
+          --end-to-end: only what answers, watchers, leases and hashes tell is judged, not what members do inside, nor whether they go on
+          --trace shows what happens, --traces only the hash over it, --logs what members log
+          --seconds: virtual seconds a seed (25 to 110, by the seed); --members: 1, 3 or 5 (by the seed)
+        """;
 
     /** Clusters that come to a standstill tell their clients nothing: after this many of them the run ends. */
     private static final int STANDSTILLS_MAX = 4;
@@ -102,17 +102,28 @@ public final class Sim {
 
     private boolean run() throws IOException {
         boolean good = true;
-        for (long seed = from; good && standstills < STANDSTILLS_MAX && seed - from < count && System.nanoTime() < deadlineNanos; seed++) {
+        for (long seed = from;
+                good && standstills < STANDSTILLS_MAX && seed - from < count && System.nanoTime() < deadlineNanos;
+                seed++) {
             int length = seconds > 0 ? seconds : Seeds.seconds(seed);
-            Report report = new Simulation(seed, length, members > 0 ? members : Seeds.members(seed), endToEnd,
-                    trace ? System.out : null).run();
+            Report report = new Simulation(
+                            seed,
+                            length,
+                            members > 0 ? members : Seeds.members(seed),
+                            endToEnd,
+                            trace ? System.out : null)
+                    .run();
             Violation violation = report.violation();
-            boolean standstill = violation != null && endToEnd && violation.checker().equals("liveness");
+            boolean standstill =
+                    violation != null && endToEnd && violation.checker().equals("liveness");
             good = violation == null || standstill;
             if (standstill) standstills++;
             add(report, length);
-            if (traces) System.out.printf("seed %d trace %016x%n", seed, report.traceHash());
-            else if (!quiet || !good) System.out.println(report.line());
+            if (traces) {
+                System.out.printf("seed %d trace %016x%n", seed, report.traceHash());
+            } else if (!quiet || !good) {
+                System.out.println(report.line());
+            }
             if (violation != null && !good) {
                 System.out.println(violation.getMessage());
                 if (violation.getCause() != null) violation.getCause().printStackTrace(System.out);
@@ -121,8 +132,9 @@ public final class Sim {
             }
         }
         if (traces) return good;
-        System.out.printf("%d seeds, %d of them count, %d operations, %d leader changes, %.0f simulated seconds per CPU second%n", ran,
-                counted, completed, leaderChanges, (double) simulatedNanos / Math.max(1, cpuNanos));
+        System.out.printf(
+                "%d seeds, %d of them count, %d operations, %d leader changes, %.0f simulated seconds per CPU second%n",
+                ran, counted, completed, leaderChanges, (double) simulatedNanos / Math.max(1, cpuNanos));
         System.out.println("faults: " + Faults.text(faults));
         boolean suffices = Report.suffices(longOnes, longOnesCounted);
         if (!suffices) System.out.println("in too many seeds too little happened: the run proves nothing");

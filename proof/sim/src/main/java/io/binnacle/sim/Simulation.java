@@ -41,8 +41,11 @@ final class Simulation implements Cluster, LifeWatcher {
     private static final long CALM_NANOS = 8 * SECOND;
     /** How long a minority stays broken at the end. */
     private static final long MINORITY_NANOS = 8 * SECOND;
-    /** Members that had died have to start, a leader may have to find out that nobody hears it, and another is elected. */
+    /**
+     * Members that had died have to start, a leader may have to find out that nobody hears it, and another is elected.
+     */
     private static final int SILENCE_ELECTIONS_MAX = 5;
+
     private static final long SETTLE_NANOS_MAX = 60 * SECOND;
     private static final long QUOTA_BYTES = 400 << 10;
     private static final long STEP_NANOS = SECOND / 10;
@@ -51,6 +54,7 @@ final class Simulation implements Cluster, LifeWatcher {
     private final boolean endToEnd;
     /** When clients are to end. */
     private long nanos;
+
     private final World world;
     private final SplittableRandom random;
     private final Links links;
@@ -101,8 +105,20 @@ final class Simulation implements Cluster, LifeWatcher {
             violation = new Violation("simulator", "it failed by itself: " + failed, failed);
         }
         if (violation != null) world.note(String.valueOf(violation.getMessage()));
-        return new Report(seed, setups.members(), world.trace().hash(), world.trace().events(), workload.records().completedCount(),
-                leaderChanges, workload.hashes().compared(), net.snapshots(), revision, faults.counts(), world.now(), cpuNanos() - began, violation);
+        return new Report(
+                seed,
+                setups.members(),
+                world.trace().hash(),
+                world.trace().events(),
+                workload.records().completedCount(),
+                leaderChanges,
+                workload.hashes().compared(),
+                net.snapshots(),
+                revision,
+                faults.counts(),
+                world.now(),
+                cpuNanos() - began,
+                violation);
     }
 
     private static long cpuNanos() {
@@ -115,24 +131,35 @@ final class Simulation implements Cluster, LifeWatcher {
         workload.start();
         faults.start(nanos - CALM_NANOS - MINORITY_NANOS);
         world.runUntil(nanos - CALM_NANOS - MINORITY_NANOS);
-        if (setups.members() >= 3 && random.nextBoolean()) withoutMinority();
-        else world.runUntil(nanos - CALM_NANOS);
+        if (setups.members() >= 3 && random.nextBoolean()) {
+            withoutMinority();
+        } else {
+            world.runUntil(nanos - CALM_NANOS);
+        }
         faults.end();
         world.note("calm");
         calm();
         workload.records().stop();
         settle();
         world.runUntil(world.now() + 6 * SECOND); // watchers with slow clients and broken streams
-        KvHistory history = FinalChecks.check(workload.records(), workload.auditors().getFirst(), Faults.driftMax(), steadyNanos,
+        KvHistory history = FinalChecks.check(
+                workload.records(),
+                workload.auditors().getFirst(),
+                Faults.driftMax(),
+                steadyNanos,
                 setups.electionNanos());
         revision = history.revision();
         if (!endToEnd) judgeStates();
         Records records = workload.records();
-        world.note(records.claims().claims().size() + " locks and leads, " + records.rights().periods().size() + " changes of rights, full "
+        world.note(records.claims().claims().size() + " locks and leads, "
+                + records.rights().periods().size() + " changes of rights, full "
                 + records.spaces().times().size() + " times");
     }
 
-    /** All is put right but for a minority, which is broken for a while: each of the others answers, and goes on answering. */
+    /**
+     * All is put right but for a minority, which is broken for a while: each of the others answers, and goes on
+     * answering.
+     */
     private void withoutMinority() {
         faults.end();
         long deadline = world.now() + SETTLE_NANOS_MAX;
@@ -151,7 +178,10 @@ final class Simulation implements Cluster, LifeWatcher {
         nanos = world.now() + CALM_NANOS;
     }
 
-    /** Nothing goes wrong any more: clients of each kind must get answers soon, once they have given up what they had begun before. */
+    /**
+     * Nothing goes wrong any more: clients of each kind must get answers soon, once they have given up what they had
+     * begun before.
+     */
     private void calm() {
         Records records = workload.records();
         records.calmDown();
@@ -166,8 +196,10 @@ final class Simulation implements Cluster, LifeWatcher {
                 // who makes room in a full database does so in bounded time, or that is a violation of its own
                 if (records.spaces().isFull()) deadline = Math.min(world.now() + CALM_NANOS, nanos + SETTLE_NANOS_MAX);
                 if (world.now() > deadline) {
-                    throw new Violation("liveness", "only " + (records.completedCount(kind) - count) + " answers for clients of kind " + kind
-                            + " in the " + (world.now() - nanos + CALM_NANOS) / SECOND + " s after all faults");
+                    throw new Violation(
+                            "liveness",
+                            "only " + (records.completedCount(kind) - count) + " answers for clients of kind " + kind
+                                    + " in the " + (world.now() - nanos + CALM_NANOS) / SECOND + " s after all faults");
                 }
                 world.runUntil(world.now() + STEP_NANOS);
             }
@@ -187,13 +219,17 @@ final class Simulation implements Cluster, LifeWatcher {
     /** What members hold is compared once compactions and commits have come to their end. */
     private void judgeStates() {
         long deadline = world.now() + SETTLE_NANOS_MAX;
-        for (String difference = WholeState.difference(hosts); difference != null; difference = WholeState.difference(hosts)) {
+        for (String difference = WholeState.difference(hosts);
+                difference != null;
+                difference = WholeState.difference(hosts)) {
             if (world.now() > deadline) throw new Violation("state", difference);
             world.runUntil(world.now() + SECOND);
         }
         for (Host host : hosts) {
             while (!WholeState.isDurable(host)) {
-                if (world.now() > deadline) throw new Violation("state", "host " + host.number() + " does not commit what it has applied");
+                if (world.now() > deadline) {
+                    throw new Violation("state", "host " + host.number() + " does not commit what it has applied");
+                }
                 world.runUntil(world.now() + STEP_NANOS);
             }
             WholeState.judgeDisk(host);
@@ -234,10 +270,13 @@ final class Simulation implements Cluster, LifeWatcher {
         List<String> states = new ArrayList<>();
         for (Host host : hosts) {
             Life life = host.life();
-            states.add(host.number() + ": " + (life == null
-                    ? "down"
-                    : "ready " + life.member().isReady() + ", applied " + life.member().published().appliedIndex() + ", revision "
-                            + life.member().published().kv().revision() + ", " + life.member().consensus().leadership()));
+            states.add(host.number() + ": "
+                    + (life == null
+                            ? "down"
+                            : "ready " + life.member().isReady() + ", applied "
+                                    + life.member().published().appliedIndex() + ", revision "
+                                    + life.member().published().kv().revision() + ", "
+                                    + life.member().consensus().leadership()));
         }
         return states + ", leases live " + workload.records().leasesLive() + ", watched " + workload.knownRevision();
     }
@@ -317,7 +356,9 @@ final class Simulation implements Cluster, LifeWatcher {
     @Override
     public void notStarted(Host host, Exception why) {
         world.note("host " + host.number() + " does not start: " + why);
-        if (!faults.notStarted(host, why) && !endToEnd) throw new Violation("start", "host " + host.number() + " does not start: " + why, why);
+        if (!faults.notStarted(host, why) && !endToEnd) {
+            throw new Violation("start", "host " + host.number() + " does not start: " + why, why);
+        }
     }
 
     @Override
@@ -344,13 +385,16 @@ final class Simulation implements Cluster, LifeWatcher {
         if (!endToEnd) leavers.judge(life);
         steadyNanos = Math.max(steadyNanos, world.now());
         leader = life.host();
-        world.note("leader host " + life.host().number() + " term " + life.member().consensus().leadership().term());
+        world.note("leader host " + life.host().number() + " term "
+                + life.member().consensus().leadership().term());
     }
 
     @Override
     public void died(Life life, Throwable why) {
         world.note("host " + life.host().number() + " died: " + why);
         invariants.forget(life);
-        if (!faults.died(life, why) && !endToEnd) throw new Violation("crash", "host " + life.host().number() + " died by itself: " + why, why);
+        if (!faults.died(life, why) && !endToEnd) {
+            throw new Violation("crash", "host " + life.host().number() + " died by itself: " + why, why);
+        }
     }
 }

@@ -36,8 +36,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that members hold, once nothing happens any more: the same on all of them, in a sound file, and the same again for a process that
- * would start on it now.
+ * All that members hold, once nothing happens any more: the same on all of them, in a sound file, and the same again
+ * for a process that would start on it now.
  */
 final class WholeState {
 
@@ -47,14 +47,19 @@ final class WholeState {
 
     private WholeState() {}
 
-    /** Where the databases of members differ, for people; null if they hold the same. What only concerns the file itself does not count. */
+    /**
+     * Where the databases of members differ, for people; null if they hold the same. What only concerns the file itself
+     * does not count.
+     */
     static @Nullable String difference(List<Host> hosts) {
         Map<String, String> first = null;
         for (Host host : hosts) {
             Map<String, String> now = stored(member(host));
             if (first == null) first = now;
             String difference = difference(first, now);
-            if (difference != null) return "hosts " + hosts.getFirst().number() + " and " + host.number() + " hold " + difference;
+            if (difference != null) {
+                return "hosts " + hosts.getFirst().number() + " and " + host.number() + " hold " + difference;
+            }
         }
         return null;
     }
@@ -95,7 +100,9 @@ final class WholeState {
         for (String key : all.keySet()) {
             String here = one.get(key);
             String there = other.get(key);
-            if (!Objects.equals(here, there)) return "different things for " + key + ": " + shown(here) + " and " + shown(there);
+            if (!Objects.equals(here, there)) {
+                return "different things for " + key + ": " + shown(here) + " and " + shown(there);
+            }
         }
         throw new IllegalStateException("maps that differ nowhere");
     }
@@ -110,17 +117,32 @@ final class WholeState {
         LocalMember running = member(host);
         try {
             judgeFile(host, disk, running.setup().dataDir().resolve(DATABASE));
-            BackendConfig database = BackendConfig.defaults(() -> {}, () -> {}, _ -> {}).withFile(0, false);
-            MemberWorld alone = new MemberWorld(disk, host.clock(), new SplittableRandom(1), RaftLogger.SILENT, () -> {}, database,
-                    WalConfig.DEFAULT, Runnable::run, ReadAhead.BY_TURNS, TransportFactory.NONE, RemoteCluster.NONE);
+            BackendConfig database =
+                    BackendConfig.defaults(() -> {}, () -> {}, _ -> {}).withFile(0, false);
+            MemberWorld alone = new MemberWorld(
+                    disk,
+                    host.clock(),
+                    new SplittableRandom(1),
+                    RaftLogger.SILENT,
+                    () -> {},
+                    database,
+                    WalConfig.DEFAULT,
+                    Runnable::run,
+                    ReadAhead.BY_TURNS,
+                    TransportFactory.NONE,
+                    RemoteCluster.NONE);
             LocalMember fresh = new MemberStart(running.setup(), alone).start();
             String difference = difference(known(running), known(fresh));
             fresh.close();
             if (difference != null) {
-                throw new Violation(NAME, "host " + host.number() + " and a new process on its disk know " + difference);
+                throw new Violation(
+                        NAME, "host " + host.number() + " and a new process on its disk know " + difference);
             }
         } catch (StartError | IOException | BoltException failed) {
-            throw new Violation(NAME, "no process could start on the disk of host " + host.number() + ": " + failed.getMessage(), failed);
+            throw new Violation(
+                    NAME,
+                    "no process could start on the disk of host " + host.number() + ": " + failed.getMessage(),
+                    failed);
         }
     }
 
@@ -129,7 +151,9 @@ final class WholeState {
             BoltSnapshot snapshot = file.snapshot();
             List<String> faults = file.check(snapshot);
             snapshot.close();
-            if (!faults.isEmpty()) throw new Violation(NAME, "the database of host " + host.number() + " is damaged: " + faults);
+            if (!faults.isEmpty()) {
+                throw new Violation(NAME, "the database of host " + host.number() + " is damaged: " + faults);
+            }
         }
     }
 
@@ -142,14 +166,20 @@ final class WholeState {
             known.put("hash", member.hash(0).toString());
             now.kv().backend().scan(Bucket.KEY, Bytes.EMPTY, null, (_, record) -> {
                 Bytes key = KeyValue.decode(record).key();
-                known.put("key " + key, String.valueOf(KvExecutor.pair(now.kv(), key, now.kv().revision())));
+                known.put(
+                        "key " + key,
+                        String.valueOf(KvExecutor.pair(now.kv(), key, now.kv().revision())));
                 return true;
             });
             for (Lease lease : member.leases().all()) {
-                known.put("lease " + lease.id(),
+                known.put(
+                        "lease " + lease.id(),
                         lease.ttlSeconds() + " s, " + lease.checkpointedSeconds() + " s left, keys " + lease.keys());
             }
-            known.put("users", now.auth().enabled() + " " + now.auth().revision() + " " + now.auth().users() + now.auth().roles());
+            known.put(
+                    "users",
+                    now.auth().enabled() + " " + now.auth().revision() + " "
+                            + now.auth().users() + now.auth().roles());
             known.put("alarms", member.alarms().active().toString());
             known.put("members", now.membership().toString());
         } finally {

@@ -30,7 +30,9 @@ class InsistentTest {
         Script script = new Script(8, 3, 10_000);
         Host deaf = script.leader();
         Host sound = script.follower();
-        for (Host other : script.hosts) if (other != deaf) script.net.cut(other, deaf, true);
+        for (Host other : script.hosts) {
+            if (other != deaf) script.net.cut(other, deaf, true);
+        }
         Insistent client = asking(script, sound);
 
         script.run(8 * Script.SECOND);
@@ -47,6 +49,8 @@ class InsistentTest {
 
         script.run(8 * Script.SECOND);
 
-        assertThatThrownBy(() -> client.end(SILENCE_NANOS_MAX)).isInstanceOf(Violation.class).hasMessageContaining("gave no answer");
+        assertThatThrownBy(() -> client.end(SILENCE_NANOS_MAX))
+                .isInstanceOf(Violation.class)
+                .hasMessageContaining("gave no answer");
     }
 }

@@ -41,8 +41,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Ways in which members of an etcd cluster have come to hold different data, or have lost some, by what etcd's own tracker says; each
- * test is named after what must not happen here. Watchers have tests of their own.
+ * Ways in which members of an etcd cluster have come to hold different data, or have lost some, by what etcd's own
+ * tracker says; each test is named after what must not happen here. Watchers have tests of their own.
  */
 class KnownInconsistenciesTest {
 
@@ -56,7 +56,10 @@ class KnownInconsistenciesTest {
     /** The power of a host fails when its disk is about to do the n-th thing of a kind. */
     private static void failPower(Host host, int after, Predicate<DiskOperation> concerned) {
         int[] left = {after};
-        host.disk().faults(operation -> operation.kind().mutates() && concerned.test(operation) && left[0]-- <= 0 ? new DiskFault.PowerLoss() : null);
+        host.disk()
+                .faults(operation -> operation.kind().mutates() && concerned.test(operation) && left[0]-- <= 0
+                        ? new DiskFault.PowerLoss()
+                        : null);
     }
 
     private static void restart(Script script, Host host) {
@@ -77,7 +80,9 @@ class KnownInconsistenciesTest {
         for (int round = 0; round < 14; round++) {
             Host victim = script.follower();
             failPower(victim, round, KnownInconsistenciesTest::ofDatabase);
-            for (int put = 0; !script.deaths.containsKey(victim); put++) script.put(script.leader(), "k" + put % 5, "round " + round);
+            for (int put = 0; !script.deaths.containsKey(victim); put++) {
+                script.put(script.leader(), "k" + put % 5, "round " + round);
+            }
             restart(script, victim);
             script.converged();
         }
@@ -89,15 +94,20 @@ class KnownInconsistenciesTest {
         for (int seed = 1; seed <= 15; seed++) {
             Script script = new Script(seed, 1, 10_000);
             Host host = script.hosts.getFirst();
-            PutRequest request = PutRequest.newBuilder().setKey(Script.utf8("k")).setValue(Script.utf8("v" + seed)).build();
-            Script.Pending<PutResponse> pending = script.send(host, "KV/Put", request, PutResponse.parser(), 5 * SECOND);
+            PutRequest request = PutRequest.newBuilder()
+                    .setKey(Script.utf8("k"))
+                    .setValue(Script.utf8("v" + seed))
+                    .build();
+            Script.Pending<PutResponse> pending =
+                    script.send(host, "KV/Put", request, PutResponse.parser(), 5 * SECOND);
             while (pending.answer == null) script.run(20_000);
 
             host.kill(true);
             script.start(host);
 
             script.awaitReady();
-            assertThat(script.get(host, "k").getKvs(0).getValue().toStringUtf8()).isEqualTo("v" + seed);
+            assertThat(script.get(host, "k").getKvs(0).getValue().toStringUtf8())
+                    .isEqualTo("v" + seed);
         }
     }
 
@@ -109,18 +119,35 @@ class KnownInconsistenciesTest {
     }
 
     private static AuthUserAddRequest user(String name) {
-        return AuthUserAddRequest.newBuilder().setName(name)
-                .setOptions(io.binnacle.api.authpb.UserAddOptions.newBuilder().setNoPassword(true)).build();
+        return AuthUserAddRequest.newBuilder()
+                .setName(name)
+                .setOptions(io.binnacle.api.authpb.UserAddOptions.newBuilder().setNoPassword(true))
+                .build();
     }
 
-    /** etcd 11651 and 14571: the revision of users and roles was not restored, or not with the data; members then judged writes differently. */
+    /**
+     * etcd 11651 and 14571: the revision of users and roles was not restored, or not with the data; members then judged
+     * writes differently.
+     */
     @Test
     void membersThatStartAgainOrTakeASnapshotHaveTheUsersAndTheirRevisionOfTheOthers() throws Exception {
         Script script = new Script(2, 3, 40);
-        propose(script, script.leader(), Kind.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName("root").build(), Identity.NONE);
+        propose(
+                script,
+                script.leader(),
+                Kind.AUTH_ROLE_ADD,
+                AuthRoleAddRequest.newBuilder().setName("root").build(),
+                Identity.NONE);
         propose(script, script.leader(), Kind.AUTH_USER_ADD, user("root"), Identity.NONE);
         restart(script, script.follower());
-        propose(script, script.leader(), Kind.AUTH_USER_GRANT_ROLE, AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root").build(),
+        propose(
+                script,
+                script.leader(),
+                Kind.AUTH_USER_GRANT_ROLE,
+                AuthUserGrantRoleRequest.newBuilder()
+                        .setUser("root")
+                        .setRole("root")
+                        .build(),
                 Identity.NONE);
         propose(script, script.leader(), Kind.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance(), Identity.NONE);
         restart(script, script.leader());
@@ -128,18 +155,36 @@ class KnownInconsistenciesTest {
         script.isolate(away, true);
         Host leader = script.leaderOtherThan(away);
         for (int at = 0; at < 120; at++) {
-            Identity root = new Identity("root", script.member(leader).published().auth().revision());
+            Identity root = new Identity(
+                    "root", script.member(leader).published().auth().revision());
             if (at % 10 == 0) propose(script, leader, Kind.AUTH_USER_ADD, user("u" + at), root);
-            PutRequest put = PutRequest.newBuilder().setKey(Script.utf8("k" + at % 7)).setValue(Script.utf8("v")).build();
-            propose(script, leader, Kind.PUT, put, new Identity("root", script.member(leader).published().auth().revision()));
+            PutRequest put = PutRequest.newBuilder()
+                    .setKey(Script.utf8("k" + at % 7))
+                    .setValue(Script.utf8("v"))
+                    .build();
+            propose(
+                    script,
+                    leader,
+                    Kind.PUT,
+                    put,
+                    new Identity(
+                            "root", script.member(leader).published().auth().revision()));
         }
         script.isolate(away, false);
         script.until("the snapshot has come", () -> script.net.snapshots() > 0);
         restart(script, away);
 
         script.awaitReady();
-        script.until("all have the same", () -> script.hosts.stream().map(host -> script.member(host).published()).map(
-                now -> now.appliedIndex() + " " + now.kv().revision() + " " + now.auth().revision() + " " + now.auth().enabled()).distinct().count() == 1);
+        script.until(
+                "all have the same",
+                () -> script.hosts.stream()
+                                .map(host -> script.member(host).published())
+                                .map(now -> now.appliedIndex() + " " + now.kv().revision() + " "
+                                        + now.auth().revision() + " "
+                                        + now.auth().enabled())
+                                .distinct()
+                                .count()
+                        == 1);
         assertThat(script.member(away).published().auth().enabled()).isTrue();
     }
 
@@ -152,27 +197,40 @@ class KnownInconsistenciesTest {
             script.compact(script.leader(), script.put(script.leader(), "last", "round " + round));
             Host victim = script.follower();
             failPower(victim, round * 3, operation -> ofDatabase(operation));
-            script.send(victim, "Maintenance/Defragment", DefragmentRequest.getDefaultInstance(), DefragmentResponse.parser(), 5 * SECOND);
+            script.send(
+                    victim,
+                    "Maintenance/Defragment",
+                    DefragmentRequest.getDefaultInstance(),
+                    DefragmentResponse.parser(),
+                    5 * SECOND);
             for (int put = 0; put < 30; put++) script.put(script.leader(), "during", "round " + round);
             restart(script, victim);
             script.converged();
         }
     }
 
-    /** etcd 17780: the newest revision was a deletion that a compaction removed; after a restart that revision was given again. */
+    /**
+     * etcd 17780: the newest revision was a deletion that a compaction removed; after a restart that revision was given
+     * again.
+     */
     @Test
     void theRevisionDoesNotGoDownThoughACompactionRemovesTheNewestDeletion() throws Exception {
         Script script = new Script(4, 3, 10_000);
         script.puts(script.leader(), "k", 5);
-        DeleteRangeRequest delete = DeleteRangeRequest.newBuilder().setKey(Script.utf8("k")).build();
-        long revision = script.must(script.leader(), "KV/DeleteRange", delete, DeleteRangeResponse.parser()).getHeader().getRevision();
+        DeleteRangeRequest delete =
+                DeleteRangeRequest.newBuilder().setKey(Script.utf8("k")).build();
+        long revision = script.must(script.leader(), "KV/DeleteRange", delete, DeleteRangeResponse.parser())
+                .getHeader()
+                .getRevision();
         script.compact(script.leader(), revision);
         script.run(2 * SECOND); // so that all members have removed and committed
         for (Host host : script.hosts) host.kill(true);
         script.hosts.forEach(script::start);
         script.awaitReady();
 
-        for (Host host : script.hosts) assertThat(script.member(host).published().kv().revision()).isEqualTo(revision);
+        for (Host host : script.hosts) {
+            assertThat(script.member(host).published().kv().revision()).isEqualTo(revision);
+        }
         assertThat(script.put(script.leader(), "k", "again")).isEqualTo(revision + 1);
         script.converged();
     }
@@ -189,28 +247,43 @@ class KnownInconsistenciesTest {
             script.run(40 * SECOND); // so that the log is cut: it is kept for a while after a snapshot
             int before = script.net.snapshots();
             script.isolate(away, false);
-            if (round % 2 == 0) script.until("a snapshot has come", () -> script.net.snapshots() > before);
-            else script.run(SECOND / 3 * round);
+            if (round % 2 == 0) {
+                script.until("a snapshot has come", () -> script.net.snapshots() > before);
+            } else {
+                script.run(SECOND / 3 * round);
+            }
             assertThat(script.deaths).isEmpty();
         }
         script.converged();
     }
 
-    /** etcd 18667: a transaction failed at a read of a compacted revision after it had written, and members differed in how far it had come. */
+    /**
+     * etcd 18667: a transaction failed at a read of a compacted revision after it had written, and members differed in
+     * how far it had come.
+     */
     @Test
     void aTransactionThatReadsACompactedRevisionIsRefusedWholeOnEveryMember() throws Exception {
         Script script = new Script(6, 3, 10_000);
         script.puts(script.leader(), "k", 10);
         long revision = script.put(script.leader(), "k", "last");
         script.compact(script.leader(), revision - 2);
-        RangeRequest old = RangeRequest.newBuilder().setKey(Script.utf8("k")).setRevision(revision - 5).build();
+        RangeRequest old = RangeRequest.newBuilder()
+                .setKey(Script.utf8("k"))
+                .setRevision(revision - 5)
+                .build();
         RangeRequest future = old.toBuilder().setRevision(revision + 50).build();
-        PutRequest put = PutRequest.newBuilder().setKey(Script.utf8("written")).setValue(Script.utf8("v")).build();
+        PutRequest put = PutRequest.newBuilder()
+                .setKey(Script.utf8("written"))
+                .setValue(Script.utf8("v"))
+                .build();
         for (RangeRequest range : new RangeRequest[] {old, future}) {
             for (Host host : script.hosts) {
-                TxnRequest txn = TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestPut(put))
-                        .addSuccess(RequestOp.newBuilder().setRequestRange(range)).build();
-                assertThat(script.ask(host, "KV/Txn", txn, TxnResponse.parser())).isInstanceOf(Rpc.Failed.class);
+                TxnRequest txn = TxnRequest.newBuilder()
+                        .addSuccess(RequestOp.newBuilder().setRequestPut(put))
+                        .addSuccess(RequestOp.newBuilder().setRequestRange(range))
+                        .build();
+                assertThat(script.ask(host, "KV/Txn", txn, TxnResponse.parser()))
+                        .isInstanceOf(Rpc.Failed.class);
             }
         }
         restart(script, script.follower());
@@ -224,13 +297,14 @@ class KnownInconsistenciesTest {
     }
 
     private static void grant(Script script, long id, long seconds) {
-        LeaseGrantRequest request = LeaseGrantRequest.newBuilder().setID(id).setTTL(seconds).build();
+        LeaseGrantRequest request =
+                LeaseGrantRequest.newBuilder().setID(id).setTTL(seconds).build();
         script.must(script.leader(), "Lease/LeaseGrant", request, LeaseGrantResponse.parser());
     }
 
     /**
-     * Found by seed 235432674: whoever still took it for the leader was told that there is no such lease, since it did not know yet that the
-     * entry with the grant is committed.
+     * Found by seed 235432674: whoever still took it for the leader was told that there is no such lease, since it did
+     * not know yet that the entry with the grant is committed.
      */
     @Test
     void aLeaderThatStartsAgainDeniesNoLeaseThatItGranted() throws Exception {
@@ -241,7 +315,8 @@ class KnownInconsistenciesTest {
             grant(script, seed, 60);
             leader.kill(true);
             script.start(leader);
-            LeaseTimeToLiveRequest request = LeaseTimeToLiveRequest.newBuilder().setID(seed).build();
+            LeaseTimeToLiveRequest request =
+                    LeaseTimeToLiveRequest.newBuilder().setID(seed).build();
             for (int time = 0; time < 20; time++) {
                 if (script.ask(follower, "Lease/LeaseTimeToLive", request, LeaseTimeToLiveResponse.parser())
                         instanceof Rpc.Answered<LeaseTimeToLiveResponse>(var times)) {
@@ -267,14 +342,19 @@ class KnownInconsistenciesTest {
             script.isolate(away, false);
             if (round % 2 == 1) restart(script, away);
             long before = script.get(script.leader(), "k").getHeader().getRevision();
-            LeaseRevokeRequest revoke = LeaseRevokeRequest.newBuilder().setID(lease).build();
-            LeaseRevokeResponse revoked = script.must(script.leader(), "Lease/LeaseRevoke", revoke, LeaseRevokeResponse.parser());
+            LeaseRevokeRequest revoke =
+                    LeaseRevokeRequest.newBuilder().setID(lease).build();
+            LeaseRevokeResponse revoked =
+                    script.must(script.leader(), "Lease/LeaseRevoke", revoke, LeaseRevokeResponse.parser());
             assertThat(revoked.getHeader().getRevision()).isEqualTo(before + 1);
             script.converged();
         }
     }
 
-    /** etcd 15247 and 12528: a leader that had been stuck took itself for one still and ended leases that were kept alive under the next. */
+    /**
+     * etcd 15247 and 12528: a leader that had been stuck took itself for one still and ended leases that were kept
+     * alive under the next.
+     */
     @Test
     void aLeaderThatWasStuckEndsNoLeaseThatIsKeptAliveUnderTheNext() throws Exception {
         for (int seed = 1; seed <= 6; seed++) {
@@ -285,10 +365,15 @@ class KnownInconsistenciesTest {
             stuck.pause(9 * SECOND);
             Host next = script.leaderOtherThan(stuck);
             for (int times = 0; times < 12; times++) {
-                LeaseKeepAliveRequest keep = LeaseKeepAliveRequest.newBuilder().setID(7).build();
-                assertThat(script.must(next, "Lease/LeaseKeepAlive", keep, LeaseKeepAliveResponse.parser()).getTTL()).isPositive();
+                LeaseKeepAliveRequest keep =
+                        LeaseKeepAliveRequest.newBuilder().setID(7).build();
+                assertThat(script.must(next, "Lease/LeaseKeepAlive", keep, LeaseKeepAliveResponse.parser())
+                                .getTTL())
+                        .isPositive();
                 script.run(SECOND);
-                assertThat(script.get(next, "leased").getCount()).as("seed %d, after %d s", seed, times).isOne();
+                assertThat(script.get(next, "leased").getCount())
+                        .as("seed %d, after %d s", seed, times)
+                        .isOne();
             }
         }
     }
@@ -300,21 +385,27 @@ class KnownInconsistenciesTest {
             Script script = new Script(seed, 3, 10_000);
             script.put(script.leader(), "k", "old");
             Host paused = script.leader();
-            RangeRequest read = RangeRequest.newBuilder().setKey(Script.utf8("k")).build();
+            RangeRequest read =
+                    RangeRequest.newBuilder().setKey(Script.utf8("k")).build();
             paused.pause(5 * SECOND + seed * SECOND / 10);
             Host next = script.leaderOtherThan(paused);
             script.put(next, "k", "new");
-            Script.Pending<RangeResponse> late = script.send(paused, "KV/Range", read, RangeResponse.parser(), 9 * SECOND);
+            Script.Pending<RangeResponse> late =
+                    script.send(paused, "KV/Range", read, RangeResponse.parser(), 9 * SECOND);
 
             script.until("the one that was paused answers", () -> late.answer != null);
 
             if (late.get() instanceof Rpc.Answered<RangeResponse>(RangeResponse response)) {
-                assertThat(response.getKvs(0).getValue().toStringUtf8()).as("seed %d", seed).isEqualTo("new");
+                assertThat(response.getKvs(0).getValue().toStringUtf8())
+                        .as("seed %d", seed)
+                        .isEqualTo("new");
             }
         }
     }
 
-    /** etcd 9630 and others: the directory of one member came back under another, or after the member had been removed. */
+    /**
+     * etcd 9630 and others: the directory of one member came back under another, or after the member had been removed.
+     */
     @Test
     void aRemovedMemberThatComesBackWithItsOldDirectoryTakesNoPartAndEndsItself() throws Exception {
         Script script = new Script(8, 3, 10_000);
@@ -322,7 +413,11 @@ class KnownInconsistenciesTest {
         Host removed = script.follower();
         long id = script.member(removed).id();
         removed.kill(false);
-        script.must(script.leader(), "Cluster/MemberRemove", MemberRemoveRequest.newBuilder().setID(id).build(), MemberRemoveResponse.parser());
+        script.must(
+                script.leader(),
+                "Cluster/MemberRemove",
+                MemberRemoveRequest.newBuilder().setID(id).build(),
+                MemberRemoveResponse.parser());
         script.hosts.remove(removed);
         script.puts(script.leader(), "k", 10);
         long term = script.member(script.leader()).consensus().leadership().term();
@@ -332,7 +427,8 @@ class KnownInconsistenciesTest {
         script.hosts.remove(removed);
         script.until("it has ended", () -> script.deaths.containsKey(removed));
 
-        assertThat(script.member(script.leader()).consensus().leadership().term()).isEqualTo(term);
+        assertThat(script.member(script.leader()).consensus().leadership().term())
+                .isEqualTo(term);
         script.converged();
     }
 
@@ -356,9 +452,14 @@ class KnownInconsistenciesTest {
         Script script = new Script(10, 3, 10_000);
         script.puts(script.leader(), "k", 10);
         Host victim = script.follower();
-        victim.disk().faults(operation -> ofDatabase(operation) && operation.kind() == DiskOperation.Kind.SYNC ? new DiskFault.IoError() : null);
+        victim.disk()
+                .faults(operation -> ofDatabase(operation) && operation.kind() == DiskOperation.Kind.SYNC
+                        ? new DiskFault.IoError()
+                        : null);
 
-        for (int put = 0; put < 400 && !script.deaths.containsKey(victim); put++) script.put(script.leader(), "k", "v" + put);
+        for (int put = 0; put < 400 && !script.deaths.containsKey(victim); put++) {
+            script.put(script.leader(), "k", "v" + put);
+        }
 
         assertThat(script.deaths.get(victim)).isNotNull();
         assertThat(victim.life()).isNull();

@@ -31,7 +31,10 @@ import java.util.Objects;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Ways in which leases of an etcd cluster have ended too early, too late or not everywhere, by what its own tracker says. */
+/**
+ * Ways in which leases of an etcd cluster have ended too early, too late or not everywhere, by what its own tracker
+ * says.
+ */
 class KnownLeaseFaultsTest {
 
     private static final long SECOND = Script.SECOND;
@@ -44,27 +47,47 @@ class KnownLeaseFaultsTest {
     private static void propose(Script script, Host host, Kind kind, MessageLite request) {
         Outcome[] outcome = new Outcome[1];
         long rights = script.member(host).published().auth().revision();
-        script.member(host).proposals().propose(kind, Bytes.of(request.toByteArray()), new Identity("root", rights), got -> outcome[0] = got);
+        script.member(host)
+                .proposals()
+                .propose(kind, Bytes.of(request.toByteArray()), new Identity("root", rights), got -> outcome[0] = got);
         script.until(kind + " is done", () -> outcome[0] != null);
         assertThat(outcome[0]).isInstanceOf(Outcome.Done.class);
     }
 
     private static void grant(Script script, long id, long seconds) {
-        script.must(script.leader(), "Lease/LeaseGrant", LeaseGrantRequest.newBuilder().setID(id).setTTL(seconds).build(), LeaseGrantResponse.parser());
+        script.must(
+                script.leader(),
+                "Lease/LeaseGrant",
+                LeaseGrantRequest.newBuilder().setID(id).setTTL(seconds).build(),
+                LeaseGrantResponse.parser());
     }
 
     private static long timeToLive(Script script, Host host, long id) {
-        return script.must(host, "Lease/LeaseTimeToLive", LeaseTimeToLiveRequest.newBuilder().setID(id).build(), LeaseTimeToLiveResponse.parser()).getTTL();
+        return script.must(
+                        host,
+                        "Lease/LeaseTimeToLive",
+                        LeaseTimeToLiveRequest.newBuilder().setID(id).build(),
+                        LeaseTimeToLiveResponse.parser())
+                .getTTL();
     }
 
-    /** etcd's leaders write down how much is left of long leases, if they are told to; members take that over with its data. */
+    /**
+     * etcd's leaders write down how much is left of long leases, if they are told to; members take that over with its
+     * data.
+     */
     @Test
     void aRenewalIsNotForgottenForWhatWasLeftBeforeIt() throws Exception {
         for (boolean throughFollower : new boolean[] {false, true}) {
             Script script = new Script(51, 3, 10_000);
             grant(script, 7, 3600);
-            propose(script, script.leader(), Kind.LEASE_CHECKPOINT, LeaseCheckpointRequest.newBuilder()
-                    .addCheckpoints(LeaseCheckpoint.newBuilder().setID(7).setRemainingTTL(300)).build());
+            propose(
+                    script,
+                    script.leader(),
+                    Kind.LEASE_CHECKPOINT,
+                    LeaseCheckpointRequest.newBuilder()
+                            .addCheckpoints(
+                                    LeaseCheckpoint.newBuilder().setID(7).setRemainingTTL(300))
+                            .build());
             Host old = script.leader();
             old.kill(true);
             Host leader = script.leaderOtherThan(old);
@@ -73,15 +96,23 @@ class KnownLeaseFaultsTest {
             assertThat(timeToLive(script, leader, 7)).isBetween(250L, 310L);
 
             Host asked = throughFollower ? script.follower() : leader;
-            LeaseKeepAliveRequest keep = LeaseKeepAliveRequest.newBuilder().setID(7).build();
-            assertThat(script.must(asked, "Lease/LeaseKeepAlive", keep, LeaseKeepAliveResponse.parser()).getTTL()).isEqualTo(3600);
+            LeaseKeepAliveRequest keep =
+                    LeaseKeepAliveRequest.newBuilder().setID(7).build();
+            assertThat(script.must(asked, "Lease/LeaseKeepAlive", keep, LeaseKeepAliveResponse.parser())
+                            .getTTL())
+                    .isEqualTo(3600);
             leader.kill(true);
 
-            assertThat(timeToLive(script, script.leaderOtherThan(leader), 7)).as("under the next leader").isGreaterThan(3500);
+            assertThat(timeToLive(script, script.leaderOtherThan(leader), 7))
+                    .as("under the next leader")
+                    .isGreaterThan(3500);
         }
     }
 
-    /** A leader whose disk holds it up answers its clients still, and does not know that the others have gone on without it. */
+    /**
+     * A leader whose disk holds it up answers its clients still, and does not know that the others have gone on without
+     * it.
+     */
     @Test
     void aLeaderThatWasHeldUpTellsNothingOldOfLeases() throws Exception {
         Script script = new Script(53, 3, 10_000);
@@ -89,15 +120,25 @@ class KnownLeaseFaultsTest {
         script.converged();
         Host stuck = script.leader();
         Life life = Objects.requireNonNull(stuck.life());
-        for (Agent agent : life.agents()) if (agent.name().equals("consensus")) life.hold(agent, 8 * SECOND);
+        for (Agent agent : life.agents()) {
+            if (agent.name().equals("consensus")) life.hold(agent, 8 * SECOND);
+        }
         Host next = script.leaderOtherThan(stuck);
-        script.must(next, "Lease/LeaseRevoke", LeaseRevokeRequest.newBuilder().setID(7).build(), LeaseRevokeResponse.parser());
+        script.must(
+                next,
+                "Lease/LeaseRevoke",
+                LeaseRevokeRequest.newBuilder().setID(7).build(),
+                LeaseRevokeResponse.parser());
 
-        LeaseTimeToLiveRequest look = LeaseTimeToLiveRequest.newBuilder().setID(7).build();
-        Rpc.Answer<LeaseTimeToLiveResponse> left = script.ask(stuck, "Lease/LeaseTimeToLive", look, LeaseTimeToLiveResponse.parser());
+        LeaseTimeToLiveRequest look =
+                LeaseTimeToLiveRequest.newBuilder().setID(7).build();
+        Rpc.Answer<LeaseTimeToLiveResponse> left =
+                script.ask(stuck, "Lease/LeaseTimeToLive", look, LeaseTimeToLiveResponse.parser());
 
         assertThat(stuck.life()).isSameAs(life);
-        if (left instanceof Rpc.Answered<LeaseTimeToLiveResponse>(var response)) assertThat(response.getGrantedTTL()).isZero();
+        if (left instanceof Rpc.Answered<LeaseTimeToLiveResponse>(var response)) {
+            assertThat(response.getGrantedTTL()).isZero();
+        }
     }
 
     /** etcd 14239: such a lease was stored under another key than it was looked up by. */
@@ -112,11 +153,14 @@ class KnownLeaseFaultsTest {
             script.start(again);
             script.converged();
             for (Host host : script.hosts) {
-                assertThat(script.member(host).leases().find(id)).isNotNull().satisfies(lease -> assertThat(lease.keys()).hasSize(1));
+                assertThat(script.member(host).leases().find(id))
+                        .isNotNull()
+                        .satisfies(lease -> assertThat(lease.keys()).hasSize(1));
                 assertThat(timeToLive(script, host, id)).isPositive();
             }
 
-            LeaseRevokeRequest revoke = LeaseRevokeRequest.newBuilder().setID(id).build();
+            LeaseRevokeRequest revoke =
+                    LeaseRevokeRequest.newBuilder().setID(id).build();
             script.must(script.follower(), "Lease/LeaseRevoke", revoke, LeaseRevokeResponse.parser());
 
             script.converged();
@@ -132,21 +176,52 @@ class KnownLeaseFaultsTest {
     void aLeaseEndsWithUsersSwitchedOnAndAfterTheirRightsHaveChanged() throws Exception {
         Script script = new Script(53, 3, 10_000);
         grant(script, 7, 3);
-        AuthUserAddRequest root = AuthUserAddRequest.newBuilder().setName("root").setOptions(UserAddOptions.newBuilder().setNoPassword(true)).build();
-        propose(script, script.leader(), Kind.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName("root").build());
+        AuthUserAddRequest root = AuthUserAddRequest.newBuilder()
+                .setName("root")
+                .setOptions(UserAddOptions.newBuilder().setNoPassword(true))
+                .build();
+        propose(
+                script,
+                script.leader(),
+                Kind.AUTH_ROLE_ADD,
+                AuthRoleAddRequest.newBuilder().setName("root").build());
         propose(script, script.leader(), Kind.AUTH_USER_ADD, root);
-        propose(script, script.leader(), Kind.AUTH_USER_GRANT_ROLE, AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root").build());
+        propose(
+                script,
+                script.leader(),
+                Kind.AUTH_USER_GRANT_ROLE,
+                AuthUserGrantRoleRequest.newBuilder()
+                        .setUser("root")
+                        .setRole("root")
+                        .build());
         propose(script, script.leader(), Kind.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance());
-        propose(script, script.leader(), Kind.PUT, PutRequest.newBuilder().setKey(Script.utf8("leased")).setLease(7).build());
+        propose(
+                script,
+                script.leader(),
+                Kind.PUT,
+                PutRequest.newBuilder()
+                        .setKey(Script.utf8("leased"))
+                        .setLease(7)
+                        .build());
         long written = script.member(script.leader()).published().kv().revision();
         Host leader = script.leader();
         for (int change = 0; change < 20; change++) { // some of them between a revocation and its entry
-            propose(script, leader, Kind.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName("r" + change).build());
+            propose(
+                    script,
+                    leader,
+                    Kind.AUTH_ROLE_ADD,
+                    AuthRoleAddRequest.newBuilder().setName("r" + change).build());
             script.run(SECOND / 4);
         }
 
-        script.until("the lease has ended on all members", () -> script.hosts.stream().allMatch(host -> script.member(host).leases().find(7) == null));
+        script.until(
+                "the lease has ended on all members",
+                () -> script.hosts.stream()
+                        .allMatch(host -> script.member(host).leases().find(7) == null));
 
-        script.until("its key is gone everywhere", () -> script.hosts.stream().allMatch(host -> script.member(host).published().kv().revision() == written + 1));
+        script.until(
+                "its key is gone everywhere",
+                () -> script.hosts.stream()
+                        .allMatch(host -> script.member(host).published().kv().revision() == written + 1));
     }
 }

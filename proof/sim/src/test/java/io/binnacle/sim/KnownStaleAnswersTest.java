@@ -21,10 +21,16 @@ class KnownStaleAnswersTest {
     }
 
     private static RequestOp get(boolean serializable) {
-        return RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(Script.utf8("k")).setSerializable(serializable)).build();
+        return RequestOp.newBuilder()
+                .setRequestRange(
+                        RangeRequest.newBuilder().setKey(Script.utf8("k")).setSerializable(serializable))
+                .build();
     }
 
-    /** How clients ask whether they still hold a lock; etcd itself takes such a transaction for one that local state may answer. */
+    /**
+     * How clients ask whether they still hold a lock; etcd itself takes such a transaction for one that local state may
+     * answer.
+     */
     @Test
     void aMemberThatIsCutOffConfirmsNoComparisonOfWhatOthersHaveChanged() throws Exception {
         Script script = new Script(31, 3, 10_000);
@@ -33,17 +39,35 @@ class KnownStaleAnswersTest {
         Host away = script.follower();
         script.isolate(away, true);
         script.put(script.leaderOtherThan(away), "k", "new");
-        Compare unchanged = Compare.newBuilder().setKey(Script.utf8("k")).setTarget(Compare.CompareTarget.MOD).setModRevision(revision).build();
+        Compare unchanged = Compare.newBuilder()
+                .setKey(Script.utf8("k"))
+                .setTarget(Compare.CompareTarget.MOD)
+                .setModRevision(revision)
+                .build();
         TxnRequest alone = TxnRequest.newBuilder().addCompare(unchanged).build();
 
         assertThat(script.ask(away, "KV/Txn", alone, TxnResponse.parser())).isInstanceOf(Rpc.Failed.class);
-        assertThat(script.ask(away, "KV/Txn", alone.toBuilder().addSuccess(get(true)).addFailure(get(false)).build(), TxnResponse.parser()))
-                .as("one of its reads is linearizable").isInstanceOf(Rpc.Failed.class);
-        TxnRequest nested = TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestTxn(alone)).addSuccess(get(true)).build();
+        assertThat(script.ask(
+                        away,
+                        "KV/Txn",
+                        alone.toBuilder()
+                                .addSuccess(get(true))
+                                .addFailure(get(false))
+                                .build(),
+                        TxnResponse.parser()))
+                .as("one of its reads is linearizable")
+                .isInstanceOf(Rpc.Failed.class);
+        TxnRequest nested = TxnRequest.newBuilder()
+                .addSuccess(RequestOp.newBuilder().setRequestTxn(alone))
+                .addSuccess(get(true))
+                .build();
         assertThat(script.ask(away, "KV/Txn", nested, TxnResponse.parser())).isInstanceOf(Rpc.Failed.class);
-        assertThat(script.ask(away, "KV/Txn", alone.toBuilder().addSuccess(get(true)).build(), TxnResponse.parser()))
-                .as("what it knows is asked for").isInstanceOf(Rpc.Answered.class);
+        assertThat(script.ask(
+                        away, "KV/Txn", alone.toBuilder().addSuccess(get(true)).build(), TxnResponse.parser()))
+                .as("what it knows is asked for")
+                .isInstanceOf(Rpc.Answered.class);
         script.isolate(away, false);
-        assertThat(script.must(away, "KV/Txn", alone, TxnResponse.parser()).getSucceeded()).isFalse();
+        assertThat(script.must(away, "KV/Txn", alone, TxnResponse.parser()).getSucceeded())
+                .isFalse();
     }
 }

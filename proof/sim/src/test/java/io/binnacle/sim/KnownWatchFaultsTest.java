@@ -18,7 +18,9 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Ways in which etcd's watchers have missed events, heard of them twice or too early, by what etcd's own tracker says. */
+/**
+ * Ways in which etcd's watchers have missed events, heard of them twice or too early, by what etcd's own tracker says.
+ */
 class KnownWatchFaultsTest {
 
     private static final long SECOND = Script.SECOND;
@@ -29,7 +31,11 @@ class KnownWatchFaultsTest {
     }
 
     private static WatchCreateRequest on(String key, long from) {
-        return WatchCreateRequest.newBuilder().setKey(Script.utf8(key)).setStartRevision(from).setProgressNotify(true).build();
+        return WatchCreateRequest.newBuilder()
+                .setKey(Script.utf8(key))
+                .setStartRevision(from)
+                .setProgressNotify(true)
+                .build();
     }
 
     private static WatchCreateRequest onAll(long from) {
@@ -48,10 +54,14 @@ class KnownWatchFaultsTest {
             if (response.getCreated() || response.getCanceled()) continue;
             if (response.getEventsCount() == 0) {
                 told = Math.max(told, response.getHeader().getRevision());
-                assertThat(response.getHeader().getRevision()).as("progress behind events").isGreaterThanOrEqualTo(heard);
+                assertThat(response.getHeader().getRevision())
+                        .as("progress behind events")
+                        .isGreaterThanOrEqualTo(heard);
             }
             for (Event event : response.getEventsList()) {
-                assertThat(event.getKv().getModRevision()).as("an event after progress %d", told).isGreaterThan(told);
+                assertThat(event.getKv().getModRevision())
+                        .as("an event after progress %d", told)
+                        .isGreaterThan(told);
                 heard = Math.max(heard, event.getKv().getModRevision());
             }
         }
@@ -72,7 +82,10 @@ class KnownWatchFaultsTest {
             }
             script.until("all is heard", () -> watching.events().size() == 60);
             watching.askProgress();
-            script.until("progress is told", () -> watching.progress().stream().anyMatch(one -> one.getHeader().getRevision() == first + 59));
+            script.until(
+                    "progress is told",
+                    () -> watching.progress().stream()
+                            .anyMatch(one -> one.getHeader().getRevision() == first + 59));
             assertThat(watching.revisions()).isEqualTo(from(first, first + 59));
             progressIsHonest(watching);
         }
@@ -117,7 +130,10 @@ class KnownWatchFaultsTest {
         for (long id : new long[] {0, 1, 2}) {
             List<Long> revisions = new ArrayList<>();
             for (WatchResponse response : watching.heard) {
-                if (response.getWatchId() == id) response.getEventsList().forEach(event -> revisions.add(event.getKv().getModRevision()));
+                if (response.getWatchId() == id) {
+                    response.getEventsList()
+                            .forEach(event -> revisions.add(event.getKv().getModRevision()));
+                }
             }
             assertThat(revisions).as("watcher %d", id).isEqualTo(from(first, last));
         }
@@ -138,8 +154,13 @@ class KnownWatchFaultsTest {
         long compacted = first + 250;
         script.compact(host, compacted);
         slow.busyNanos = 0;
-        script.until("every watcher has heard the end or of the compaction", () -> slow.cancelled().size()
-                + slow.events().stream().filter(event -> event.getKv().getModRevision() == first + 299).count() == many.length);
+        script.until(
+                "every watcher has heard the end or of the compaction",
+                () -> slow.cancelled().size()
+                                + slow.events().stream()
+                                        .filter(event -> event.getKv().getModRevision() == first + 299)
+                                        .count()
+                        == many.length);
 
         for (long id = 0; id < many.length; id++) {
             long next = first;
@@ -149,17 +170,27 @@ class KnownWatchFaultsTest {
                     assertThat(response.getCompactRevision()).isEqualTo(compacted);
                     assertThat(next).as("watcher %d needed nothing of it", id).isLessThan(compacted);
                 }
-                for (Event event : response.getEventsList()) assertThat(event.getKv().getModRevision()).as("watcher %d", id).isEqualTo(next++);
+                for (Event event : response.getEventsList()) {
+                    assertThat(event.getKv().getModRevision())
+                            .as("watcher %d", id)
+                            .isEqualTo(next++);
+                }
             }
         }
     }
 
     private static long delete(Script script, Host host, String key) {
-        DeleteRangeRequest request = DeleteRangeRequest.newBuilder().setKey(Script.utf8(key)).build();
-        return script.must(host, "KV/DeleteRange", request, DeleteRangeResponse.parser()).getHeader().getRevision();
+        DeleteRangeRequest request =
+                DeleteRangeRequest.newBuilder().setKey(Script.utf8(key)).build();
+        return script.must(host, "KV/DeleteRange", request, DeleteRangeResponse.parser())
+                .getHeader()
+                .getRevision();
     }
 
-    /** etcd 18089 and 19179: a deletion at the compacted revision was removed, and a watcher from there never heard of it. */
+    /**
+     * etcd 18089 and 19179: a deletion at the compacted revision was removed, and a watcher from there never heard of
+     * it.
+     */
     @Test
     void aWatcherFromTheCompactedRevisionHearsOfTheDeletionThere() throws Exception {
         Script script = new Script(15, 3, 10_000);
@@ -182,7 +213,10 @@ class KnownWatchFaultsTest {
         assertThat(again.revisions()).containsExactly(deleted, after);
     }
 
-    /** etcd 20221: a watcher from a future revision, made on a member that was behind, heard of older events and of progress below it. */
+    /**
+     * etcd 20221: a watcher from a future revision, made on a member that was behind, heard of older events and of
+     * progress below it.
+     */
     @Test
     void aWatcherFromAFutureRevisionHearsNothingOfWhatIsBeforeIt() throws Exception {
         Script script = new Script(16, 3, 20);
@@ -218,16 +252,26 @@ class KnownWatchFaultsTest {
         for (Host host : script.hosts) all.add(script.watch(host, 2, onAll(first)));
         TxnRequest.Builder txn = TxnRequest.newBuilder();
         for (String key : new String[] {"c", "a", "b"}) {
-            PutRequest put = PutRequest.newBuilder().setKey(Script.utf8(key)).setValue(Script.utf8("v")).build();
+            PutRequest put = PutRequest.newBuilder()
+                    .setKey(Script.utf8(key))
+                    .setValue(Script.utf8("v"))
+                    .build();
             txn.addSuccess(RequestOp.newBuilder().setRequestPut(put));
         }
-        for (int times = 0; times < 20; times++) script.must(script.leader(), "KV/Txn", txn.build(), TxnResponse.parser());
+        for (int times = 0; times < 20; times++) {
+            script.must(script.leader(), "KV/Txn", txn.build(), TxnResponse.parser());
+        }
         for (Watching watching : all) {
             script.until("all is heard", () -> watching.events().size() >= 60);
             script.run(SECOND);
-            assertThat(watching.events().stream().map(event -> event.getKv().getKey().toStringUtf8() + event.getKv().getModRevision())).hasSize(60)
+            assertThat(watching.events().stream()
+                            .map(event -> event.getKv().getKey().toStringUtf8()
+                                    + event.getKv().getModRevision()))
+                    .hasSize(60)
                     .doesNotHaveDuplicates();
-            for (WatchResponse response : watching.heard) assertThat(response.getEventsCount() % 3).isZero();
+            for (WatchResponse response : watching.heard) {
+                assertThat(response.getEventsCount() % 3).isZero();
+            }
         }
     }
 }

@@ -22,8 +22,8 @@ final class LargeEntryTest {
     private static final int KEYS = 300;
     private static final long WRITE_EVERY_NANOS = 4_000_000;
     /** Two changes, then up to 40 ms until the next; eight batches wait for the log at most. */
-    private static final Bounds SLOW = new Bounds(new MemberLimits(new StoreLimits(8, 2, 4096, 64 << 10), 8, 5000), 10_000, 4 << 20,
-            40_000_000);
+    private static final Bounds SLOW =
+            new Bounds(new MemberLimits(new StoreLimits(8, 2, 4096, 64 << 10), 8, 5000), 10_000, 4 << 20, 40_000_000);
 
     @Test
     void aLargeDeletionEndsNoLeadWhileOthersWriteSinglyMeanwhile() throws Exception {
@@ -33,26 +33,37 @@ final class LargeEntryTest {
         script.lead(leader);
         long term = script.member(leader).consensus().leadership().term();
         long began = script.world.now();
-        DeleteRangeRequest all = DeleteRangeRequest.newBuilder().setKey(Script.utf8("k")).setRangeEnd(Script.utf8("l")).build();
-        Script.Pending<DeleteRangeResponse> deletion = script.send(leader, "KV/DeleteRange", all, DeleteRangeResponse.parser(),
-                30 * Script.SECOND);
+        DeleteRangeRequest all = DeleteRangeRequest.newBuilder()
+                .setKey(Script.utf8("k"))
+                .setRangeEnd(Script.utf8("l"))
+                .build();
+        Script.Pending<DeleteRangeResponse> deletion =
+                script.send(leader, "KV/DeleteRange", all, DeleteRangeResponse.parser(), 30 * Script.SECOND);
 
         write(script, leader, deletion);
         script.until("the deletion is answered", () -> deletion.answer != null);
 
-        assertThat(script.world.now() - began).as("it takes longer than an election timeout").isGreaterThan(2 * Script.SECOND);
-        assertThat(deletion.get()).isInstanceOfSatisfying(Rpc.Answered.class,
-                answered -> assertThat(((DeleteRangeResponse) answered.response()).getDeleted()).isEqualTo(KEYS));
+        assertThat(script.world.now() - began)
+                .as("it takes longer than an election timeout")
+                .isGreaterThan(2 * Script.SECOND);
+        assertThat(deletion.get())
+                .isInstanceOfSatisfying(
+                        Rpc.Answered.class,
+                        answered -> assertThat(((DeleteRangeResponse) answered.response()).getDeleted())
+                                .isEqualTo(KEYS));
         assertThat(script.leader()).isSameAs(leader);
-        assertThat(script.member(leader).consensus().leadership().term()).as("no election").isEqualTo(term);
+        assertThat(script.member(leader).consensus().leadership().term())
+                .as("no election")
+                .isEqualTo(term);
         script.converged();
     }
 
     private static void fill(Script script, Host leader) {
-        for (int key = 0; key < KEYS;) {
+        for (int key = 0; key < KEYS; ) {
             TxnRequest.Builder txn = TxnRequest.newBuilder();
             for (int end = key + 100; key < end; key++) {
-                txn.addSuccess(RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder().setKey(Script.utf8("k" + key))));
+                txn.addSuccess(RequestOp.newBuilder()
+                        .setRequestPut(PutRequest.newBuilder().setKey(Script.utf8("k" + key))));
             }
             script.must(leader, "KV/Txn", txn.build(), TxnResponse.parser());
         }

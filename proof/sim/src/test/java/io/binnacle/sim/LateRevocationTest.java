@@ -26,7 +26,8 @@ class LateRevocationTest {
         for (int seed = 1; seed <= 6; seed++) {
             Script script = new Script(seed, 3, 10_000);
             Host old = script.leader();
-            LeaseGrantRequest grant = LeaseGrantRequest.newBuilder().setID(7).setTTL(2).build();
+            LeaseGrantRequest grant =
+                    LeaseGrantRequest.newBuilder().setID(7).setTTL(2).build();
             script.must(old, "Lease/LeaseGrant", grant, LeaseGrantResponse.parser());
             script.put(old, "leased", "v", 7);
             script.run(3 * SECOND / 2);
@@ -34,13 +35,18 @@ class LateRevocationTest {
             old.pause(5 * SECOND);
 
             Host next = script.leaderOtherThan(old);
-            LeaseKeepAliveRequest keep = LeaseKeepAliveRequest.newBuilder().setID(7).build();
+            LeaseKeepAliveRequest keep =
+                    LeaseKeepAliveRequest.newBuilder().setID(7).build();
             for (int times = 0; times < 12; times++) {
-                assertThat(script.must(next, "Lease/LeaseKeepAlive", keep, LeaseKeepAliveResponse.parser()).getTTL())
-                        .as("seed %d, renewed for the %dth time", seed, times).isPositive();
+                assertThat(script.must(next, "Lease/LeaseKeepAlive", keep, LeaseKeepAliveResponse.parser())
+                                .getTTL())
+                        .as("seed %d, renewed for the %dth time", seed, times)
+                        .isPositive();
                 script.run(SECOND / 2);
             }
-            assertThat(script.get(next, "leased").getCount()).as("seed %d", seed).isOne();
+            assertThat(script.get(next, "leased").getCount())
+                    .as("seed %d", seed)
+                    .isOne();
         }
     }
 }

@@ -28,6 +28,7 @@ class LostPlaceTest {
 
     @SuppressWarnings("NullAway.Init") // set before each test
     private Script script;
+
     @SuppressWarnings("NullAway.Init")
     private Host host;
 
@@ -46,7 +47,11 @@ class LostPlaceTest {
     }
 
     private void grant(long id, long seconds) {
-        script.must(host, "Lease/LeaseGrant", LeaseGrantRequest.newBuilder().setID(id).setTTL(seconds).build(), LeaseGrantResponse.parser());
+        script.must(
+                host,
+                "Lease/LeaseGrant",
+                LeaseGrantRequest.newBuilder().setID(id).setTTL(seconds).build(),
+                LeaseGrantResponse.parser());
     }
 
     private static final class Waiting<T> {
@@ -55,18 +60,33 @@ class LostPlaceTest {
 
     private <T extends Message> Waiting<T> call(String path, Message request, Parser<T> parser) {
         Waiting<T> waiting = new Waiting<>();
-        new Rpc(script.world).unary(host, script.link(1, host), path, request, parser, 60 * SECOND, answer -> waiting.answer = answer);
+        new Rpc(script.world)
+                .unary(
+                        host,
+                        script.link(1, host),
+                        path,
+                        request,
+                        parser,
+                        60 * SECOND,
+                        answer -> waiting.answer = answer);
         script.run(SECOND / 10);
         return waiting;
     }
 
     private Waiting<CampaignResponse> campaign(long lease) {
-        CampaignRequest request = CampaignRequest.newBuilder().setName(Script.utf8("e")).setLease(lease).setValue(Script.utf8("v" + lease)).build();
+        CampaignRequest request = CampaignRequest.newBuilder()
+                .setName(Script.utf8("e"))
+                .setLease(lease)
+                .setValue(Script.utf8("v" + lease))
+                .build();
         return call("/v3electionpb.Election/Campaign", request, CampaignResponse.parser());
     }
 
     private Waiting<LockResponse> lock(long lease) {
-        LockRequest request = LockRequest.newBuilder().setName(Script.utf8("l")).setLease(lease).build();
+        LockRequest request = LockRequest.newBuilder()
+                .setName(Script.utf8("l"))
+                .setLease(lease)
+                .build();
         return call("/v3lockpb.Lock/Lock", request, LockResponse.parser());
     }
 
@@ -76,11 +96,18 @@ class LostPlaceTest {
     }
 
     private static void refused(Waiting<?> waiting, String text) {
-        assertThat(waiting.answer).isInstanceOfSatisfying(Rpc.Failed.class, failed -> assertThat(failed.status().message()).isEqualTo(text));
+        assertThat(waiting.answer)
+                .isInstanceOfSatisfying(
+                        Rpc.Failed.class,
+                        failed -> assertThat(failed.status().message()).isEqualTo(text));
     }
 
     private void delete(String key) {
-        script.must(host, "KV/DeleteRange", DeleteRangeRequest.newBuilder().setKey(Script.utf8(key)).build(), DeleteRangeResponse.parser());
+        script.must(
+                host,
+                "KV/DeleteRange",
+                DeleteRangeRequest.newBuilder().setKey(Script.utf8(key)).build(),
+                DeleteRangeResponse.parser());
     }
 
     @Test
@@ -91,7 +118,10 @@ class LostPlaceTest {
         script.until("the second lease has ended", () -> script.get(host, "e/2").getCount() == 0);
 
         assertThat(next.answer).isNull();
-        call("/v3electionpb.Election/Resign", ResignRequest.newBuilder().setLeader(first.getLeader()).build(), ResignResponse.parser());
+        call(
+                "/v3electionpb.Election/Resign",
+                ResignRequest.newBuilder().setLeader(first.getLeader()).build(),
+                ResignResponse.parser());
 
         assertThat(answered(next).getLeader().getKey()).isEqualTo(Script.utf8("e/3"));
         refused(lost, "election: not leader");
@@ -106,7 +136,10 @@ class LostPlaceTest {
         Waiting<CampaignResponse> next = campaign(4);
         Waiting<CampaignResponse> again = campaign(3);
 
-        call("/v3electionpb.Election/Resign", ResignRequest.newBuilder().setLeader(first.getLeader()).build(), ResignResponse.parser());
+        call(
+                "/v3electionpb.Election/Resign",
+                ResignRequest.newBuilder().setLeader(first.getLeader()).build(),
+                ResignResponse.parser());
 
         assertThat(answered(next).getLeader().getKey()).isEqualTo(Script.utf8("e/4"));
         refused(lost, "election: not leader");

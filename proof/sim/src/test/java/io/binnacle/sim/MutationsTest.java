@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Patches of {@code proof/sim/mutations} rot silently when the code under them moves; whether they are found by the checkers that they name is for
- * {@code bin/prove} to say.
+ * Patches of {@code proof/sim/mutations} rot silently when the code under them moves; whether they are found by the
+ * checkers that they name is for {@code bin/prove} to say.
  */
 class MutationsTest {
 
@@ -22,17 +22,24 @@ class MutationsTest {
         Path root = Path.of("../..").toRealPath();
         assumeTrue(Files.exists(root.resolve(".git")), "skipped: not a clone");
         try (Stream<Path> files = Files.list(root.resolve("proof/sim/mutations"))) {
-            List<Path> patches = files.filter(file -> file.toString().endsWith(".patch")).sorted().toList();
+            List<Path> patches = files.filter(file -> file.toString().endsWith(".patch"))
+                    .sorted()
+                    .toList();
             assertThat(patches).hasSizeGreaterThanOrEqualTo(15);
             for (Path patch : patches) {
                 assertThat(check(root, patch)).as("%s", patch.getFileName()).isEmpty();
-                assertThat(Files.readString(patch)).as("%s", patch.getFileName()).containsPattern("(?m)^Found by: [a-z, ]+$");
+                assertThat(Files.readString(patch))
+                        .as("%s", patch.getFileName())
+                        .containsPattern("(?m)^Found by: [a-z, ]+$");
             }
         }
     }
 
     private static String check(Path root, Path patch) throws IOException, InterruptedException {
-        Process git = new ProcessBuilder("git", "apply", "--check", patch.toString()).directory(root.toFile()).redirectErrorStream(true).start();
+        Process git = new ProcessBuilder("git", "apply", "--check", patch.toString())
+                .directory(root.toFile())
+                .redirectErrorStream(true)
+                .start();
         String said = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         return git.waitFor() == 0 ? "" : said + " (mend the patch with the change that broke it)";
     }

@@ -39,7 +39,15 @@ class PausedFollowerTest {
         }
 
         Host leader() {
-            for (Host host : hosts) if (Objects.requireNonNull(host.life()).member().consensus().leadership().local()) return host;
+            for (Host host : hosts) {
+                if (Objects.requireNonNull(host.life())
+                        .member()
+                        .consensus()
+                        .leadership()
+                        .local()) {
+                    return host;
+                }
+            }
             throw new AssertionError("nobody leads");
         }
 

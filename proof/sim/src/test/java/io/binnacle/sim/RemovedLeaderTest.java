@@ -14,7 +14,10 @@ import io.binnacle.sim.world.Life;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** An operator removes the member that leads: the others go on at once, whatever reaches them from it, and it answers nothing old. */
+/**
+ * An operator removes the member that leads: the others go on at once, whatever reaches them from it, and it answers
+ * nothing old.
+ */
 class RemovedLeaderTest {
 
     private static final long SECOND = Script.SECOND;
@@ -26,12 +29,15 @@ class RemovedLeaderTest {
     }
 
     private static Script.Pending<MemberRemoveResponse> remove(Script script, Host through, Host removed) {
-        MemberRemoveRequest request = MemberRemoveRequest.newBuilder().setID(script.member(removed).id()).build();
+        MemberRemoveRequest request = MemberRemoveRequest.newBuilder()
+                .setID(script.member(removed).id())
+                .build();
         return script.send(through, "Cluster/MemberRemove", request, MemberRemoveResponse.parser(), 8 * SECOND);
     }
 
     private static Script.Pending<RangeResponse> read(Script script, Host host) {
-        RangeRequest request = RangeRequest.newBuilder().setKey(Script.utf8("k")).build();
+        RangeRequest request =
+                RangeRequest.newBuilder().setKey(Script.utf8("k")).build();
         return script.send(host, "KV/Range", request, RangeResponse.parser(), 3 * SECOND);
     }
 
@@ -46,8 +52,12 @@ class RemovedLeaderTest {
                 Script.Pending<MemberRemoveResponse> removal = remove(script, script.hosts.get(asked), leader);
                 script.until("it is answered", () -> removal.answer != null);
 
-                assertThat(removal.get()).as("%d members, host %d asked", members, asked + 1).isInstanceOfSatisfying(Rpc.Answered.class,
-                        answer -> assertThat(((MemberRemoveResponse) answer.response()).getMembersCount()).isPositive());
+                assertThat(removal.get())
+                        .as("%d members, host %d asked", members, asked + 1)
+                        .isInstanceOfSatisfying(
+                                Rpc.Answered.class,
+                                answer -> assertThat(((MemberRemoveResponse) answer.response()).getMembersCount())
+                                        .isPositive());
                 script.until("it has ended", () -> script.deaths.containsKey(leader));
                 assertThat(script.deaths.get(leader)).isInstanceOf(Life.Removed.class);
                 script.hosts.remove(leader);
@@ -57,7 +67,10 @@ class RemovedLeaderTest {
         }
     }
 
-    /** etcd 10563: the one that was left never learnt that the removal was committed, and waited for the vote of one that had ended. */
+    /**
+     * etcd 10563: the one that was left never learnt that the removal was committed, and waited for the vote of one
+     * that had ended.
+     */
     @Test
     void theOtherOfTwoGoesOnWhateverMomentTheyLoseEachOther() throws Exception {
         for (int after = 0; after < 16; after++) {
@@ -73,7 +86,9 @@ class RemovedLeaderTest {
             script.net.cut(leaves, stays, false);
 
             script.run(10 * SECOND); // it has ended by now if its removal was committed
-            assertThat(script.put(stays, "k", "after")).as("cut after %d ms", 6 * after).isPositive();
+            assertThat(script.put(stays, "k", "after"))
+                    .as("cut after %d ms", 6 * after)
+                    .isPositive();
         }
     }
 
@@ -88,7 +103,10 @@ class RemovedLeaderTest {
             Script.Pending<MemberRemoveResponse> removal = remove(script, leaves, leaves);
             while (removal.answer == null) script.run(100_000);
             script.isolate(leaves, true);
-            PutRequest put = PutRequest.newBuilder().setKey(Script.utf8("k")).setValue(Script.utf8("new")).build();
+            PutRequest put = PutRequest.newBuilder()
+                    .setKey(Script.utf8("k"))
+                    .setValue(Script.utf8("new"))
+                    .build();
             Script.Pending<PutResponse> written = script.send(stays, "KV/Put", put, PutResponse.parser(), 3 * SECOND);
             while (written.answer == null) script.run(100_000);
             assertThat(written.get()).isInstanceOf(Rpc.Answered.class);

@@ -10,6 +10,8 @@ class ReportTest {
     void aRunSaysSomethingIfHalfOfItsSeedsCount() {
         assertThat(Report.suffices(20, 10)).isTrue();
         assertThat(Report.suffices(20, 9)).isFalse();
-        assertThat(Report.suffices(1, 0)).as("one seed, which somebody looks at").isTrue();
+        assertThat(Report.suffices(1, 0))
+                .as("one seed, which somebody looks at")
+                .isTrue();
     }
 }

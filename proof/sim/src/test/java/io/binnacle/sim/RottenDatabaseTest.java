@@ -19,8 +19,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * A bit of a member's database turns while it is down. Then the member ends and says why, or it is found by the others' hashes and named in
- * an alarm, or the bit does not matter; in each case the others go on with what was written.
+ * A bit of a member's database turns while it is down. Then the member ends and says why, or it is found by the others'
+ * hashes and named in an alarm, or the bit does not matter; in each case the others go on with what was written.
  */
 class RottenDatabaseTest {
 
@@ -28,6 +28,7 @@ class RottenDatabaseTest {
     private static final int PAGE_BYTES = 4096;
     /** Of a page: what says where its keys and values are. */
     private static final int HEAD_BYTES = 64;
+
     private static final int KEYS = 40;
     private static final String VALUE = "x".repeat(2_000);
 
@@ -45,7 +46,9 @@ class RottenDatabaseTest {
             Script script = new Script(seed, 3, 10_000);
             for (int key = 0; key < KEYS; key++) script.put(script.leader(), "k" + key, VALUE);
             Host victim = script.follower();
-            script.until("its database has them", () -> script.member(victim).backend().consistentIndex() >= KEYS);
+            script.until(
+                    "its database has them",
+                    () -> script.member(victim).backend().consistentIndex() >= KEYS);
             long id = script.member(victim).id();
             victim.kill(false);
             SplittableRandom random = new SplittableRandom(seed);
@@ -58,10 +61,14 @@ class RottenDatabaseTest {
             Host other = script.leaderOtherThan(victim);
             Integer hash = script.deaths.containsKey(victim) ? null : hash(script, victim);
             if (script.deaths.containsKey(victim)) {
-                assertThat(saysWhy(script.deaths.get(victim))).as("%s: %s", context, script.deaths.get(victim)).isTrue();
+                assertThat(saysWhy(script.deaths.get(victim)))
+                        .as("%s: %s", context, script.deaths.get(victim))
+                        .isTrue();
                 ended++;
             } else if (hash != null && !hash.equals(hash(script, other))) {
-                script.until(context + ": an alarm is raised", () -> !alarms(script, other).isEmpty());
+                script.until(
+                        context + ": an alarm is raised",
+                        () -> !alarms(script, other).isEmpty());
                 assertThat(alarms(script, other)).as(context).allSatisfy(alarm -> {
                     assertThat(alarm.getAlarm()).isEqualTo(AlarmType.CORRUPT);
                     assertThat(alarm.getMemberID()).isEqualTo(id);
@@ -70,7 +77,9 @@ class RottenDatabaseTest {
                 continue; // from now on nobody answers, as in etcd
             }
             for (int key = 0; key < KEYS; key++) {
-                assertThat(script.get(other, "k" + key).getKvs(0).getValue().toStringUtf8()).as(context).isEqualTo(VALUE);
+                assertThat(script.get(other, "k" + key).getKvs(0).getValue().toStringUtf8())
+                        .as(context)
+                        .isEqualTo(VALUE);
             }
         }
         System.out.println("rotten databases: " + ended + " ended by name, " + named + " named by the others");
@@ -84,7 +93,9 @@ class RottenDatabaseTest {
 
     /** Null if the member ends meanwhile. */
     private static @Nullable Integer hash(Script script, Host host) {
-        script.until("it serves or ends", () -> host.life() == null || script.member(host).isReady());
+        script.until(
+                "it serves or ends",
+                () -> host.life() == null || script.member(host).isReady());
         if (host.life() == null) return null;
         Rpc.Answer<HashKVResponse> answer =
                 script.ask(host, "Maintenance/HashKV", HashKVRequest.getDefaultInstance(), HashKVResponse.parser());
@@ -93,7 +104,9 @@ class RottenDatabaseTest {
 
     private static boolean saysWhy(@Nullable Throwable death) {
         for (Throwable cause = death; cause != null; cause = cause.getCause()) {
-            if (cause instanceof StartError || cause instanceof BoltException || cause instanceof IOException) return true;
+            if (cause instanceof StartError || cause instanceof BoltException || cause instanceof IOException) {
+                return true;
+            }
             if (String.valueOf(cause.getMessage()).startsWith("bucket ")) return true; // and which key
         }
         return false;

@@ -42,8 +42,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated cluster to which happens what a test says and nothing else. What holds at every step is judged as in any simulation.
- * Times are virtual; whoever waits lets the world run.
+ * A simulated cluster to which happens what a test says and nothing else. What holds at every step is judged as in any
+ * simulation. Times are virtual; whoever waits lets the world run.
  */
 final class Script implements LifeWatcher {
 
@@ -56,6 +56,7 @@ final class Script implements LifeWatcher {
     final List<Host> hosts = new ArrayList<>();
     /** What processes ended with, by host. */
     final Map<Host, Throwable> deaths = new HashMap<>();
+
     private final Links links;
     private final Invariants invariants = new Invariants();
     private final WireInvariants wire = new WireInvariants();
@@ -87,14 +88,37 @@ final class Script implements LifeWatcher {
 
     void start(Host host, Map<String, List<String>> cluster, boolean joins) {
         deaths.remove(host);
-        host.start(new MemberSetup("m" + host.number(), DATA, DATA.resolve("member/wal"), cluster, "sim", joins,
-                List.of(Setups.peerUrl(host.number())), List.of("http://10.0.0." + host.number() + ":2379"),
-                TimeUnit.MILLISECONDS.toNanos(100), 10, true, true, TimeUnit.SECONDS.toNanos(7), snapshotCount, 5, 2, 2, -1, 50,
-                1_000_000, 1, false, 64 << 10));
+        host.start(new MemberSetup(
+                "m" + host.number(),
+                DATA,
+                DATA.resolve("member/wal"),
+                cluster,
+                "sim",
+                joins,
+                List.of(Setups.peerUrl(host.number())),
+                List.of("http://10.0.0." + host.number() + ":2379"),
+                TimeUnit.MILLISECONDS.toNanos(100),
+                10,
+                true,
+                true,
+                TimeUnit.SECONDS.toNanos(7),
+                snapshotCount,
+                5,
+                2,
+                2,
+                -1,
+                50,
+                1_000_000,
+                1,
+                false,
+                64 << 10));
     }
 
     void awaitReady() {
-        until("all members serve", () -> hosts.stream().allMatch(host -> host.life() != null && member(host).isReady()));
+        until(
+                "all members serve",
+                () -> hosts.stream()
+                        .allMatch(host -> host.life() != null && member(host).isReady()));
     }
 
     void run(long nanos) {
@@ -153,7 +177,10 @@ final class Script implements LifeWatcher {
 
     Host follower() {
         Host leader = leader();
-        return hosts.stream().filter(host -> host != leader && host.life() != null).findFirst().orElseThrow();
+        return hosts.stream()
+                .filter(host -> host != leader && host.life() != null)
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Cuts a host off from the other members, or joins it again. */
@@ -187,10 +214,18 @@ final class Script implements LifeWatcher {
         throw new AssertionError(method + " on host " + host.number() + ": " + last);
     }
 
-    <T extends Message> Pending<T> send(Host host, String method, Message request, Parser<T> parser, long timeoutNanos) {
+    <T extends Message> Pending<T> send(
+            Host host, String method, Message request, Parser<T> parser, long timeoutNanos) {
         Pending<T> pending = new Pending<>();
-        new Rpc(world).unary(host, links.client(1, host), "/etcdserverpb." + method, request, parser, timeoutNanos,
-                answer -> pending.answer = answer);
+        new Rpc(world)
+                .unary(
+                        host,
+                        links.client(1, host),
+                        "/etcdserverpb." + method,
+                        request,
+                        parser,
+                        timeoutNanos,
+                        answer -> pending.answer = answer);
         return pending;
     }
 
@@ -209,7 +244,11 @@ final class Script implements LifeWatcher {
     }
 
     long put(Host host, String key, String value, long lease) {
-        PutRequest request = PutRequest.newBuilder().setKey(utf8(key)).setValue(utf8(value)).setLease(lease).build();
+        PutRequest request = PutRequest.newBuilder()
+                .setKey(utf8(key))
+                .setValue(utf8(value))
+                .setLease(lease)
+                .build();
         return must(host, "KV/Put", request, PutResponse.parser()).getHeader().getRevision();
     }
 
@@ -218,11 +257,15 @@ final class Script implements LifeWatcher {
     }
 
     RangeResponse get(Host host, String key) {
-        return must(host, "KV/Range", RangeRequest.newBuilder().setKey(utf8(key)).build(), RangeResponse.parser());
+        return must(
+                host, "KV/Range", RangeRequest.newBuilder().setKey(utf8(key)).build(), RangeResponse.parser());
     }
 
     void compact(Host host, long revision) {
-        CompactionRequest request = CompactionRequest.newBuilder().setRevision(revision).setPhysical(true).build();
+        CompactionRequest request = CompactionRequest.newBuilder()
+                .setRevision(revision)
+                .setPhysical(true)
+                .build();
         must(host, "KV/Compact", request, CompactionResponse.parser());
     }
 
@@ -237,11 +280,19 @@ final class Script implements LifeWatcher {
     /** All members have the same entries, revision and keys. */
     void converged() {
         awaitReady();
-        until("all have applied the same", () -> hosts.stream().map(host -> member(host).published().appliedIndex()).distinct().count() == 1);
+        until(
+                "all have applied the same",
+                () -> hosts.stream()
+                                .map(host -> member(host).published().appliedIndex())
+                                .distinct()
+                                .count()
+                        == 1);
         List<String> hashes = new ArrayList<>();
         for (Host host : hosts) {
-            HashKVResponse hash = must(host, "Maintenance/HashKV", HashKVRequest.getDefaultInstance(), HashKVResponse.parser());
-            hashes.add("revision " + hash.getHashRevision() + " hash " + hash.getHash() + " auth " + member(host).published().auth().revision());
+            HashKVResponse hash =
+                    must(host, "Maintenance/HashKV", HashKVRequest.getDefaultInstance(), HashKVResponse.parser());
+            hashes.add("revision " + hash.getHashRevision() + " hash " + hash.getHash() + " auth "
+                    + member(host).published().auth().revision());
         }
         assertThat(hashes.stream().distinct()).as("%s", hashes).hasSize(1);
     }

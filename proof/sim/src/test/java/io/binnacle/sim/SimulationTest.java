@@ -27,7 +27,9 @@ final class SimulationTest {
         for (int members : new int[] {1, 3, 5}) {
             Report report = new Simulation(seed, SECONDS, members, false, null).run();
             System.out.println(report.line());
-            assertThat(report.violation()).as("reproduce: bin/sim %d --seconds %d --members %d", seed, SECONDS, members).isNull();
+            assertThat(report.violation())
+                    .as("reproduce: bin/sim %d --seconds %d --members %d", seed, SECONDS, members)
+                    .isNull();
             assertThat(report.completed()).isGreaterThan(100);
         }
     }
@@ -40,9 +42,19 @@ final class SimulationTest {
     }
 
     private static String inProcessOfItsOwn() throws Exception {
-        List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow", "-XX:+UseSerialGC", "-Xmx512m", "-cp",
-                System.getProperty("java.class.path"), Sim.class.getName(), "--from", "4711", "--seconds", Integer.toString(SECONDS),
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow",
+                "-XX:+UseSerialGC",
+                "-Xmx512m",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Sim.class.getName(),
+                "--from",
+                "4711",
+                "--seconds",
+                Integer.toString(SECONDS),
                 "--traces"));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -47,7 +47,9 @@ class SlowObserverTest {
         }
 
         private String last() {
-            return heard.isEmpty() ? "" : heard.getLast().getKv().getValue().substring(0, 4).toStringUtf8();
+            return heard.isEmpty()
+                    ? ""
+                    : heard.getLast().getKv().getValue().substring(0, 4).toStringUtf8();
         }
     }
 
@@ -59,20 +61,27 @@ class SlowObserverTest {
         script.put(host, "e/1", "0000" + text);
         Observer observer = new Observer();
         observer.busyNanos = 10 * Script.SECOND;
-        ClientCall call = host.call(script.link(2, host), "/v3electionpb.Election/Observe", Metadata.EMPTY, Long.MAX_VALUE, observer);
+        ClientCall call = host.call(
+                script.link(2, host), "/v3electionpb.Election/Observe", Metadata.EMPTY, Long.MAX_VALUE, observer);
         if (call == null) throw new AssertionError("no connection");
-        call.send(Bytes.of(LeaderRequest.newBuilder().setName(Script.utf8("e")).build().toByteArray()));
+        call.send(Bytes.of(
+                LeaderRequest.newBuilder().setName(Script.utf8("e")).build().toByteArray()));
         script.until("the leader is known", () -> !observer.heard.isEmpty());
         long revision = 0;
         for (int at = 1; at <= 300; at++) revision = script.put(host, "e/1", "%04d%s".formatted(at, text));
         script.compact(host, revision);
         observer.busyNanos = 0;
 
-        script.until("it hears the latest, or nothing any more", () -> observer.end != null || observer.last().equals("0300"));
+        script.until(
+                "it hears the latest, or nothing any more",
+                () -> observer.end != null || observer.last().equals("0300"));
 
         assertThat(observer.end).isNull();
         script.put(host, "e/1", "0301" + text);
         script.until("it hears what follows", () -> observer.last().equals("0301"));
-        assertThat(observer.heard).extracting(leader -> leader.getKv().getModRevision()).isSorted().doesNotHaveDuplicates();
+        assertThat(observer.heard)
+                .extracting(leader -> leader.getKv().getModRevision())
+                .isSorted()
+                .doesNotHaveDuplicates();
     }
 }

@@ -19,7 +19,10 @@ class StandstillTest {
     }
 
     private static Agent agent(Life life, String name) {
-        return life.agents().stream().filter(agent -> agent.name().equals(name)).findFirst().orElseThrow();
+        return life.agents().stream()
+                .filter(agent -> agent.name().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test

@@ -36,6 +36,7 @@ class WatchRightsTest {
 
     @SuppressWarnings("NullAway.Init") // set before each test
     private Script script;
+
     @SuppressWarnings("NullAway.Init")
     private Host host;
 
@@ -50,17 +51,37 @@ class WatchRightsTest {
         script = new Script(21, 1, 10_000);
         host = script.hosts.getFirst();
         for (String name : new String[] {"root", "ann", "bob"}) {
-            propose(Kind.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName(name).build());
-            propose(Kind.AUTH_USER_ADD, AuthUserAddRequest.newBuilder().setName(name).setHashedPassword(HASH).build());
-            propose(Kind.AUTH_USER_GRANT_ROLE, AuthUserGrantRoleRequest.newBuilder().setUser(name).setRole(name).build());
-            propose(Kind.AUTH_ROLE_GRANT_PERMISSION, AuthRoleGrantPermissionRequest.newBuilder().setName(name).setPerm(
-                    Permission.newBuilder().setPermType(Permission.Type.READ).setKey(Script.utf8("a")).setRangeEnd(Script.utf8("b"))).build());
+            propose(
+                    Kind.AUTH_ROLE_ADD,
+                    AuthRoleAddRequest.newBuilder().setName(name).build());
+            propose(
+                    Kind.AUTH_USER_ADD,
+                    AuthUserAddRequest.newBuilder()
+                            .setName(name)
+                            .setHashedPassword(HASH)
+                            .build());
+            propose(
+                    Kind.AUTH_USER_GRANT_ROLE,
+                    AuthUserGrantRoleRequest.newBuilder()
+                            .setUser(name)
+                            .setRole(name)
+                            .build());
+            propose(
+                    Kind.AUTH_ROLE_GRANT_PERMISSION,
+                    AuthRoleGrantPermissionRequest.newBuilder()
+                            .setName(name)
+                            .setPerm(Permission.newBuilder()
+                                    .setPermType(Permission.Type.READ)
+                                    .setKey(Script.utf8("a"))
+                                    .setRangeEnd(Script.utf8("b")))
+                            .build());
         }
     }
 
     private Bytes propose(Kind kind, MessageLite request) {
         Outcome[] outcome = new Outcome[1];
-        Identity root = new Identity("root", script.member(host).published().auth().revision());
+        Identity root =
+                new Identity("root", script.member(host).published().auth().revision());
         script.member(host).proposals().propose(kind, Bytes.of(request.toByteArray()), root, got -> outcome[0] = got);
         script.until(kind + " is done", () -> outcome[0] != null);
         if (outcome[0] instanceof Outcome.Done(long _, Bytes body)) return body;
@@ -72,18 +93,34 @@ class WatchRightsTest {
     }
 
     private void put(String key) {
-        propose(Kind.PUT, PutRequest.newBuilder().setKey(Script.utf8(key)).setValue(Script.utf8("v")).build());
+        propose(
+                Kind.PUT,
+                PutRequest.newBuilder()
+                        .setKey(Script.utf8(key))
+                        .setValue(Script.utf8("v"))
+                        .build());
     }
 
     private Watching watch(int client, String user) throws Exception {
-        InternalAuthenticateRequest login = InternalAuthenticateRequest.newBuilder().setName(user).setSimpleToken("token-of-" + user).build();
-        String token = AuthenticateResponse.parseFrom(propose(Kind.AUTHENTICATE, login).asByteBuffer()).getToken();
+        InternalAuthenticateRequest login = InternalAuthenticateRequest.newBuilder()
+                .setName(user)
+                .setSimpleToken("token-of-" + user)
+                .build();
+        String token = AuthenticateResponse.parseFrom(
+                        propose(Kind.AUTHENTICATE, login).asByteBuffer())
+                .getToken();
         return watch(client, Metadata.of("token", token));
     }
 
     private Watching watch(int client, Metadata headers) {
         WatchCreateRequest.Builder create = WatchCreateRequest.newBuilder().setKey(Script.utf8("a"));
-        Watching watching = new Watching(script, host, client, headers, create.setRangeEnd(Script.utf8("b")).build(), create.clearRangeEnd().build());
+        Watching watching = new Watching(
+                script,
+                host,
+                client,
+                headers,
+                create.setRangeEnd(Script.utf8("b")).build(),
+                create.clearRangeEnd().build());
         assertThat(watching.cancelled()).isEmpty();
         return watching;
     }
@@ -101,35 +138,55 @@ class WatchRightsTest {
 
         script.until("bob hears", () -> bob.events().size() == 4);
         script.until("ann is told", () -> ann.cancelled().size() == 2);
-        assertThat(ann.cancelled()).allMatch(response -> response.getCancelReason().equals(DENIED) && !response.getCreated());
+        assertThat(ann.cancelled())
+                .allMatch(response -> response.getCancelReason().equals(DENIED) && !response.getCreated());
         assertThat(ann.events()).hasSize(2);
         assertThat(bob.cancelled()).isEmpty();
     }
 
     @Test
     void aPermissionThatIsRevokedEndsIt() throws Exception {
-        endsWith(Kind.AUTH_ROLE_REVOKE_PERMISSION,
-                AuthRoleRevokePermissionRequest.newBuilder().setRole("ann").setKey(Script.utf8("a")).setRangeEnd(Script.utf8("b")).build());
+        endsWith(
+                Kind.AUTH_ROLE_REVOKE_PERMISSION,
+                AuthRoleRevokePermissionRequest.newBuilder()
+                        .setRole("ann")
+                        .setKey(Script.utf8("a"))
+                        .setRangeEnd(Script.utf8("b"))
+                        .build());
     }
 
     @Test
     void aRoleThatIsRevokedEndsIt() throws Exception {
-        endsWith(Kind.AUTH_USER_REVOKE_ROLE, AuthUserRevokeRoleRequest.newBuilder().setName("ann").setRole("ann").build());
+        endsWith(
+                Kind.AUTH_USER_REVOKE_ROLE,
+                AuthUserRevokeRoleRequest.newBuilder()
+                        .setName("ann")
+                        .setRole("ann")
+                        .build());
     }
 
     @Test
     void aRoleThatIsDeletedEndsIt() throws Exception {
-        endsWith(Kind.AUTH_ROLE_DELETE, AuthRoleDeleteRequest.newBuilder().setRole("ann").build());
+        endsWith(
+                Kind.AUTH_ROLE_DELETE,
+                AuthRoleDeleteRequest.newBuilder().setRole("ann").build());
     }
 
     @Test
     void aUserThatIsDeletedEndsIt() throws Exception {
-        endsWith(Kind.AUTH_USER_DELETE, AuthUserDeleteRequest.newBuilder().setName("ann").build());
+        endsWith(
+                Kind.AUTH_USER_DELETE,
+                AuthUserDeleteRequest.newBuilder().setName("ann").build());
     }
 
     @Test
     void anotherPasswordEndsItAsItEndsTheToken() throws Exception {
-        endsWith(Kind.AUTH_USER_CHANGE_PASSWORD, AuthUserChangePasswordRequest.newBuilder().setName("ann").setHashedPassword("YW5vdGhlcg==").build());
+        endsWith(
+                Kind.AUTH_USER_CHANGE_PASSWORD,
+                AuthUserChangePasswordRequest.newBuilder()
+                        .setName("ann")
+                        .setHashedPassword("YW5vdGhlcg==")
+                        .build());
     }
 
     @Test
@@ -137,7 +194,9 @@ class WatchRightsTest {
         enable();
         Watching ann = watch(1, "ann");
 
-        propose(Kind.AUTH_USER_DELETE, AuthUserDeleteRequest.newBuilder().setName("ann").build());
+        propose(
+                Kind.AUTH_USER_DELETE,
+                AuthUserDeleteRequest.newBuilder().setName("ann").build());
 
         script.until("ann is told", () -> ann.cancelled().size() == 2);
     }
@@ -161,7 +220,9 @@ class WatchRightsTest {
         Watching ann = watch(1, "ann");
         script.run(400 * Script.SECOND);
 
-        propose(Kind.AUTH_USER_DELETE, AuthUserDeleteRequest.newBuilder().setName("bob").build());
+        propose(
+                Kind.AUTH_USER_DELETE,
+                AuthUserDeleteRequest.newBuilder().setName("bob").build());
         put("a");
 
         script.until("ann hears", () -> ann.events().size() == 2);

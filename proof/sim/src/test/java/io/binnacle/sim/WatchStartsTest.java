@@ -29,7 +29,10 @@ class WatchStartsTest {
     }
 
     private static WatchCreateRequest from(long revision) {
-        return WatchCreateRequest.newBuilder().setKey(Script.utf8("k")).setStartRevision(revision).build();
+        return WatchCreateRequest.newBuilder()
+                .setKey(Script.utf8("k"))
+                .setStartRevision(revision)
+                .build();
     }
 
     /** etcd 20707: such a watcher was caught up from there, which ended the member. */
@@ -43,7 +46,9 @@ class WatchStartsTest {
 
         script.until("the event comes", () -> !watching.events().isEmpty());
         assertThat(watching.revisions()).containsExactly(written);
-        assertThat(watching.cancelled()).hasSize(2).allMatch(refused -> refused.getCreated() && refused.getWatchId() == -1);
+        assertThat(watching.cancelled())
+                .hasSize(2)
+                .allMatch(refused -> refused.getCreated() && refused.getWatchId() == -1);
     }
 
     @Test
@@ -53,12 +58,15 @@ class WatchStartsTest {
         script.puts(host, "k", 10);
         script.compact(host, 8);
         Watching watching = script.watch(host, 1, from(2), from(0));
-        script.until("the first is told of the compaction", () -> watching.cancelled().size() == 1);
+        script.until(
+                "the first is told of the compaction",
+                () -> watching.cancelled().size() == 1);
 
         watching.askProgress();
 
         script.until("progress is reported", () -> !watching.progress().isEmpty());
-        assertThat(watching.progress().getFirst().getHeader().getRevision()).isEqualTo(script.get(host, "k").getHeader().getRevision());
+        assertThat(watching.progress().getFirst().getHeader().getRevision())
+                .isEqualTo(script.get(host, "k").getHeader().getRevision());
         Watching ended = script.watch(host, 2, from(2));
         script.until("it is told of the compaction", () -> ended.cancelled().size() == 1);
         ended.askProgress();
@@ -69,7 +77,8 @@ class WatchStartsTest {
     private static Bytes propose(Script script, Kind kind, MessageLite request) {
         Host leader = script.leader();
         Outcome[] outcome = new Outcome[1];
-        Identity root = new Identity("root", script.member(leader).published().auth().revision());
+        Identity root =
+                new Identity("root", script.member(leader).published().auth().revision());
         script.member(leader).proposals().propose(kind, Bytes.of(request.toByteArray()), root, got -> outcome[0] = got);
         while (outcome[0] == null) script.run(10_000);
         if (outcome[0] instanceof Outcome.Done(long _, Bytes body)) return body;
@@ -80,17 +89,38 @@ class WatchStartsTest {
     @Test
     void aStreamWhoseTokenItsMemberHasNotHeardOfYetIsServed() throws Exception {
         Script script = new Script(63, 3, 10_000);
-        propose(script, Kind.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName("root").build());
-        propose(script, Kind.AUTH_USER_ADD, AuthUserAddRequest.newBuilder().setName("root").setHashedPassword("aGFzaA==")
-                .setOptions(UserAddOptions.getDefaultInstance()).build());
-        propose(script, Kind.AUTH_USER_GRANT_ROLE, AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root").build());
+        propose(
+                script,
+                Kind.AUTH_ROLE_ADD,
+                AuthRoleAddRequest.newBuilder().setName("root").build());
+        propose(
+                script,
+                Kind.AUTH_USER_ADD,
+                AuthUserAddRequest.newBuilder()
+                        .setName("root")
+                        .setHashedPassword("aGFzaA==")
+                        .setOptions(UserAddOptions.getDefaultInstance())
+                        .build());
+        propose(
+                script,
+                Kind.AUTH_USER_GRANT_ROLE,
+                AuthUserGrantRoleRequest.newBuilder()
+                        .setUser("root")
+                        .setRole("root")
+                        .build());
         propose(script, Kind.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance());
         script.run(Script.SECOND);
         Host follower = script.follower();
 
-        InternalAuthenticateRequest login = InternalAuthenticateRequest.newBuilder().setName("root").setSimpleToken("token-of-root").build();
-        String token = AuthenticateResponse.parseFrom(propose(script, Kind.AUTHENTICATE, login).asByteBuffer()).getToken();
-        long behind = script.member(script.leader()).published().appliedIndex() - script.member(follower).published().appliedIndex();
+        InternalAuthenticateRequest login = InternalAuthenticateRequest.newBuilder()
+                .setName("root")
+                .setSimpleToken("token-of-root")
+                .build();
+        String token = AuthenticateResponse.parseFrom(
+                        propose(script, Kind.AUTHENTICATE, login).asByteBuffer())
+                .getToken();
+        long behind = script.member(script.leader()).published().appliedIndex()
+                - script.member(follower).published().appliedIndex();
         Watching watching = new Watching(script, follower, 1, Metadata.of("token", token), from(0));
 
         assertThat(behind).as("entries that the member has still to apply").isPositive();

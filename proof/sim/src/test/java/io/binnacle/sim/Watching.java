@@ -22,8 +22,11 @@ final class Watching implements Replies {
     final List<WatchResponse> heard = new ArrayList<>();
     /** How long each message keeps the client busy. */
     long busyNanos;
+
     private final @Nullable ClientCall call;
-    @Nullable Status end;
+
+    @Nullable
+    Status end;
 
     Watching(Script script, Host host, int client, WatchCreateRequest... creates) {
         this(script, host, client, Metadata.EMPTY, creates);
@@ -31,7 +34,9 @@ final class Watching implements Replies {
 
     Watching(Script script, Host host, int client, Metadata headers, WatchCreateRequest... creates) {
         call = host.call(script.link(client, host), "/etcdserverpb.Watch/Watch", headers, Long.MAX_VALUE, this);
-        for (WatchCreateRequest create : creates) send(WatchRequest.newBuilder().setCreateRequest(create).build());
+        for (WatchCreateRequest create : creates) {
+            send(WatchRequest.newBuilder().setCreateRequest(create).build());
+        }
         script.until("all watchers are made", () -> end != null || created() == creates.length);
     }
 
@@ -45,7 +50,9 @@ final class Watching implements Replies {
     }
 
     void askProgress() {
-        send(WatchRequest.newBuilder().setProgressRequest(WatchProgressRequest.getDefaultInstance()).build());
+        send(WatchRequest.newBuilder()
+                .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+                .build());
     }
 
     @Override
@@ -76,7 +83,9 @@ final class Watching implements Replies {
 
     /** What was neither events nor the answer to a request for a watcher, nor its end. */
     List<WatchResponse> progress() {
-        return heard.stream().filter(one -> one.getEventsCount() == 0 && !one.getCreated() && !one.getCanceled()).toList();
+        return heard.stream()
+                .filter(one -> one.getEventsCount() == 0 && !one.getCreated() && !one.getCanceled())
+                .toList();
     }
 
     List<WatchResponse> cancelled() {

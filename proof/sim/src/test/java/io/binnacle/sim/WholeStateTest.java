@@ -69,16 +69,21 @@ class WholeStateTest {
 
     @Test
     void whatOnlyANewProcessWouldKnowIsFound() {
-        write(Bucket.LEASE, Bytes.of(ByteBuffer.allocate(8).putLong(7).array()),
+        write(
+                Bucket.LEASE,
+                Bytes.of(ByteBuffer.allocate(8).putLong(7).array()),
                 Bytes.of(Lease.newBuilder().setID(7).setTTL(60).build().toByteArray()));
 
-        assertThatThrownBy(() -> WholeState.judgeDisk(host)).isInstanceOf(Violation.class).hasMessageContaining("lease 7");
+        assertThatThrownBy(() -> WholeState.judgeDisk(host))
+                .isInstanceOf(Violation.class)
+                .hasMessageContaining("lease 7");
     }
 
     @Test
     void aDamagedDatabaseIsFound() throws IOException {
         long page = 4096;
-        for (long at = 2 * page; at < 16 * page; at += page) host.disk().flipBit(DATABASE, at + 8, 6); // the kind of each page
+        // the kind of each page
+        for (long at = 2 * page; at < 16 * page; at += page) host.disk().flipBit(DATABASE, at + 8, 6);
 
         assertThatThrownBy(() -> WholeState.judgeDisk(host)).isInstanceOf(Violation.class);
     }

@@ -38,9 +38,15 @@ final class AccessControl {
             PlainAnswers.text(exchange, 421, unrecognized(host));
             return false;
         }
-        if (exchange.secure() && path.startsWith(JsonApi.PREFIX) && hasNamedCertificate(exchange) && namesConfuse.getAsBoolean()) {
-            PlainAnswers.text(exchange, 400,
-                    "CommonName of client sending a request against gateway will be ignored and not used as expected\n");
+        if (exchange.secure()
+                && path.startsWith(JsonApi.PREFIX)
+                && hasNamedCertificate(exchange)
+                && namesConfuse.getAsBoolean()) {
+            PlainAnswers.text(
+                    exchange,
+                    400,
+                    "CommonName of client sending a request against gateway will be ignored and not used as"
+                            + " expected\n");
             return false;
         }
         allowOrigin(exchange);
@@ -54,15 +60,21 @@ final class AccessControl {
     }
 
     private static boolean hasNamedCertificate(HttpExchange exchange) {
-        return !exchange.peerCertificates().isEmpty() && !HostNames.commonName(exchange.peerCertificates().getFirst()).isEmpty();
+        return !exchange.peerCertificates().isEmpty()
+                && !HostNames.commonName(exchange.peerCertificates().getFirst()).isEmpty();
     }
 
     private void allowOrigin(HttpExchange exchange) {
         String origin = exchange.headers().get("origin");
         String allowed = origins.contains(ANY) ? ANY : origin != null && origins.contains(origin) ? origin : null;
         if (allowed == null) return;
-        exchange.addToAnswer(Metadata.of("Access-Control-Allow-Headers", "accept, content-type, authorization",
-                "Access-Control-Allow-Methods", "POST, GET, OPTIONS, PUT, DELETE", "Access-Control-Allow-Origin", allowed));
+        exchange.addToAnswer(Metadata.of(
+                "Access-Control-Allow-Headers",
+                "accept, content-type, authorization",
+                "Access-Control-Allow-Methods",
+                "POST, GET, OPTIONS, PUT, DELETE",
+                "Access-Control-Allow-Origin",
+                allowed));
     }
 
     /** The host asked for, without its port. */
@@ -86,15 +98,15 @@ final class AccessControl {
     private static String unrecognized(String host) {
         return """
 
-                etcd received your request, but the Host header was unrecognized.
+            etcd received your request, but the Host header was unrecognized.
 
-                To fix this, choose one of the following options:
-                - Enable TLS, then any HTTPS request will be allowed.
-                - Add the hostname you want to use to the whitelist in settings.
-                  - e.g. etcd --host-whitelist "%s"
+            To fix this, choose one of the following options:
+            - Enable TLS, then any HTTPS request will be allowed.
+            - Add the hostname you want to use to the whitelist in settings.
+              - e.g. etcd --host-whitelist "%s"
 
-                This requirement has been added to help prevent "DNS Rebinding" attacks (CVE-2018-5702).
+            This requirement has been added to help prevent "DNS Rebinding" attacks (CVE-2018-5702).
 
-                """.formatted(host.replace("\\", "\\\\").replace("\"", "\\\""));
+            """.formatted(host.replace("\\", "\\\\").replace("\"", "\\\""));
     }
 }

@@ -48,7 +48,8 @@ final class Addresses {
     private static InetSocketAddress inet(MemberUrl url) throws StartError {
         if (!url.hasPossiblePort()) throw new StartError("listen tcp: address " + url.port() + ": invalid port");
         try {
-            return new InetSocketAddress(InetAddress.getByName(url.host()), url.port().isEmpty() ? 0 : url.portNumber());
+            return new InetSocketAddress(
+                    InetAddress.getByName(url.host()), url.port().isEmpty() ? 0 : url.portNumber());
         } catch (UnknownHostException unknown) {
             throw new StartError("listen tcp: lookup " + url.host() + ": no such host", unknown);
         }

@@ -22,15 +22,20 @@ record AuthSettings(String token, int bcryptCost, long tokenTtlNanos) {
     static AuthSettings of(Flags flags) {
         long ttl = flags.number("auth-token-ttl", TTL_SECONDS_DEFAULT);
         long seconds = ttl == 0 ? TTL_SECONDS_DEFAULT : Math.min(ttl, TTL_SECONDS_MAX);
-        return new AuthSettings(flags.text("auth-token", "simple"), cost(flags.number("bcrypt-cost", COST_DEFAULT)),
+        return new AuthSettings(
+                flags.text("auth-token", "simple"),
+                cost(flags.number("bcrypt-cost", COST_DEFAULT)),
                 TimeUnit.SECONDS.toNanos(seconds));
     }
 
     private static int cost(long given) {
         if (given >= COST_MIN && given <= COST_MAX) return (int) given;
-        LoggerFactory.getLogger(AuthSettings.class).atWarn()
-                .addKeyValue("min-cost", COST_MIN).addKeyValue("max-cost", COST_MAX)
-                .addKeyValue("default-cost", COST_DEFAULT).addKeyValue("given-cost", given)
+        LoggerFactory.getLogger(AuthSettings.class)
+                .atWarn()
+                .addKeyValue("min-cost", COST_MIN)
+                .addKeyValue("max-cost", COST_MAX)
+                .addKeyValue("default-cost", COST_DEFAULT)
+                .addKeyValue("given-cost", given)
                 .log("use default bcrypt cost instead of the invalid given cost");
         return COST_DEFAULT;
     }

@@ -48,7 +48,10 @@ final class AuthTokenFlag {
             case "jwt" -> new TokenScheme.Jwt(jwt(options(words)));
             case "" -> new TokenScheme.None();
             default -> {
-                LOG.atWarn().addKeyValue("type", words.getFirst()).addKeyValue("error", INVALID_OPTIONS).log("unknown token type");
+                LOG.atWarn()
+                        .addKeyValue("type", words.getFirst())
+                        .addKeyValue("error", INVALID_OPTIONS)
+                        .log("unknown token type");
                 throw refused(INVALID_OPTIONS);
             }
         };
@@ -84,7 +87,8 @@ final class AuthTokenFlag {
         unknown.removeAll(JWT_OPTIONS);
         if (!unknown.isEmpty()) LOG.atWarn().addKeyValue("keys", unknown).log("unknown JWT options");
         try {
-            return new JwtTokens(method.startsWith("HS") ? secret(method, privateText) : pair(method, publicText, privateText),
+            return new JwtTokens(
+                    method.startsWith("HS") ? secret(method, privateText) : pair(method, publicText, privateText),
                     ttlNanos);
         } catch (InvalidKeyException unusable) {
             throw refused(String.valueOf(unusable.getMessage()));
@@ -115,7 +119,8 @@ final class AuthTokenFlag {
         return new JwtKey(method, secret, secret);
     }
 
-    private static JwtKey pair(String method, Bytes publicText, Bytes privateText) throws InvalidKeyException, StartError {
+    private static JwtKey pair(String method, Bytes publicText, Bytes privateText)
+            throws InvalidKeyException, StartError {
         if (publicText.isEmpty() && privateText.isEmpty()) throw refused("auth: missing key data");
         @Nullable PrivateKey signing = privateText.isEmpty() ? null : PemFile.privateKey(privateText);
         @Nullable PublicKey verifying = publicText.isEmpty() ? null : PemFile.publicKey(publicText);

@@ -7,8 +7,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * {@code --bootstrap-defrag-threshold-megabytes}: gives space of the database back at start, where that is enough to be worth it. It
- * goes on while the member serves; etcd waits for it.
+ * {@code --bootstrap-defrag-threshold-megabytes}: gives space of the database back at start, where that is enough to be
+ * worth it. It goes on while the member serves; etcd waits for it.
  */
 final class BootDefragmentation {
 
@@ -28,9 +28,13 @@ final class BootDefragmentation {
             var _ = member.defragment(); // its end is nothing to wait for
             return;
         }
-        LOG.atInfo().addKeyValue("current-db-size-bytes", size).addKeyValue("current-db-size", HumanBytes.format(size))
-                .addKeyValue("current-db-size-in-use-bytes", used).addKeyValue("current-db-size-in-use", HumanBytes.format(used))
+        LOG.atInfo()
+                .addKeyValue("current-db-size-bytes", size)
+                .addKeyValue("current-db-size", HumanBytes.format(size))
+                .addKeyValue("current-db-size-in-use-bytes", used)
+                .addKeyValue("current-db-size-in-use", HumanBytes.format(used))
                 .addKeyValue("bootstrap-defrag-threshold-bytes", threshold)
-                .addKeyValue("bootstrap-defrag-threshold", HumanBytes.format(threshold)).log("Skipping defragmentation");
+                .addKeyValue("bootstrap-defrag-threshold", HumanBytes.format(threshold))
+                .log("Skipping defragmentation");
     }
 }

@@ -37,16 +37,27 @@ final class CallLog {
     }
 
     private static void log(String text, String field, RpcMethod method, Call call, Descriptor type, Bytes message) {
-        LOG.atInfo().addKeyValue(field, method.service().equals(SECRET_SERVICE) ? "not shown" : MessageJson.of(type, message))
-                .addKeyValue("grpc.service", method.service()).addKeyValue("grpc.method", method.method())
-                .addKeyValue("peer.address", call.remoteAddress()).log(text);
+        LOG.atInfo()
+                .addKeyValue(
+                        field, method.service().equals(SECRET_SERVICE) ? "not shown" : MessageJson.of(type, message))
+                .addKeyValue("grpc.service", method.service())
+                .addKeyValue("grpc.method", method.method())
+                .addKeyValue("peer.address", call.remoteAddress())
+                .log(text);
     }
 
-    private record LoggedReceiver(CallReceiver to, Call call, RpcMethod method, Descriptor type) implements CallReceiver {
+    private record LoggedReceiver(CallReceiver to, Call call, RpcMethod method, Descriptor type)
+            implements CallReceiver {
 
         @Override
         public void message(Bytes message) {
-            log("received payload logged as grpc.request.content field", "grpc.request.content", method, call, type, message);
+            log(
+                    "received payload logged as grpc.request.content field",
+                    "grpc.request.content",
+                    method,
+                    call,
+                    type,
+                    message);
             to.message(message);
         }
 
@@ -70,14 +81,24 @@ final class CallLog {
 
         @Override
         public void send(Bytes message) {
-            log("returned response payload logged as grpc.response.content field", "grpc.response.content", rpc, delegate, type, message);
+            log(
+                    "returned response payload logged as grpc.response.content field",
+                    "grpc.response.content",
+                    rpc,
+                    delegate,
+                    type,
+                    message);
             delegate.send(message);
         }
 
         @Override
         public void send(long length, MessageBody body) {
-            LOG.atInfo().addKeyValue("grpc.response.bytes", length).addKeyValue("grpc.service", rpc.service())
-                    .addKeyValue("grpc.method", rpc.method()).addKeyValue("peer.address", remoteAddress()).log("returned a long response");
+            LOG.atInfo()
+                    .addKeyValue("grpc.response.bytes", length)
+                    .addKeyValue("grpc.service", rpc.service())
+                    .addKeyValue("grpc.method", rpc.method())
+                    .addKeyValue("peer.address", remoteAddress())
+                    .log("returned a long response");
             delegate.send(length, body);
         }
     }

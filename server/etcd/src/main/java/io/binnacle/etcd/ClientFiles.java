@@ -35,16 +35,26 @@ record ClientFiles(String certificate, String key, String authorities, boolean u
     SSLContext context() throws IOException, GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
         TrustManager @Nullable [] trust = null; // the system's
-        if (unchecked) trust = InsecureTrustManagerFactory.INSTANCE.getTrustManagers();
-        else if (!authorities.isEmpty()) trust = trusted();
+        if (unchecked) {
+            trust = InsecureTrustManagerFactory.INSTANCE.getTrustManagers();
+        } else if (!authorities.isEmpty()) {
+            trust = trusted();
+        }
         context.init(certificate.isEmpty() ? null : keys(), trust, null);
         return context;
     }
 
     /** The same for HTTP. */
     TlsDialSettings dialSettings() throws IOException, GeneralSecurityException {
-        return new TlsDialSettings(certificate.isEmpty() ? null : Path.of(certificate), certificate.isEmpty() ? null : Path.of(key),
-                authorities.isEmpty() ? List.of() : certificates(authorities), unchecked, "", List.of(), List.of(), List.of(),
+        return new TlsDialSettings(
+                certificate.isEmpty() ? null : Path.of(certificate),
+                certificate.isEmpty() ? null : Path.of(key),
+                authorities.isEmpty() ? List.of() : certificates(authorities),
+                unchecked,
+                "",
+                List.of(),
+                List.of(),
+                List.of(),
                 List.of("TLSv1.2", "TLSv1.3"));
     }
 
@@ -57,7 +67,10 @@ record ClientFiles(String certificate, String key, String authorities, boolean u
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);
         List<X509Certificate> chain = certificates(certificate);
-        store.setKeyEntry("member", PemFile.privateKey(Bytes.of(Files.readAllBytes(Path.of(key)))), PASSWORD,
+        store.setKeyEntry(
+                "member",
+                PemFile.privateKey(Bytes.of(Files.readAllBytes(Path.of(key)))),
+                PASSWORD,
                 chain.toArray(new Certificate[0]));
         KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         factory.init(store, PASSWORD);

@@ -23,7 +23,8 @@ final class ClientHttp implements HttpHandler {
     private final @Nullable JsonApi gateway;
     private final @Nullable Profiles profiles;
 
-    private ClientHttp(HttpRoutes routes, @Nullable AccessControl access, @Nullable JsonApi gateway, @Nullable Profiles profiles) {
+    private ClientHttp(
+            HttpRoutes routes, @Nullable AccessControl access, @Nullable JsonApi gateway, @Nullable Profiles profiles) {
         this.routes = routes;
         this.access = access;
         this.gateway = gateway;
@@ -41,11 +42,19 @@ final class ClientHttp implements HttpHandler {
      * @param gateway null if there is to be none
      * @param profiles null if there are to be none
      */
-    static ClientHttp clientPort(LocalMember member, Metrics metrics, Offload offload, AccessControl access, DebugVars vars,
-            @Nullable JsonApi gateway, @Nullable Profiles profiles) {
+    static ClientHttp clientPort(
+            LocalMember member,
+            Metrics metrics,
+            Offload offload,
+            AccessControl access,
+            DebugVars vars,
+            @Nullable JsonApi gateway,
+            @Nullable Profiles profiles) {
         HttpRoutes.Builder routes = common(member, metrics, offload);
-        routes.exact("/version", PlainAnswers.getOnly(exchange ->
-                exchange.respond(200, Metadata.of("Content-Type", "application/json"), PeerHttp.versions(member))));
+        routes.exact(
+                "/version",
+                PlainAnswers.getOnly(exchange -> exchange.respond(
+                        200, Metadata.of("Content-Type", "application/json"), PeerHttp.versions(member))));
         routes.exact("/debug/vars", PlainAnswers.getOnly(vars));
         return new ClientHttp(routes.build(), access, gateway, profiles);
     }
@@ -68,7 +77,8 @@ final class ClientHttp implements HttpHandler {
 
     @Override
     public boolean claims(String path) {
-        return (gateway != null && path.startsWith(JsonApi.PREFIX)) || (profiles != null && path.startsWith(Profiles.PREFIX));
+        return (gateway != null && path.startsWith(JsonApi.PREFIX))
+                || (profiles != null && path.startsWith(Profiles.PREFIX));
     }
 
     @Override

@@ -26,7 +26,9 @@ final class ClientListeners {
 
     /** How an address is served; the order is that in which they are bound. */
     private enum Scheme {
-        PLAIN, TLS, BOTH
+        PLAIN,
+        TLS,
+        BOTH
     }
 
     /** A way of binding that knows what to do when a port is taken. */
@@ -60,8 +62,9 @@ final class ClientListeners {
      * @param builder describes a server but for its encryption; asked once for each kind
      * @param missing what is said of an encrypted URL without a certificate, with a place for the URL
      */
-    static ClientListeners bind(List<String> urls, Supplier<RpcServer.Builder> builder, TlsSide tls, Binding binding,
-            String missing) throws StartError, IOException {
+    static ClientListeners bind(
+            List<String> urls, Supplier<RpcServer.Builder> builder, TlsSide tls, Binding binding, String missing)
+            throws StartError, IOException {
         for (String url : urls) {
             if (Addresses.isSecure(url) && !tls.hasCertificate()) throw new StartError(missing.formatted(url));
         }
@@ -84,16 +87,20 @@ final class ClientListeners {
         try {
             return builder.bind(addresses);
         } catch (BindException refused) {
-            String why = String.valueOf(refused.getMessage()).toLowerCase(Locale.ROOT); // Go writes the same words small
+            // Go writes the same words small
+            String why = String.valueOf(refused.getMessage()).toLowerCase(Locale.ROOT);
             String network = urls.getFirst().startsWith("unix") ? "unix " : "tcp ";
-            throw new StartError("listen " + network + Addresses.text(addresses.getFirst()) + ": bind: " + why, refused);
+            throw new StartError(
+                    "listen " + network + Addresses.text(addresses.getFirst()) + ": bind: " + why, refused);
         }
     }
 
     private static Map<Scheme, List<String>> kinds(List<String> urls) throws StartError {
         Map<SocketAddress, List<String>> byAddress = new LinkedHashMap<>();
         for (String url : urls) {
-            byAddress.computeIfAbsent(Addresses.of(List.of(url)).getFirst(), address -> new ArrayList<>()).add(url);
+            byAddress
+                    .computeIfAbsent(Addresses.of(List.of(url)).getFirst(), address -> new ArrayList<>())
+                    .add(url);
         }
         Map<Scheme, List<String>> kinds = new LinkedHashMap<>();
         for (List<String> same : byAddress.values()) {
@@ -141,18 +148,24 @@ final class ClientListeners {
             server.serve();
             for (SocketAddress address : server.addresses()) {
                 String text = Addresses.text(address);
-                if (scheme != Scheme.TLS) serving(traffic, text, "serving client traffic insecurely; this is strongly discouraged!");
+                if (scheme != Scheme.TLS) {
+                    serving(traffic, text, "serving client traffic insecurely; this is strongly discouraged!");
+                }
                 if (scheme != Scheme.PLAIN) serving(traffic, text, "serving client traffic securely");
             }
         });
     }
 
     private static void serving(String traffic, String address, String line) {
-        LOG.atInfo().addKeyValue("traffic", traffic).addKeyValue("address", address).log(line);
+        LOG.atInfo()
+                .addKeyValue("traffic", traffic)
+                .addKeyValue("address", address)
+                .log(line);
     }
 
     /** Where the first listener listens. */
     InetSocketAddress firstAddress() {
-        return (InetSocketAddress) servers.values().iterator().next().addresses().getFirst();
+        return (InetSocketAddress)
+                servers.values().iterator().next().addresses().getFirst();
     }
 }

@@ -18,7 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a member offers to clients: gRPC and HTTP, on one port or apart, and the metrics ports. For the thread that starts the member.
+ * What a member offers to clients: gRPC and HTTP, on one port or apart, and the metrics ports. For the thread that
+ * starts the member.
  */
 final class ClientSide {
 
@@ -47,19 +48,34 @@ final class ClientSide {
             throws StartError, IOException {
         ClientHttp http = http(methods, commandLine, offload);
         List<String> webUrls = webUrls();
-        listeners = ClientListeners.bind(config.listenClientUrls(), () -> port(methods, webUrls.isEmpty() ? http : null), tls, binding,
+        listeners = ClientListeners.bind(
+                config.listenClientUrls(),
+                () -> port(methods, webUrls.isEmpty() ? http : null),
+                tls,
+                binding,
                 NO_CERTIFICATE);
         apart = ClientListeners.bind(webUrls, () -> port(List.of(), http), tls, binding, NO_CERTIFICATE);
     }
 
     private ClientHttp http(List<RpcMethod> methods, List<String> commandLine, Offload offload) {
-        boolean certificates = config.clientTls().clientCertAuth() && config.http().grpcGateway();
-        AccessControl access = new AccessControl(config.http(), () -> certificates && member.published().auth().enabled());
+        boolean certificates =
+                config.clientTls().clientCertAuth() && config.http().grpcGateway();
+        AccessControl access = new AccessControl(
+                config.http(), () -> certificates && member.published().auth().enabled());
         JsonApi gateway = config.http().grpcGateway()
-                ? new JsonApi(methods, metrics.rpc(), loops.loops().size(), receiveBytesMax(), config.maxConcurrentStreams())
+                ? new JsonApi(
+                        methods, metrics.rpc(), loops.loops().size(), receiveBytesMax(), config.maxConcurrentStreams())
                 : null;
-        if (config.http().pprof()) LOG.atInfo().addKeyValue("path", "/debug/pprof").log("pprof is enabled");
-        return ClientHttp.clientPort(member, metrics, offload, access, new DebugVars(member, commandLine), gateway,
+        if (config.http().pprof()) {
+            LOG.atInfo().addKeyValue("path", "/debug/pprof").log("pprof is enabled");
+        }
+        return ClientHttp.clientPort(
+                member,
+                metrics,
+                offload,
+                access,
+                new DebugVars(member, commandLine),
+                gateway,
                 config.http().pprof() ? new Profiles(commandLine, offload) : null);
     }
 
@@ -67,7 +83,8 @@ final class ClientSide {
         List<String> urls = config.http().listenUrls();
         for (String url : urls) {
             if (config.listenClientUrls().contains(url)) {
-                throw new StartError("cannot bind both --listen-client-urls and --listen-client-http-urls on the same url " + url);
+                throw new StartError(
+                        "cannot bind both --listen-client-urls and --listen-client-http-urls on the same url " + url);
             }
         }
         return urls;
@@ -81,13 +98,14 @@ final class ClientSide {
     private RpcServer.Builder port(List<RpcMethod> methods, @Nullable ClientHttp http) {
         RpcServer.Builder builder = RpcServer.builder(loops);
         if (http != null) builder = builder.http(http);
-        return builder
-                .methods(methods)
+        return builder.methods(methods)
                 .observer(metrics.rpc())
                 .config(RpcConfig.defaults()
                         .withReceiveBytesMax(receiveBytesMax())
                         .withMaxConcurrentStreams(config.maxConcurrentStreams())
-                        .withKeepAlive(config.keepaliveMinTimeNanos(), config.keepaliveIntervalNanos(),
+                        .withKeepAlive(
+                                config.keepaliveMinTimeNanos(),
+                                config.keepaliveIntervalNanos(),
                                 config.keepaliveTimeoutNanos()));
     }
 
@@ -119,12 +137,17 @@ final class ClientSide {
     /** Binds the metrics URLs and answers there at once. */
     void serveMetrics(Offload offload, ClientListeners.Binding binding) throws StartError, IOException {
         if (config.listenMetricsUrls().isEmpty()) return;
-        ClientListeners metricsOnly = ClientListeners.bind(config.listenMetricsUrls(),
-                () -> RpcServer.builder(loops).http(ClientHttp.metricsPort(member, metrics, offload)), tls, binding,
+        ClientListeners metricsOnly = ClientListeners.bind(
+                config.listenMetricsUrls(),
+                () -> RpcServer.builder(loops).http(ClientHttp.metricsPort(member, metrics, offload)),
+                tls,
+                binding,
                 "client TLS key/cert (--cert-file, --key-file) must be provided for metrics secure url");
         metricsOnly.encrypt();
         metricsOnly.serveQuietly();
-        for (String url : config.listenMetricsUrls()) LOG.atInfo().addKeyValue("address", url).log("serving metrics");
+        for (String url : config.listenMetricsUrls()) {
+            LOG.atInfo().addKeyValue("address", url).log("serving metrics");
+        }
     }
 
     /** Where the first client listener listens, with the port that the system chose for port 0. */

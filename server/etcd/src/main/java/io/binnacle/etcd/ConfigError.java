@@ -3,8 +3,8 @@ package io.binnacle.etcd;
 import java.util.List;
 
 /**
- * The configuration cannot be used: mostly reported as a log line {@code failed to verify flags} with exit code 1; some of it
- * otherwise, as etcd does.
+ * The configuration cannot be used: mostly reported as a log line {@code failed to verify flags} with exit code 1; some
+ * of it otherwise, as etcd does.
  */
 final class ConfigError extends Exception {
     private static final long serialVersionUID = 1L;
@@ -37,12 +37,18 @@ final class ConfigError extends Exception {
     }
 
     static ConfigError shadowed(String variable) {
-        return new ConfigError("conflicting environment variable is shadowed by corresponding command-line flag "
-                + "(either unset environment variable or disable flag))", Kind.SHADOWED, variable);
+        return new ConfigError(
+                "conflicting environment variable is shadowed by corresponding command-line flag "
+                        + "(either unset environment variable or disable flag))",
+                Kind.SHADOWED,
+                variable);
     }
 
     static ConfigError noClientUrls() {
-        return new ConfigError("--advertise-client-urls is required when --listen-client-urls is set explicitly", Kind.NO_CLIENT_URLS, "");
+        return new ConfigError(
+                "--advertise-client-urls is required when --listen-client-urls is set explicitly",
+                Kind.NO_CLIENT_URLS,
+                "");
     }
 
     static ConfigError plain(String text) {

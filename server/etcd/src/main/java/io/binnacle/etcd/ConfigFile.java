@@ -30,16 +30,21 @@ final class ConfigFile {
 
     /** Settings that a file has and the command line has not. */
     static final String DISCOVERY_SERVER_NAME = "discovery-config.client.secure.server-name";
+
     static final String DISCOVERY_LOGIN_TOKEN = "discovery-config.client.auth.token";
     static final String DISCOVERY_SEND_BYTES = "discovery-config.client.max-request-bytes";
     static final String DISCOVERY_RECEIVE_BYTES = "discovery-config.client.max-recv-bytes";
 
     private static final String UNMARSHAL = "error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ";
     /** In the order in which etcd reads them, with the name that it gives them in an error. */
-    private static final String[][] URL_LISTS = {{"listen-peer-urls", "listen-peer-urls"},
-        {"listen-client-urls", "listen-client-urls"}, {"listen-client-http-urls", "listen-client-http-urls"},
-        {"initial-advertise-peer-urls", "initial-advertise-peer-urls"}, {"advertise-client-urls", "advertise-peer-urls"},
-        {"listen-metrics-urls", "listen-metrics-urls"}};
+    private static final String[][] URL_LISTS = {
+        {"listen-peer-urls", "listen-peer-urls"},
+        {"listen-client-urls", "listen-client-urls"},
+        {"listen-client-http-urls", "listen-client-http-urls"},
+        {"initial-advertise-peer-urls", "initial-advertise-peer-urls"},
+        {"advertise-client-urls", "advertise-peer-urls"},
+        {"listen-metrics-urls", "listen-metrics-urls"}
+    };
 
     private final Map<String, Object> values = new LinkedHashMap<>();
     private final List<String> unknown = new ArrayList<>();
@@ -67,13 +72,16 @@ final class ConfigFile {
         }
         if (file.firstMismatch != null) throw new ConfigError(file.firstMismatch);
         file.checkGates();
-        if (json instanceof Map<?, ?> top && top.containsKey("peer-transport-security")
+        if (json instanceof Map<?, ?> top
+                && top.containsKey("peer-transport-security")
                 && !(top.get("peer-transport-security") instanceof Map<?, ?>)) {
             throw new ConfigError("invalid peer-transport-security");
         }
         file.readLists();
         if ("".equals(file.values.get("initial-cluster-state"))) file.values.remove("initial-cluster-state");
-        if (Long.valueOf(0).equals(file.values.get("self-signed-cert-validity"))) file.values.remove("self-signed-cert-validity");
+        if (Long.valueOf(0).equals(file.values.get("self-signed-cert-validity"))) {
+            file.values.remove("self-signed-cert-validity");
+        }
         return Flags.ofFile(definitions, file.values, file.unknown);
     }
 
@@ -92,10 +100,12 @@ final class ConfigFile {
 
     /** As YAML has it: UTF-8, or what a mark at the beginning says, as editors on Windows write it. */
     private static String text(byte[] bytes) throws CharacterCodingException {
-        Charset charset = bytes.length < 2 ? StandardCharsets.UTF_8 : switch ((bytes[0] & 0xFF) << 8 | (bytes[1] & 0xFF)) {
-            case 0xFFFE, 0xFEFF -> StandardCharsets.UTF_16; // which reads the mark itself
-            default -> StandardCharsets.UTF_8;
-        };
+        Charset charset = bytes.length < 2
+                ? StandardCharsets.UTF_8
+                : switch ((bytes[0] & 0xFF) << 8 | (bytes[1] & 0xFF)) {
+                    case 0xFFFE, 0xFEFF -> StandardCharsets.UTF_16; // which reads the mark itself
+                    default -> StandardCharsets.UTF_8;
+                };
         return charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
     }
 
@@ -109,11 +119,13 @@ final class ConfigFile {
                 unknown.add(place.isEmpty() ? key : place.substring(place.indexOf('.') + 1) + key);
                 return;
             }
-            String outer = place.isEmpty() ? (FileKeys.TEXTS_READ_LATER.contains(known) ? "configJSON." : "Config.") : place;
+            String outer =
+                    place.isEmpty() ? (FileKeys.TEXTS_READ_LATER.contains(known) ? "configJSON." : "Config.") : place;
             if (json == null) return; // as if it were not there
             switch (what) {
                 case Leaf leaf -> takeLeaf(leaf, json, goName + "." + outer + known);
-                case Group group when json instanceof Map<?, ?> inner -> take(group.keys(), inner, group.goName(), outer + known + ".");
+                case Group group
+                when json instanceof Map<?, ?> inner -> take(group.keys(), inner, group.goName(), outer + known + ".");
                 case Group group -> mismatch(FileKey.kindOf(json), goName + "." + outer + known, group.goType());
             }
         });
@@ -132,7 +144,9 @@ final class ConfigFile {
     }
 
     private void mismatch(String shown, String field, String goType) {
-        if (firstMismatch == null) firstMismatch = UNMARSHAL + shown + " into Go struct field " + field + " of type " + goType;
+        if (firstMismatch == null) {
+            firstMismatch = UNMARSHAL + shown + " into Go struct field " + field + " of type " + goType;
+        }
     }
 
     private void checkGates() throws ConfigError {
@@ -161,7 +175,9 @@ final class ConfigFile {
             throw ConfigError.panic("new UniqueURLs should never fail: " + invalid.getMessage());
         }
         String hosts = taken("host-whitelist");
-        if (!hosts.isEmpty()) values.put("host-whitelist", List.copyOf(new TreeSet<>(Arrays.asList(hosts.split(",", -1)))));
+        if (!hosts.isEmpty()) {
+            values.put("host-whitelist", List.copyOf(new TreeSet<>(Arrays.asList(hosts.split(",", -1)))));
+        }
     }
 
     private String taken(String flag) {

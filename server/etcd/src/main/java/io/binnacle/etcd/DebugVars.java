@@ -45,8 +45,12 @@ final class DebugVars implements HttpHandler {
     }
 
     private static long fileDescriptorLimit() {
-        boolean unix = ManagementFactory.getOperatingSystemMXBean() instanceof com.sun.management.UnixOperatingSystemMXBean;
-        return unix ? ((com.sun.management.UnixOperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getMaxFileDescriptorCount() : 0;
+        boolean unix =
+                ManagementFactory.getOperatingSystemMXBean() instanceof com.sun.management.UnixOperatingSystemMXBean;
+        return unix
+                ? ((com.sun.management.UnixOperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean())
+                        .getMaxFileDescriptorCount()
+                : 0;
     }
 
     private static void memory(StringBuilder out) {
@@ -58,14 +62,23 @@ final class DebugVars implements HttpHandler {
             collections += Math.max(0, collector.getCollectionCount());
             pausedMillis += Math.max(0, collector.getCollectionTime());
         }
-        out.append("{\"Alloc\":").append(heap.getUsed())
-                .append(",\"Sys\":").append(heap.getCommitted() + other.getCommitted())
-                .append(",\"HeapAlloc\":").append(heap.getUsed())
-                .append(",\"HeapSys\":").append(heap.getCommitted())
-                .append(",\"HeapIdle\":").append(heap.getCommitted() - heap.getUsed())
-                .append(",\"HeapInuse\":").append(heap.getUsed())
-                .append(",\"PauseTotalNs\":").append(TimeUnit.MILLISECONDS.toNanos(pausedMillis))
-                .append(",\"NumGC\":").append(collections).append('}');
+        out.append("{\"Alloc\":")
+                .append(heap.getUsed())
+                .append(",\"Sys\":")
+                .append(heap.getCommitted() + other.getCommitted())
+                .append(",\"HeapAlloc\":")
+                .append(heap.getUsed())
+                .append(",\"HeapSys\":")
+                .append(heap.getCommitted())
+                .append(",\"HeapIdle\":")
+                .append(heap.getCommitted() - heap.getUsed())
+                .append(",\"HeapInuse\":")
+                .append(heap.getUsed())
+                .append(",\"PauseTotalNs\":")
+                .append(TimeUnit.MILLISECONDS.toNanos(pausedMillis))
+                .append(",\"NumGC\":")
+                .append(collections)
+                .append('}');
     }
 
     private static void raft(StringBuilder out, @Nullable Status status) {
@@ -73,21 +86,37 @@ final class DebugVars implements HttpHandler {
             out.append("null");
             return;
         }
-        out.append("{\"id\":\"").append(Member.hex(status.id()))
-                .append("\",\"term\":").append(status.hardState().term())
-                .append(",\"vote\":\"").append(Member.hex(status.hardState().vote()))
-                .append("\",\"commit\":").append(status.hardState().commit())
-                .append(",\"lead\":\"").append(Member.hex(status.softState().leader()))
-                .append("\",\"raftState\":\"").append(status.softState().role().label())
-                .append("\",\"applied\":").append(status.applied())
+        out.append("{\"id\":\"")
+                .append(Member.hex(status.id()))
+                .append("\",\"term\":")
+                .append(status.hardState().term())
+                .append(",\"vote\":\"")
+                .append(Member.hex(status.hardState().vote()))
+                .append("\",\"commit\":")
+                .append(status.hardState().commit())
+                .append(",\"lead\":\"")
+                .append(Member.hex(status.softState().leader()))
+                .append("\",\"raftState\":\"")
+                .append(status.softState().role().label())
+                .append("\",\"applied\":")
+                .append(status.applied())
                 .append(",\"progress\":{");
         String separator = "";
         for (Status.Member each : status.members()) {
-            out.append(separator).append('"').append(Member.hex(each.id())).append("\":{\"match\":").append(each.match())
-                    .append(",\"next\":").append(each.next())
-                    .append(",\"state\":\"").append(each.state().label()).append("\"}");
+            out.append(separator)
+                    .append('"')
+                    .append(Member.hex(each.id()))
+                    .append("\":{\"match\":")
+                    .append(each.match())
+                    .append(",\"next\":")
+                    .append(each.next())
+                    .append(",\"state\":\"")
+                    .append(each.state().label())
+                    .append("\"}");
             separator = ",";
         }
-        out.append("},\"leadtransferee\":\"").append(Member.hex(status.transferee())).append("\"}");
+        out.append("},\"leadtransferee\":\"")
+                .append(Member.hex(status.transferee()))
+                .append("\"}");
     }
 }

@@ -29,14 +29,18 @@ record DefaultHost(List<String> peerUrls, List<String> clientUrls, String found,
     private static final String ALL = "0.0.0.0";
 
     /** Looks for the address where it is wanted. */
-    static DefaultHost of(List<String> listenPeer, List<String> listenClient, List<String> peers, List<String> clients) {
+    static DefaultHost of(
+            List<String> listenPeer, List<String> listenClient, List<String> peers, List<String> clients) {
         boolean peer = peers.equals(List.of("http://localhost:2380")) && listensOnAll(listenPeer);
         boolean client = clients.equals(List.of("http://localhost:2379")) && listensOnAll(listenClient);
         if (!peer && !client) return new DefaultHost(peers, clients, "", "");
         try {
             String host = address();
-            return new DefaultHost(peer ? List.of("http://" + host + ":" + port(listenPeer)) : peers,
-                    client ? List.of("http://" + host + ":" + port(listenClient)) : clients, host, "");
+            return new DefaultHost(
+                    peer ? List.of("http://" + host + ":" + port(listenPeer)) : peers,
+                    client ? List.of("http://" + host + ":" + port(listenClient)) : clients,
+                    host,
+                    "");
         } catch (IOException none) {
             return new DefaultHost(peers, clients, "", String.valueOf(none.getMessage()));
         }

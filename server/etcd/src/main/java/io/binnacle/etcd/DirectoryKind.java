@@ -29,7 +29,9 @@ final class DirectoryKind {
     static int identify(Path directory) {
         List<String> names;
         try (Stream<Path> entries = Files.list(directory)) {
-            names = entries.map(entry -> entry.getFileName().toString()).sorted().toList();
+            names = entries.map(entry -> entry.getFileName().toString())
+                    .sorted()
+                    .toList();
         } catch (NoSuchFileException _) {
             names = List.of();
         } catch (IOException failed) {
@@ -38,7 +40,9 @@ final class DirectoryKind {
         }
         for (String name : names) {
             if (name.equals(MEMBER) || name.equals(PROXY)) continue;
-            LOG.atWarn().addKeyValue("filename", name).addKeyValue("data-dir", directory.toString())
+            LOG.atWarn()
+                    .addKeyValue("filename", name)
+                    .addKeyValue("data-dir", directory.toString())
                     .log("found invalid file under data directory");
         }
         boolean member = names.contains(MEMBER);
@@ -48,19 +52,29 @@ final class DirectoryKind {
             return 1;
         }
         if (proxy || member) {
-            LOG.atInfo().addKeyValue("data-dir", directory.toString()).addKeyValue("dir-type", member ? MEMBER : PROXY)
+            LOG.atInfo()
+                    .addKeyValue("data-dir", directory.toString())
+                    .addKeyValue("dir-type", member ? MEMBER : PROXY)
                     .log("server has already been initialized");
         } else {
-            LOG.atInfo().addKeyValue("data-dir", directory.toString()).addKeyValue("dir-type", "empty")
+            LOG.atInfo()
+                    .addKeyValue("data-dir", directory.toString())
+                    .addKeyValue("dir-type", "empty")
                     .log("Initialize and start etcd server");
         }
         if (!proxy) return 0;
-        LOG.atError().addMarker(Logs.PANIC).addKeyValue("dir-type", PROXY).log("v2 http proxy has already been deprecated in 3.6");
+        LOG.atError()
+                .addMarker(Logs.PANIC)
+                .addKeyValue("dir-type", PROXY)
+                .log("v2 http proxy has already been deprecated in 3.6");
         return 2;
     }
 
     private static int failed(Path directory, String why) {
-        LOG.atError().addMarker(Logs.FATAL).addKeyValue("dir", directory.toString()).addKeyValue("error", why)
+        LOG.atError()
+                .addMarker(Logs.FATAL)
+                .addKeyValue("dir", directory.toString())
+                .addKeyValue("error", why)
                 .log("failed to list data directory");
         return 1;
     }

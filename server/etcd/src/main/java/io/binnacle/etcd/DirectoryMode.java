@@ -24,11 +24,17 @@ final class DirectoryMode {
             Set<PosixFilePermission> held = Files.getPosixFilePermissions(directory);
             String mode = PosixFilePermissions.toString(held);
             if (mode.equals(OWNER_ONLY)) return;
-            LOG.atWarn().addKeyValue("error", "directory \"" + directory + "\" exist, but the permission is \"d" + mode
-                    + "\". The recommended permission is \"-" + OWNER_ONLY
-                    + "\" to prevent possible unprivileged access to the data").log("check file permission");
+            LOG.atWarn()
+                    .addKeyValue(
+                            "error",
+                            "directory \"" + directory + "\" exist, but the permission is \"d" + mode
+                                    + "\". The recommended permission is \"-" + OWNER_ONLY
+                                    + "\" to prevent possible unprivileged access to the data")
+                    .log("check file permission");
         } catch (IOException | UnsupportedOperationException unknown) {
-            LOG.atDebug().addKeyValue("path", directory.toString()).addKeyValue("error", unknown.toString())
+            LOG.atDebug()
+                    .addKeyValue("path", directory.toString())
+                    .addKeyValue("error", unknown.toString())
                     .log("the directory's permission is not known");
         }
     }

@@ -35,17 +35,26 @@ final class DiscoveryService {
      * @throws StartError in etcd's words if this member is not to be among them
      */
     String join(String memberId, String self) throws StartError, InterruptedException {
-        try (EtcdRegistry registry = EtcdRegistry.open(settings(), flags.requestNanos(), flags.user(), flags.password())) {
-            return new ServiceFounders(registry, flags.token(), flags.endpoints(), memberId, TimeUnit.SECONDS::sleep).join(self);
+        try (EtcdRegistry registry =
+                EtcdRegistry.open(settings(), flags.requestNanos(), flags.user(), flags.password())) {
+            return new ServiceFounders(registry, flags.token(), flags.endpoints(), memberId, TimeUnit.SECONDS::sleep)
+                    .join(self);
         } catch (Refused | Unanswered | IOException | GeneralSecurityException refused) {
             throw new StartError(REFUSED + "(" + refused.getMessage() + ")", refused);
         }
     }
 
     private ChannelSettings settings() throws IOException, GeneralSecurityException {
-        return new ChannelSettings(flags.endpoints().stream().map(Endpoint::of).toList(), tls(), !flags.insecureSkipVerify(),
-                flags.serverName(), "binnacle/" + Release.running().version(), Integer.MAX_VALUE,
-                ChannelSettings.keepaliveMillis(flags.keepaliveNanos()), millis(flags.keepaliveTimeoutNanos()), false,
+        return new ChannelSettings(
+                flags.endpoints().stream().map(Endpoint::of).toList(),
+                tls(),
+                !flags.insecureSkipVerify(),
+                flags.serverName(),
+                "binnacle/" + Release.running().version(),
+                Integer.MAX_VALUE,
+                ChannelSettings.keepaliveMillis(flags.keepaliveNanos()),
+                millis(flags.keepaliveTimeoutNanos()),
+                false,
                 work -> Thread.ofPlatform().daemon().name("discovery").unstarted(work));
     }
 
@@ -57,6 +66,7 @@ final class DiscoveryService {
     private @Nullable SSLContext tls() throws IOException, GeneralSecurityException {
         boolean said = !(flags.certificate() + flags.key() + flags.authorities() + flags.serverName()).isEmpty();
         if (!said && flags.insecureTransport()) return null;
-        return new ClientFiles(flags.certificate(), flags.key(), flags.authorities(), flags.insecureSkipVerify()).context();
+        return new ClientFiles(flags.certificate(), flags.key(), flags.authorities(), flags.insecureSkipVerify())
+                .context();
     }
 }

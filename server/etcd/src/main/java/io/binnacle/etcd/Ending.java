@@ -5,7 +5,10 @@ import io.binnacle.io.Signal;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The end of the process: what is to be closed, the last lines of the log, and a parent that hears of the signal that ended it. */
+/**
+ * The end of the process: what is to be closed, the last lines of the log, and a parent that hears of the signal that
+ * ended it.
+ */
 final class Ending {
 
     private volatile Consumer<Optional<Signal>> close = _ -> {};

@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The program {@code etcd}: reads flags and environment, runs one member, ends it on a signal. Exit codes are etcd's: 0
- * for help and version, 1 for what configuration or directory do not allow, 2 for flag syntax. After a signal it ends by that signal.
+ * for help and version, 1 for what configuration or directory do not allow, 2 for flag syntax. After a signal it ends
+ * by that signal.
  */
 public final class Etcd {
 
@@ -33,9 +34,14 @@ public final class Etcd {
 
     private Etcd() {}
 
-    /** A member that has moved is dialled where it is now: the JVM would keep what it knows of names, and that there are none. */
+    /**
+     * A member that has moved is dialled where it is now: the JVM would keep what it knows of names, and that there are
+     * none.
+     */
     private static void lookUpNamesAnew() {
-        if (Security.getProperty("networkaddress.cache.ttl") == null) Security.setProperty("networkaddress.cache.ttl", "0");
+        if (Security.getProperty("networkaddress.cache.ttl") == null) {
+            Security.setProperty("networkaddress.cache.ttl", "0");
+        }
         Security.setProperty("networkaddress.cache.negative.ttl", "0");
     }
 
@@ -52,11 +58,13 @@ public final class Etcd {
     private static int run(List<String> arguments, Map<String, String> environment, Ending ending) {
         if (!arguments.isEmpty() && arguments.getFirst().equals("gateway")) {
             Signal.ignoreStray();
-            return new GatewayCommand(System.out, System.err, () -> InitDaemon.ready(environment.get("NOTIFY_SOCKET"))).run(arguments);
+            return new GatewayCommand(System.out, System.err, () -> InitDaemon.ready(environment.get("NOTIFY_SOCKET")))
+                    .run(arguments);
         }
         if (!arguments.isEmpty() && arguments.getFirst().equals("grpc-proxy")) {
             Signal.ignoreStray();
-            return new ProxyCommand(System.out, System.err, () -> InitDaemon.ready(environment.get("NOTIFY_SOCKET"))).run(arguments);
+            return new ProxyCommand(System.out, System.err, () -> InitDaemon.ready(environment.get("NOTIFY_SOCKET")))
+                    .run(arguments);
         }
         Flags flags;
         try {
@@ -108,8 +116,11 @@ public final class Etcd {
                 System.err.println(wrong.getMessage());
             }
             case PANIC -> LOG.atError().addMarker(Logs.PANIC).log(wrong.getMessage());
-            case SHADOWED -> LOG.atError().addMarker(Logs.FATAL).addKeyValue("environment-variable", wrong.variable())
-                    .log(wrong.getMessage());
+            case SHADOWED ->
+                LOG.atError()
+                        .addMarker(Logs.FATAL)
+                        .addKeyValue("environment-variable", wrong.variable())
+                        .log(wrong.getMessage());
             case REFUSED, NO_CLIENT_URLS -> {
                 logArguments(arguments);
                 LOG.atWarn().addKeyValue("error", wrong.getMessage()).log("failed to verify flags");
@@ -141,7 +152,9 @@ public final class Etcd {
             throw impossible.isPanic() ? ConfigError.panic(why) : new ConfigError(why);
         }
         try {
-            flags.takeOldNames((old, now) -> LOG.atWarn().addKeyValue("flag", "--" + old).addKeyValue("instead", now)
+            flags.takeOldNames((old, now) -> LOG.atWarn()
+                    .addKeyValue("flag", "--" + old)
+                    .addKeyValue("instead", now)
                     .log("the flag has another name since etcd 3.6"));
             ServerConfig config = ServerConfig.of(flags);
             if (flags.ofFile()) sayLoaded(file, flags);
@@ -154,8 +167,11 @@ public final class Etcd {
             }
             return config;
         } catch (ConfigError wrong) {
-            if (flags.ofFile()) backToBuiltIn(logs);
-            else warnOfDeprecated(flags);
+            if (flags.ofFile()) {
+                backToBuiltIn(logs);
+            } else {
+                warnOfDeprecated(flags);
+            }
             throw wrong;
         }
     }
@@ -173,12 +189,20 @@ public final class Etcd {
         Map<String, String> variables = new LinkedHashMap<>(environment);
         String special = variables.remove("ETCD_VERSION");
         if (special != null && !special.isEmpty()) {
-            LOG.atWarn().addKeyValue("key", "ETCD_VERSION").addKeyValue("value", special).log("cannot set special environment variable");
+            LOG.atWarn()
+                    .addKeyValue("key", "ETCD_VERSION")
+                    .addKeyValue("value", special)
+                    .log("cannot set special environment variable");
         }
-        flags.takeEnvironment(variables,
-                (name, value) -> LOG.atInfo().addKeyValue("variable-name", name).addKeyValue("variable-value", ShownLine.value(name, value))
+        flags.takeEnvironment(
+                variables,
+                (name, value) -> LOG.atInfo()
+                        .addKeyValue("variable-name", name)
+                        .addKeyValue("variable-value", ShownLine.value(name, value))
                         .log("recognized and used environment variable"),
-                variable -> LOG.atWarn().addKeyValue("environment-variable", variable).log("unrecognized environment variable"));
+                variable -> LOG.atWarn()
+                        .addKeyValue("environment-variable", variable)
+                        .log("unrecognized environment variable"));
         for (String name : new String[] {"raft-read-timeout", "raft-write-timeout"}) {
             if (flags.isSet(name) && flags.number(name, 0) < RAFT_TIMEOUT_NANOS_MIN) {
                 LOG.info("{} increased to minimum value: 5s", name);
@@ -190,17 +214,25 @@ public final class Etcd {
     }
 
     private static void sayLoaded(String file, Flags flags) {
-        LOG.atInfo().addKeyValue("path", file).log("loaded server configuration, other configuration command line flags and "
-                + "environment variables will be ignored if provided");
+        LOG.atInfo()
+                .addKeyValue("path", file)
+                .log("loaded server configuration, other configuration command line flags and "
+                        + "environment variables will be ignored if provided");
         for (String key : flags.unknownKeys()) {
-            LOG.atWarn().addKeyValue("key", key).addKeyValue("path", file).log("unknown key in the configuration file; ignored");
+            LOG.atWarn()
+                    .addKeyValue("key", key)
+                    .addKeyValue("path", file)
+                    .log("unknown key in the configuration file; ignored");
         }
     }
 
     private static void warnOfDeprecated(Flags flags) {
-        if (flags.isSet("max-snapshots")) LOG.warn("--max-snapshots is deprecated in 3.6 and will be decommissioned in 3.8.");
+        if (flags.isSet("max-snapshots")) {
+            LOG.warn("--max-snapshots is deprecated in 3.6 and will be decommissioned in 3.8.");
+        }
         if (flags.isSet("v2-deprecation")) {
-            LOG.warn("--v2-deprecation is deprecated and scheduled for removal in v3.8. The default value is enforced, ignoring user input.");
+            LOG.warn("--v2-deprecation is deprecated and scheduled for removal in v3.8. The default value is enforced,"
+                    + " ignoring user input.");
         }
     }
 
@@ -217,7 +249,8 @@ public final class Etcd {
     private static int serve(ServerConfig config, List<String> arguments, Ending ending) {
         List<String> commandLine = commandLine(arguments);
         if (config.dataDirDefaulted()) {
-            LOG.atWarn().addKeyValue("data-dir", config.dataDir().getFileName().toString())
+            LOG.atWarn()
+                    .addKeyValue("data-dir", config.dataDir().getFileName().toString())
                     .log("'data-dir' was empty; using default");
         }
         int unusable = DirectoryKind.identify(config.dataDir());
@@ -229,11 +262,13 @@ public final class Etcd {
         try {
             Signal.ignoreStray();
             Signal.heedIgnored();
-            Server server = Server.start(config, commandLine, why -> Runtime.getRuntime().halt(1), () -> {
-                new Thread(() -> System.exit(0), "removed").start(); // an agent cannot wait for its own end
-            });
+            Server server = Server.start(
+                    config, commandLine, why -> Runtime.getRuntime().halt(1), () -> {
+                        new Thread(() -> System.exit(0), "removed").start(); // an agent cannot wait for its own end
+                    });
             ending.closing(signal -> {
-                signal.ifPresent(which -> LOG.atInfo().addKeyValue("signal", which.name().toLowerCase(Locale.ROOT))
+                signal.ifPresent(which -> LOG.atInfo()
+                        .addKeyValue("signal", which.name().toLowerCase(Locale.ROOT))
                         .log("received signal; shutting down"));
                 server.close();
             });
@@ -258,8 +293,13 @@ public final class Etcd {
             server.serveWhenReady();
             return -1;
         } catch (StartError unusable) {
-            LOG.atError().addKeyValue("error", unusable.getMessage()).log("setting up serving from embedded etcd failed.");
-            LOG.atError().addMarker(Logs.FATAL).addKeyValue("error", unusable.getMessage()).log("listener failed");
+            LOG.atError()
+                    .addKeyValue("error", unusable.getMessage())
+                    .log("setting up serving from embedded etcd failed.");
+            LOG.atError()
+                    .addMarker(Logs.FATAL)
+                    .addKeyValue("error", unusable.getMessage())
+                    .log("listener failed");
             return unusable.exitCode();
         }
     }
@@ -267,8 +307,11 @@ public final class Etcd {
     /** Says why the member cannot start; what its own data is to blame for has been said already. */
     private static int refused(StartError refused, DiscoveryFlags discovery) {
         if (String.valueOf(refused.getMessage()).startsWith(DiscoveryService.REFUSED)) {
-            LOG.atWarn().addKeyValue("discovery-token", discovery.token()).addKeyValue("discovery-endpoints", discovery.endpoints())
-                    .addKeyValue("error", refused.getMessage()).log("failed to bootstrap; discovery token was already used");
+            LOG.atWarn()
+                    .addKeyValue("discovery-token", discovery.token())
+                    .addKeyValue("discovery-endpoints", discovery.endpoints())
+                    .addKeyValue("error", refused.getMessage())
+                    .log("failed to bootstrap; discovery token was already used");
             LOG.warn("do not reuse discovery token; generate a new one to bootstrap a cluster");
             return refused.exitCode();
         }
@@ -276,15 +319,20 @@ public final class Etcd {
             failed(refused.getMessage());
         } else {
             Throwable cause = refused.getCause();
-            LOG.atError().addMarker(Logs.PANIC).addKeyValue("path", refused.file())
-                    .addKeyValue("error", cause == null ? refused.getMessage() : cause.getMessage()).log("failed to open database");
+            LOG.atError()
+                    .addMarker(Logs.PANIC)
+                    .addKeyValue("path", refused.file())
+                    .addKeyValue("error", cause == null ? refused.getMessage() : cause.getMessage())
+                    .log("failed to open database");
         }
         return refused.exitCode();
     }
 
     private static int failed(@Nullable String why) {
         boolean noValidity = String.valueOf(why).startsWith("selfSignedCertValidity");
-        LOG.atError().addMarker(Logs.FATAL).addKeyValue("error", why)
+        LOG.atError()
+                .addMarker(Logs.FATAL)
+                .addKeyValue("error", why)
                 .log(noValidity ? "failed to get peer self-signed certs" : "discovery failed");
         return 1;
     }

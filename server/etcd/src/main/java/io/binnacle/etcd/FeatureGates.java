@@ -13,12 +13,24 @@ import java.util.TreeMap;
  */
 record FeatureGates(Map<String, Boolean> set) {
 
-    private static final List<String> ALPHA = List.of("CompactHashCheck", "InitialCorruptCheck", "LeaseCheckpoint",
-            "LeaseCheckpointPersist", "PriorityRequest", "SetMemberLocalAddr", "StopGRPCServiceOnDefrag");
+    private static final List<String> ALPHA = List.of(
+            "CompactHashCheck",
+            "InitialCorruptCheck",
+            "LeaseCheckpoint",
+            "LeaseCheckpointPersist",
+            "PriorityRequest",
+            "SetMemberLocalAddr",
+            "StopGRPCServiceOnDefrag");
     private static final List<String> BETA = List.of("FastLeaseKeepAlive", "TxnModeWriteWithSharedBuffer");
     /** Those that do something here. */
-    private static final List<String> OBEYED = List.of("AllAlpha", "AllBeta", "CompactHashCheck", "InitialCorruptCheck",
-            "PriorityRequest", "SetMemberLocalAddr", "StopGRPCServiceOnDefrag");
+    private static final List<String> OBEYED = List.of(
+            "AllAlpha",
+            "AllBeta",
+            "CompactHashCheck",
+            "InitialCorruptCheck",
+            "PriorityRequest",
+            "SetMemberLocalAddr",
+            "StopGRPCServiceOnDefrag");
 
     /** Reads the flag's words, which were checked when it was parsed; a later word wins. */
     static FeatureGates of(String words) {

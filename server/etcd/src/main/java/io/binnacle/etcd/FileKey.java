@@ -75,7 +75,8 @@ sealed interface FileKey {
                 if (json instanceof Boolean bool) yield bool;
                 throw new Mismatch(kindOf(json), leaf.goType());
             }
-            case SIGNED -> number(json, leaf.goType(), BigInteger.ONE.shiftLeft(63).negate(), BigInteger.ONE.shiftLeft(63));
+            case SIGNED ->
+                number(json, leaf.goType(), BigInteger.ONE.shiftLeft(63).negate(), BigInteger.ONE.shiftLeft(63));
             case UNSIGNED -> number(json, leaf.goType(), BigInteger.ZERO, BigInteger.ONE.shiftLeft(64));
             case UNSIGNED32 -> number(json, leaf.goType(), BigInteger.ZERO, BigInteger.ONE.shiftLeft(32));
             case TEXTS -> {
@@ -109,7 +110,10 @@ sealed interface FileKey {
         if (shortest.signum() == 0 || (magnitude >= -6 && magnitude < 21)) return shortest.toPlainString();
         String digits = shortest.unscaledValue().abs().toString();
         String mantissa = digits.length() == 1 ? digits : digits.charAt(0) + "." + digits.substring(1);
-        return (shortest.signum() < 0 ? "-" : "") + mantissa + (magnitude < 0 ? "e-" : "e+") + String.format(Locale.ROOT, "%02d", Math.abs(magnitude));
+        return (shortest.signum() < 0 ? "-" : "")
+                + mantissa
+                + (magnitude < 0 ? "e-" : "e+")
+                + String.format(Locale.ROOT, "%02d", Math.abs(magnitude));
     }
 
     /** What JSON calls the value. */

@@ -12,16 +12,34 @@ import java.util.Set;
 /** The keys of the configuration file: mostly the names of the flags, some in groups. */
 final class FileKeys {
 
-    /** Flags whose values stand as one text in the file and are read later; the place that errors name is another for them. */
-    static final Set<String> TEXTS_READ_LATER = Set.of("listen-peer-urls", "listen-client-urls", "listen-client-http-urls",
-            "initial-advertise-peer-urls", "advertise-client-urls", "cors", "host-whitelist", "feature-gates",
-            "client-transport-security", "peer-transport-security");
+    /**
+     * Flags whose values stand as one text in the file and are read later; the place that errors name is another for
+     * them.
+     */
+    static final Set<String> TEXTS_READ_LATER = Set.of(
+            "listen-peer-urls",
+            "listen-client-urls",
+            "listen-client-http-urls",
+            "initial-advertise-peer-urls",
+            "advertise-client-urls",
+            "cors",
+            "host-whitelist",
+            "feature-gates",
+            "client-transport-security",
+            "peer-transport-security");
 
     /** Flags that a file cannot set, besides those that are in groups. */
-    private static final Set<String> WITHOUT_KEY = Set.of("config-file", "version", "raft-read-timeout", "raft-write-timeout",
-            "client-crl-file", "peer-crl-file", "discovery-fallback");
-    private static final Set<String> UINT64 = Set.of("snapshot-count", "snapshot-catchup-entries",
-            "experimental-snapshot-catchup-entries");
+    private static final Set<String> WITHOUT_KEY = Set.of(
+            "config-file",
+            "version",
+            "raft-read-timeout",
+            "raft-write-timeout",
+            "client-crl-file",
+            "peer-crl-file",
+            "discovery-fallback");
+
+    private static final Set<String> UINT64 =
+            Set.of("snapshot-count", "snapshot-catchup-entries", "experimental-snapshot-catchup-entries");
     private static final String STRING = "string";
     private static final String DURATION = "time.Duration";
 
@@ -30,8 +48,15 @@ final class FileKeys {
     /** All keys at the top of the file. */
     static Map<String, FileKey> all(Map<String, Definition> definitions) {
         Map<String, FileKey> keys = new HashMap<>();
-        Map<String, FileKey> groups = Map.of("client-transport-security", security("client"),
-                "peer-transport-security", security("peer"), "socket-options", socket(), "discovery-config", discovery());
+        Map<String, FileKey> groups = Map.of(
+                "client-transport-security",
+                security("client"),
+                "peer-transport-security",
+                security("peer"),
+                "socket-options",
+                socket(),
+                "discovery-config",
+                discovery());
         for (Definition definition : definitions.values()) {
             String name = definition.name();
             boolean grouped = groups.values().stream().anyMatch(group -> holds(group, name));
@@ -41,7 +66,8 @@ final class FileKeys {
         }
         keys.putAll(groups);
         FileKey catchUp = keys.get("experimental-snapshot-catchup-entries");
-        if (catchUp != null) keys.put("experimental-snapshot-catch-up-entries", catchUp); // how files of etcd 3.5 and 3.6 spell it
+        // how files of etcd 3.5 and 3.6 spell it
+        if (catchUp != null) keys.put("experimental-snapshot-catch-up-entries", catchUp);
         return keys;
     }
 
@@ -99,26 +125,64 @@ final class FileKeys {
     }
 
     private static Group socket() {
-        return new Group("SocketOpts", "transport.SocketOpts",
+        return new Group(
+                "SocketOpts",
+                "transport.SocketOpts",
                 Map.of("reuse-port", bool("socket-reuse-port"), "reuse-address", bool("socket-reuse-address")));
     }
 
     private static Group discovery() {
-        Group secure = new Group("SecureConfig", "clientv3.SecureConfig", Map.of(
-                "cert", text("discovery-cert"), "key", text("discovery-key"), "cacert", text("discovery-cacert"),
-                "server-name", text(ConfigFile.DISCOVERY_SERVER_NAME),
-                "insecure-transport", bool("discovery-insecure-transport"),
-                "insecure-skip-tls-verify", bool("discovery-insecure-skip-tls-verify")));
-        Group auth = new Group("AuthConfig", "clientv3.AuthConfig", Map.of(
-                "username", text("discovery-user"), "password", text("discovery-password"),
-                "token", text(ConfigFile.DISCOVERY_LOGIN_TOKEN)));
-        Group client = new Group("ConfigSpec", "clientv3.ConfigSpec", Map.of(
-                "endpoints", texts("discovery-endpoints"), "request-timeout", duration("discovery-request-timeout"),
-                "dial-timeout", duration("discovery-dial-timeout"), "keepalive-time", duration("discovery-keepalive-time"),
-                "keepalive-timeout", duration("discovery-keepalive-timeout"),
-                "max-request-bytes", new Leaf(ConfigFile.DISCOVERY_SEND_BYTES, Kind.SIGNED, "int"),
-                "max-recv-bytes", new Leaf(ConfigFile.DISCOVERY_RECEIVE_BYTES, Kind.SIGNED, "int"),
-                "secure", secure, "auth", auth));
-        return new Group("DiscoveryConfig", "v3discovery.DiscoveryConfig", Map.of("token", text("discovery-token"), "client", client));
+        Group secure = new Group(
+                "SecureConfig",
+                "clientv3.SecureConfig",
+                Map.of(
+                        "cert",
+                        text("discovery-cert"),
+                        "key",
+                        text("discovery-key"),
+                        "cacert",
+                        text("discovery-cacert"),
+                        "server-name",
+                        text(ConfigFile.DISCOVERY_SERVER_NAME),
+                        "insecure-transport",
+                        bool("discovery-insecure-transport"),
+                        "insecure-skip-tls-verify",
+                        bool("discovery-insecure-skip-tls-verify")));
+        Group auth = new Group(
+                "AuthConfig",
+                "clientv3.AuthConfig",
+                Map.of(
+                        "username",
+                        text("discovery-user"),
+                        "password",
+                        text("discovery-password"),
+                        "token",
+                        text(ConfigFile.DISCOVERY_LOGIN_TOKEN)));
+        Group client = new Group(
+                "ConfigSpec",
+                "clientv3.ConfigSpec",
+                Map.of(
+                        "endpoints",
+                        texts("discovery-endpoints"),
+                        "request-timeout",
+                        duration("discovery-request-timeout"),
+                        "dial-timeout",
+                        duration("discovery-dial-timeout"),
+                        "keepalive-time",
+                        duration("discovery-keepalive-time"),
+                        "keepalive-timeout",
+                        duration("discovery-keepalive-timeout"),
+                        "max-request-bytes",
+                        new Leaf(ConfigFile.DISCOVERY_SEND_BYTES, Kind.SIGNED, "int"),
+                        "max-recv-bytes",
+                        new Leaf(ConfigFile.DISCOVERY_RECEIVE_BYTES, Kind.SIGNED, "int"),
+                        "secure",
+                        secure,
+                        "auth",
+                        auth));
+        return new Group(
+                "DiscoveryConfig",
+                "v3discovery.DiscoveryConfig",
+                Map.of("token", text("discovery-token"), "client", client));
     }
 }

@@ -91,7 +91,8 @@ enum FlagValue {
         @Override
         Object read(String word) throws Invalid {
             for (String stage : word.split(",", -1)) {
-                if (!List.of("write-only", "write-only-skip-check", "write-only-drop-data", "gone").contains(stage)) {
+                if (!List.of("write-only", "write-only-skip-check", "write-only-drop-data", "gone")
+                        .contains(stage)) {
                     throw new Invalid("invalid value \"" + stage + "\"");
                 }
             }
@@ -164,9 +165,18 @@ enum FlagValue {
     private static final List<String> TRUE_WORDS = List.of("1", "t", "T", "true", "TRUE", "True");
     private static final List<String> FALSE_WORDS = List.of("0", "f", "F", "false", "FALSE", "False");
     /** Shared contract: conformance/feature-gates.tsv. */
-    private static final List<String> GATE_NAMES = List.of("AllAlpha", "AllBeta", "CompactHashCheck", "FastLeaseKeepAlive",
-            "InitialCorruptCheck", "LeaseCheckpoint", "LeaseCheckpointPersist", "PriorityRequest", "SetMemberLocalAddr",
-            "StopGRPCServiceOnDefrag", "TxnModeWriteWithSharedBuffer");
+    private static final List<String> GATE_NAMES = List.of(
+            "AllAlpha",
+            "AllBeta",
+            "CompactHashCheck",
+            "FastLeaseKeepAlive",
+            "InitialCorruptCheck",
+            "LeaseCheckpoint",
+            "LeaseCheckpointPersist",
+            "PriorityRequest",
+            "SetMemberLocalAddr",
+            "StopGRPCServiceOnDefrag",
+            "TxnModeWriteWithSharedBuffer");
 
     /** Checks one URL by etcd's rules and gives it back as it will be printed. */
     static String checkedUrl(String text) throws Invalid {

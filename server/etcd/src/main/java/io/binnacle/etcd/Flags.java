@@ -100,9 +100,10 @@ final class Flags {
         try {
             set(definition, word);
         } catch (Invalid invalid) {
-            throw new FlagError(definition.type() == FlagValue.BOOL
-                    ? "invalid boolean value \"" + word + "\" for -" + name + ": " + invalid.getMessage()
-                    : "invalid value \"" + word + "\" for flag -" + name + ": " + invalid.getMessage());
+            throw new FlagError(
+                    definition.type() == FlagValue.BOOL
+                            ? "invalid boolean value \"" + word + "\" for -" + name + ": " + invalid.getMessage()
+                            : "invalid value \"" + word + "\" for flag -" + name + ": " + invalid.getMessage());
         }
         return usedNext;
     }
@@ -110,23 +111,30 @@ final class Flags {
     private void set(Definition definition, String word) throws Invalid {
         Object value = definition.type().read(word);
         // Gates are the one kind whose values add up.
-        if (definition.type() == FlagValue.GATES && values.get(definition.name()) instanceof String before) value = before + "," + word;
+        if (definition.type() == FlagValue.GATES && values.get(definition.name()) instanceof String before) {
+            value = before + "," + word;
+        }
         boolean keepsDefault = definition.type() == FlagValue.URLS && word.isEmpty();
-        if (!keepsDefault) values.put(definition.name(), value);
-        else values.putIfAbsent(definition.name(), KEEP_DEFAULT);
+        if (!keepsDefault) {
+            values.put(definition.name(), value);
+        } else {
+            values.putIfAbsent(definition.name(), KEEP_DEFAULT);
+        }
     }
 
     private static final Object KEEP_DEFAULT = new Object();
 
     /**
-     * Takes variables {@code ETCD_…} for flags that were not given. As in etcd the flags are gone through by name, a wrong value
-     * does not keep the others from being taken, and of several wrong ones the last is told.
+     * Takes variables {@code ETCD_…} for flags that were not given. As in etcd the flags are gone through by name, a
+     * wrong value does not keep the others from being taken, and of several wrong ones the last is told.
      *
      * @param used takes what was used, by variable name
-     * @param unrecognized takes {@code NAME=value} of variables that stand for no flag, or have no value; without passwords
+     * @param unrecognized takes {@code NAME=value} of variables that stand for no flag, or have no value; without
+     *     passwords
      * @throws ConfigError for a variable beside its flag, or a wrong value
      */
-    void takeEnvironment(Map<String, String> environment, BiConsumer<String, String> used, Consumer<String> unrecognized)
+    void takeEnvironment(
+            Map<String, String> environment, BiConsumer<String, String> used, Consumer<String> unrecognized)
             throws ConfigError {
         Set<String> known = new HashSet<>();
         ConfigError wrong = null;
@@ -145,7 +153,9 @@ final class Flags {
             }
         }
         environment.forEach((variable, word) -> {
-            if (variable.startsWith("ETCD_") && !known.contains(variable)) unrecognized.accept(variable + "=" + ShownLine.value(variable, word));
+            if (variable.startsWith("ETCD_") && !known.contains(variable)) {
+                unrecognized.accept(variable + "=" + ShownLine.value(variable, word));
+            }
         });
         if (wrong != null) throw wrong;
     }
@@ -185,7 +195,11 @@ final class Flags {
         List<String> names = new ArrayList<>();
         for (String name : values.keySet()) {
             Definition definition = definitions.get(name);
-            if (definition != null && definition.support() == Support.HARMLESS && !EtcdFlags.isAncient(definitions, name)) names.add(name);
+            if (definition != null
+                    && definition.support() == Support.HARMLESS
+                    && !EtcdFlags.isAncient(definitions, name)) {
+                names.add(name);
+            }
         }
         return names;
     }

@@ -21,8 +21,8 @@ record Founders(Map<String, List<String>> peerUrls, String token) {
     private static final Logger LOG = LoggerFactory.getLogger(Founders.class);
 
     /**
-     * For a member that has a log. The configuration counts only where that log holds no entry yet, so nothing in it is an error, and
-     * nobody is asked.
+     * For a member that has a log. The configuration counts only where that log holds no entry yet, so nothing in it is
+     * an error, and nobody is asked.
      */
     static Founders ofOld(ServerConfig config) {
         try {
@@ -45,8 +45,10 @@ record Founders(Map<String, List<String>> peerUrls, String token) {
         }
         String text = config.initialCluster();
         if (discovery.byRecords()) {
-            text = String.join(",", new DnsFounders(config.name(), discovery.srv(), config.advertisePeerUrls(), SrvResolver.ofSystem())
-                    .find(discovery.srvName()));
+            text = String.join(
+                    ",",
+                    new DnsFounders(config.name(), discovery.srv(), config.advertisePeerUrls(), SrvResolver.ofSystem())
+                            .find(discovery.srvName()));
         }
         return new Founders(InitialCluster.of(text), config.initialClusterToken());
     }
@@ -59,7 +61,8 @@ record Founders(Map<String, List<String>> peerUrls, String token) {
     Founders discovered(ServerConfig config, boolean restarted) throws StartError, InterruptedException {
         if (!config.discovery().byService()) return this;
         if (restarted) {
-            LOG.atWarn().addKeyValue("wal-dir", config.walDir())
+            LOG.atWarn()
+                    .addKeyValue("wal-dir", config.walDir())
                     .log("discovery token is ignored since cluster already initialized; valid logs are found");
             return this;
         }
@@ -68,7 +71,11 @@ record Founders(Map<String, List<String>> peerUrls, String token) {
         }
         LOG.info("Bootstrapping cluster using v3 discovery.");
         String id = Member.hex(MemberIds.member(config.advertisePeerUrls(), token));
-        String self = String.join(",", config.advertisePeerUrls().stream().map(url -> config.name() + "=" + url).toList());
+        String self = String.join(
+                ",",
+                config.advertisePeerUrls().stream()
+                        .map(url -> config.name() + "=" + url)
+                        .toList());
         return new Founders(InitialCluster.of(new DiscoveryService(config.discovery()).join(id, self)), token);
     }
 }

@@ -8,7 +8,8 @@ import java.util.regex.Pattern;
 /** Numbers and durations in the notations of Go's {@code strconv} and {@code time} packages. */
 final class GoNumbers {
 
-    private static final Pattern NUMBER = Pattern.compile("[+-]?(0[xX](_?[0-9a-fA-F])+|0[oO]?(_?[0-7])+|0[bB](_?[01])+|[1-9](_?[0-9])*|0)");
+    private static final Pattern NUMBER =
+            Pattern.compile("[+-]?(0[xX](_?[0-9a-fA-F])+|0[oO]?(_?[0-7])+|0[bB](_?[01])+|[1-9](_?[0-9])*|0)");
     private static final BigInteger UNSIGNED_MAX = BigInteger.ONE.shiftLeft(64).subtract(BigInteger.ONE);
 
     private GoNumbers() {}
@@ -50,11 +51,17 @@ final class GoNumbers {
         boolean negative = word.startsWith("-");
         String digits = word.replace("_", "").replaceFirst("^[+-]", "").toLowerCase(java.util.Locale.ROOT);
         BigInteger number;
-        if (digits.startsWith("0x")) number = new BigInteger(digits.substring(2), 16);
-        else if (digits.startsWith("0b")) number = new BigInteger(digits.substring(2), 2);
-        else if (digits.startsWith("0o")) number = new BigInteger(digits.substring(2), 8);
-        else if (digits.length() > 1 && digits.startsWith("0")) number = new BigInteger(digits, 8);
-        else number = new BigInteger(digits);
+        if (digits.startsWith("0x")) {
+            number = new BigInteger(digits.substring(2), 16);
+        } else if (digits.startsWith("0b")) {
+            number = new BigInteger(digits.substring(2), 2);
+        } else if (digits.startsWith("0o")) {
+            number = new BigInteger(digits.substring(2), 8);
+        } else if (digits.length() > 1 && digits.startsWith("0")) {
+            number = new BigInteger(digits, 8);
+        } else {
+            number = new BigInteger(digits);
+        }
         return negative ? number.negate() : number;
     }
 }

@@ -27,8 +27,14 @@ import org.slf4j.LoggerFactory;
 /** {@code /health}, {@code /livez} and {@code /readyz}. */
 final class HealthHttp {
 
-    static final List<String> PROBES = List.of("/livez", "/livez/serializable_read", "/readyz", "/readyz/data_corruption",
-            "/readyz/serializable_read", "/readyz/linearizable_read", "/readyz/non_learner");
+    static final List<String> PROBES = List.of(
+            "/livez",
+            "/livez/serializable_read",
+            "/readyz",
+            "/readyz/data_corruption",
+            "/readyz/serializable_read",
+            "/readyz/linearizable_read",
+            "/readyz/non_learner");
     private static final Logger LOG = LoggerFactory.getLogger(HealthHttp.class);
     private static final String OK = "";
 
@@ -44,7 +50,9 @@ final class HealthHttp {
         Map<String, List<String>> query = query(exchange);
         boolean serializable = query.getOrDefault("serializable", List.of()).contains("true");
         String reason = alarmReason(query.getOrDefault("exclude", List.of()));
-        if (reason.isEmpty() && !serializable && member.consensus().leadership().leader() == 0) reason = "RAFT NO LEADER";
+        if (reason.isEmpty() && !serializable && member.consensus().leadership().leader() == 0) {
+            reason = "RAFT NO LEADER";
+        }
         if (!reason.isEmpty() || serializable) {
             answerHealth(exchange, reason.isEmpty() ? readLocally("RANGE ERROR:") : reason);
             return;
@@ -57,7 +65,8 @@ final class HealthHttp {
             boolean known = alarm.getAlarm() != AlarmType.UNRECOGNIZED;
             String name = known ? alarm.getAlarm().name() : "UNKNOWN";
             if (excluded.contains(name)) continue;
-            LOG.atWarn().addKeyValue("alarm", "memberID:" + Long.toUnsignedString(alarm.getMemberID()) + " alarm:" + name)
+            LOG.atWarn()
+                    .addKeyValue("alarm", "memberID:" + Long.toUnsignedString(alarm.getMemberID()) + " alarm:" + name)
                     .log("serving /health false due to an alarm");
             return "ALARM " + name;
         }
@@ -93,16 +102,24 @@ final class HealthHttp {
             answerProbe(exchange, results, verbose);
             return;
         }
-        readLinearizably("", result -> exchange.loop().execute(() -> {
-            results.put("linearizable_read", result);
-            answerProbe(exchange, results, verbose);
-        }));
+        readLinearizably(
+                "",
+                result -> exchange.loop().execute(() -> {
+                    results.put("linearizable_read", result);
+                    answerProbe(exchange, results, verbose);
+                }));
     }
 
     private static void exclude(Set<String> wanted, List<String> excluded) {
-        List<String> missing = excluded.stream().filter(name -> !name.isEmpty() && !wanted.contains(name)).distinct().sorted().toList();
+        List<String> missing = excluded.stream()
+                .filter(name -> !name.isEmpty() && !wanted.contains(name))
+                .distinct()
+                .sorted()
+                .toList();
         wanted.removeAll(excluded);
-        if (!missing.isEmpty()) LOG.atWarn().addKeyValue("missing-health-checks", missing).log("some health checks cannot be excluded");
+        if (!missing.isEmpty()) {
+            LOG.atWarn().addKeyValue("missing-health-checks", missing).log("some health checks cannot be excluded");
+        }
     }
 
     private String run(String check) {
@@ -150,15 +167,21 @@ final class HealthHttp {
             boolean passed = result.getValue().isEmpty();
             good &= passed;
             metrics.checked(exchange.path().startsWith("/livez") ? "livez" : "readyz", result.getKey(), passed);
-            lines.append(passed ? "[+]" : "[-]").append(result.getKey()).append(passed ? " ok" : " failed: ")
-                    .append(result.getValue()).append('\n');
+            lines.append(passed ? "[+]" : "[-]")
+                    .append(result.getKey())
+                    .append(passed ? " ok" : " failed: ")
+                    .append(result.getValue())
+                    .append('\n');
         }
         if (good) {
             PlainAnswers.text(exchange, 200, (verbose ? lines.toString() : "") + "ok\n");
             return;
         }
-        LOG.atError().addKeyValue("path", exchange.path()).addKeyValue("reason", lines.toString().strip())
-                .addKeyValue("status-code", 503).log("Health check error");
+        LOG.atError()
+                .addKeyValue("path", exchange.path())
+                .addKeyValue("reason", lines.toString().strip())
+                .addKeyValue("status-code", 503)
+                .log("Health check error");
         PlainAnswers.text(exchange, 503, lines.append('\n').toString());
     }
 

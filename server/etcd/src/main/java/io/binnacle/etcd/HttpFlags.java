@@ -12,12 +12,17 @@ import java.util.List;
  * @param pprof whether profiles are served; also where the log level is debug
  * @param listenUrls where HTTP is served apart from gRPC; empty for on the same URLs
  */
-record HttpFlags(List<String> cors, List<String> hostWhitelist, boolean grpcGateway, boolean pprof, List<String> listenUrls) {
+record HttpFlags(
+        List<String> cors, List<String> hostWhitelist, boolean grpcGateway, boolean pprof, List<String> listenUrls) {
 
     private static final List<String> ANY = List.of("*");
 
     static HttpFlags of(Flags flags, LogSettings log) {
-        return new HttpFlags(flags.list("cors", ANY), flags.list("host-whitelist", ANY), flags.bool("enable-grpc-gateway", true),
-                flags.bool("enable-pprof", false) || log.level().equals("debug"), flags.list("listen-client-http-urls", List.of()));
+        return new HttpFlags(
+                flags.list("cors", ANY),
+                flags.list("host-whitelist", ANY),
+                flags.bool("enable-grpc-gateway", true),
+                flags.bool("enable-pprof", false) || log.level().equals("debug"),
+                flags.list("listen-client-http-urls", List.of()));
     }
 }

@@ -58,14 +58,20 @@ final class HttpPaths {
     private static String encoded(byte[] path) {
         StringBuilder text = new StringBuilder(path.length);
         for (byte b : path) {
-            if (isPlain((char) (b & 0xff))) text.append((char) b);
-            else text.append('%').append(UPPER_HEX.toHexDigits(b));
+            if (isPlain((char) (b & 0xff))) {
+                text.append((char) b);
+            } else {
+                text.append('%').append(UPPER_HEX.toHexDigits(b));
+            }
         }
         return text.toString();
     }
 
     private static boolean isPlain(char c) {
-        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || PLAIN_MARKS.indexOf(c) >= 0;
+        return (c >= 'a' && c <= 'z')
+                || (c >= 'A' && c <= 'Z')
+                || (c >= '0' && c <= '9')
+                || PLAIN_MARKS.indexOf(c) >= 0;
     }
 
     /** The path with neither empty parts nor dots; one that has none is given back as it is. */
@@ -74,8 +80,11 @@ final class HttpPaths {
         if (path.startsWith("/") && !path.contains("//") && !path.contains("/.")) return path;
         ArrayDeque<String> parts = new ArrayDeque<>();
         for (String part : path.split("/", -1)) {
-            if (part.equals("..")) parts.pollLast();
-            else if (!part.isEmpty() && !part.equals(".")) parts.addLast(part);
+            if (part.equals("..")) {
+                parts.pollLast();
+            } else if (!part.isEmpty() && !part.equals(".")) {
+                parts.addLast(part);
+            }
         }
         String clean = "/" + String.join("/", parts);
         return path.endsWith("/") && clean.length() > 1 ? clean + "/" : clean;

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** A member inside another program, with etcd's flags and no environment. Any thread; what it logs goes where the program's log goes. */
+/**
+ * A member inside another program, with etcd's flags and no environment. Any thread; what it logs goes where the
+ * program's log goes.
+ */
 public final class InProcessMember implements AutoCloseable {
     private final Server server;
     private final CompletableFuture<Void> ready;
@@ -42,8 +45,11 @@ public final class InProcessMember implements AutoCloseable {
         Server server;
         try {
             CompletableFuture<Void> ready = new CompletableFuture<>();
-            server = Server.start(Etcd.configure(Flags.parse(EtcdFlags.all(), flags), Map.of(), _ -> {}), ShownLine.of(flags),
-                    why -> ready.completeExceptionally(new IOException(why)), () -> {});
+            server = Server.start(
+                    Etcd.configure(Flags.parse(EtcdFlags.all(), flags), Map.of(), _ -> {}),
+                    ShownLine.of(flags),
+                    why -> ready.completeExceptionally(new IOException(why)),
+                    () -> {});
             InProcessMember member = new InProcessMember(server, ready);
             Thread waiting = new Thread(member::await, "embedded");
             waiting.setDaemon(true);

@@ -18,7 +18,9 @@ final class InitDaemon {
     static void ready(@Nullable String socket) {
         LOG.info("notifying init daemon");
         try {
-            if (socket != null && !socket.isEmpty()) LocalDatagram.send(socket, "READY=1".getBytes(StandardCharsets.UTF_8));
+            if (socket != null && !socket.isEmpty()) {
+                LocalDatagram.send(socket, "READY=1".getBytes(StandardCharsets.UTF_8));
+            }
             LOG.info("successfully notified init daemon");
         } catch (IOException refused) {
             LOG.atError().addKeyValue("error", refused.getMessage()).log("failed to notify systemd for readiness");

@@ -39,6 +39,7 @@ final class InitialCluster {
     /** The founders where only a name is given: this member with its advertised URLs. */
     static String ofName(String name, List<String> advertisedUrls) {
         String shown = name.isEmpty() ? "default" : name;
-        return String.join(",", advertisedUrls.stream().map(url -> shown + "=" + url).toList());
+        return String.join(
+                ",", advertisedUrls.stream().map(url -> shown + "=" + url).toList());
     }
 }

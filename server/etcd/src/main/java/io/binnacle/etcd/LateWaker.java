@@ -3,7 +3,10 @@ package io.binnacle.etcd;
 import io.binnacle.io.Waker;
 import org.jspecify.annotations.Nullable;
 
-/** A waker that is handed out before the thread that it wakes exists. Before that, waking does nothing: all work is done at the start. */
+/**
+ * A waker that is handed out before the thread that it wakes exists. Before that, waking does nothing: all work is done
+ * at the start.
+ */
 final class LateWaker implements Waker {
 
     private volatile @Nullable Waker target;

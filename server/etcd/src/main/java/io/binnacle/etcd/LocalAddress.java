@@ -21,7 +21,8 @@ final class LocalAddress {
     static @Nullable InetAddress of(ServerConfig config) {
         if (!config.gates().isOn("SetMemberLocalAddr")) return null;
         List<String> urls = config.advertisePeerUrls();
-        LOG.atInfo().addKeyValue("advertise-peer-urls", urls)
+        LOG.atInfo()
+                .addKeyValue("advertise-peer-urls", urls)
                 .log("searching for a suitable member local address in AdvertisePeerURLs");
         for (String url : urls) {
             InetAddress address = literal(MemberUrl.again(url).host());
@@ -29,7 +30,8 @@ final class LocalAddress {
             LOG.atInfo().addKeyValue("LocalAddr", address.getHostAddress()).log("setting member local address");
             return address;
         }
-        LOG.atWarn().addKeyValue("advertise-peer-urls", urls)
+        LOG.atWarn()
+                .addKeyValue("advertise-peer-urls", urls)
                 .log("unable to set a member local address due to lack of suitable local addresses");
         return null;
     }

@@ -33,7 +33,9 @@ final class LogFlags {
     }
 
     private static LogRotation rotation(Flags flags, List<String> outputs) throws ConfigError {
-        long files = outputs.stream().filter(output -> !List.of("default", "stderr", "stdout").contains(output)).count();
+        long files = outputs.stream()
+                .filter(output -> !List.of("default", "stderr", "stdout").contains(output))
+                .count();
         if (files > 1 || (outputs.size() == 1 && files == 0)) {
             throw new ConfigError("--log-outputs requires a single file path when --log-rotate-config-json is defined");
         }
@@ -45,6 +47,9 @@ final class LogFlags {
     }
 
     private static String quoted(List<String> outputs) {
-        return "[" + String.join(" ", outputs.stream().map(output -> "\"" + output + "\"").toList()) + "]";
+        return "["
+                + String.join(
+                        " ",
+                        outputs.stream().map(output -> "\"" + output + "\"").toList()) + "]";
     }
 }

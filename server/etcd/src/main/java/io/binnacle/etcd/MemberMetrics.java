@@ -27,8 +27,10 @@ final class MemberMetrics implements HttpHandler {
     /** {@code secured}: how an endpoint is asked that does not say it. */
     MemberMetrics(HttpClient client, List<Endpoint> endpoints, boolean secured) {
         this.client = client;
-        this.members = endpoints.stream().filter(each -> !each.socketFile())
-                .map(each -> new HttpTarget(each.secured(secured), each.host(), each.port())).toList();
+        this.members = endpoints.stream()
+                .filter(each -> !each.socketFile())
+                .map(each -> new HttpTarget(each.secured(secured), each.host(), each.port()))
+                .toList();
     }
 
     @Override
@@ -54,7 +56,8 @@ final class MemberMetrics implements HttpHandler {
 
         void next() {
             if (left.hasNext()) {
-                call = client.open(exchange.loop(), left.next(), "GET", "/metrics", Metadata.EMPTY, 0, CONNECT_NANOS_MAX, this);
+                call = client.open(
+                        exchange.loop(), left.next(), "GET", "/metrics", Metadata.EMPTY, 0, CONNECT_NANOS_MAX, this);
             } else {
                 PlainAnswers.text(exchange, 500, "Internal server error\n");
             }
@@ -92,8 +95,11 @@ final class MemberMetrics implements HttpHandler {
 
         @Override
         public void failed(String why) {
-            if (begun) exchange.abort(); // what was sent is not the whole
-            else next();
+            if (begun) {
+                exchange.abort(); // what was sent is not the whole
+            } else {
+                next();
+            }
         }
     }
 }

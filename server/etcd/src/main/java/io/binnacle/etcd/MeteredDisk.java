@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A disk that counts how long writes and syncs of the log and of snapshot files take, and says when a sync of the log was slow. The
- * database is passed through: its committer counts by itself. Safe for all threads.
+ * A disk that counts how long writes and syncs of the log and of snapshot files take, and says when a sync of the log
+ * was slow. The database is passed through: its committer counts by itself. Safe for all threads.
  */
 final class MeteredDisk implements Disk {
 
@@ -43,11 +43,17 @@ final class MeteredDisk implements Disk {
 
     /** Adds what was counted. */
     void addTo(Series series) {
-        series.histogram("etcd_disk_wal_fsync_duration_seconds", "The latency distributions of fsync called by WAL.", logSyncs);
-        series.histogram("etcd_disk_wal_write_duration_seconds", "The latency distributions of write called by WAL.", logWrites);
+        series.histogram(
+                "etcd_disk_wal_fsync_duration_seconds", "The latency distributions of fsync called by WAL.", logSyncs);
+        series.histogram(
+                "etcd_disk_wal_write_duration_seconds", "The latency distributions of write called by WAL.", logWrites);
         series.read("etcd_disk_wal_write_bytes_total", "gauge", "Total number of bytes written in WAL.", logBytes::sum);
-        series.histogram("etcd_snap_fsync_duration_seconds", "The latency distributions of fsync called by snap.", snapSyncs);
-        series.histogram("etcd_snap_db_fsync_duration_seconds", "The latency distributions of fsyncing .snap.db file", databaseSyncs);
+        series.histogram(
+                "etcd_snap_fsync_duration_seconds", "The latency distributions of fsync called by snap.", snapSyncs);
+        series.histogram(
+                "etcd_snap_db_fsync_duration_seconds",
+                "The latency distributions of fsyncing .snap.db file",
+                databaseSyncs);
     }
 
     @Override
@@ -103,8 +109,10 @@ final class MeteredDisk implements Disk {
         private void synced(long nanos) {
             syncs.observeNanos(nanos);
             if (writes == null || nanos <= SYNC_NANOS_EXPECTED) return;
-            LOG.atWarn().addKeyValue("took", GoDuration.format(nanos))
-                    .addKeyValue("expected-duration", GoDuration.format(SYNC_NANOS_EXPECTED)).log("slow fdatasync");
+            LOG.atWarn()
+                    .addKeyValue("took", GoDuration.format(nanos))
+                    .addKeyValue("expected-duration", GoDuration.format(SYNC_NANOS_EXPECTED))
+                    .log("slow fdatasync");
         }
 
         @Override

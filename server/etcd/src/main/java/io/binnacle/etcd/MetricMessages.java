@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Our own metrics page as messages of type {@code io.prometheus.client.MetricFamily} (github.com/prometheus/client_model), each
- * after its length. Owned by one thread, used once.
+ * Our own metrics page as messages of type {@code io.prometheus.client.MetricFamily}
+ * (github.com/prometheus/client_model), each after its length. Owned by one thread, used once.
  */
 final class MetricMessages {
 
@@ -18,7 +18,8 @@ final class MetricMessages {
     private String family = "";
     private String help = "";
     private String type = "";
-    private final Map<List<Label>, List<Sample>> samples = new LinkedHashMap<>(); // of the family, by labels but for the bound
+    // of the family, by labels but for the bound
+    private final Map<List<Label>, List<Sample>> samples = new LinkedHashMap<>();
 
     private record Label(String name, String value) {}
 
@@ -55,8 +56,11 @@ final class MetricMessages {
         List<Label> labels = brace < 0 ? new ArrayList<>() : labels(line.substring(brace + 1, line.lastIndexOf('}')));
         String bound = "";
         String bounds = type.equals("histogram") ? "le" : type.equals("summary") ? "quantile" : "";
-        if (!labels.isEmpty() && labels.getLast().name().equals(bounds)) bound = labels.removeLast().value();
-        samples.computeIfAbsent(labels, same -> new ArrayList<>()).add(new Sample(name, bound, number(line.substring(blank + 1))));
+        if (!labels.isEmpty() && labels.getLast().name().equals(bounds)) {
+            bound = labels.removeLast().value();
+        }
+        samples.computeIfAbsent(labels, same -> new ArrayList<>())
+                .add(new Sample(name, bound, number(line.substring(blank + 1))));
     }
 
     /** Names with values in quotes, with commas in between. */
@@ -102,13 +106,15 @@ final class MetricMessages {
             ProtoWriter message = new ProtoWriter(256);
             text(message, 1, family);
             text(message, 2, help);
-            message.varintField(3, switch (type) {
-                case "counter" -> 0;
-                case "gauge" -> 1;
-                case "summary" -> 2;
-                case "histogram" -> 4;
-                default -> 3;
-            });
+            message.varintField(
+                    3,
+                    switch (type) {
+                        case "counter" -> 0;
+                        case "gauge" -> 1;
+                        case "summary" -> 2;
+                        case "histogram" -> 4;
+                        default -> 3;
+                    });
             samples.forEach((labels, each) -> {
                 int metric = message.begin(4);
                 for (Label label : labels) {
@@ -142,8 +148,11 @@ final class MetricMessages {
     private static void distribution(ProtoWriter message, int field, List<Sample> samples) {
         int begun = message.begin(field);
         for (Sample sample : samples) {
-            if (sample.name().endsWith("_count")) message.varintField(1, (long) sample.value());
-            else if (sample.name().endsWith("_sum")) real(message, 2, sample.value());
+            if (sample.name().endsWith("_count")) {
+                message.varintField(1, (long) sample.value());
+            } else if (sample.name().endsWith("_sum")) {
+                real(message, 2, sample.value());
+            }
         }
         for (Sample sample : samples) {
             if (sample.bound().isEmpty()) continue;

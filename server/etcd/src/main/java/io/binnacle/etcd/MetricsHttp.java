@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * {@code /metrics}, in the form and the encoding that the client accepts. The page is long, so it is made off the loops: requests on the
- * same loop do not wait for it. Safe for all loops.
+ * {@code /metrics}, in the form and the encoding that the client accepts. The page is long, so it is made off the
+ * loops: requests on the same loop do not wait for it. Safe for all loops.
  */
 final class MetricsHttp implements HttpHandler {
 

@@ -9,22 +9,44 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 
 /**
- * Flags of etcd 3.5 and 3.6 that etcd 3.7 has no more, as manifests written for those releases have them. Most have only lost the word
- * {@code experimental} or become feature gates: their values count for the flags of today.
+ * Flags of etcd 3.5 and 3.6 that etcd 3.7 has no more, as manifests written for those releases have them. Most have
+ * only lost the word {@code experimental} or become feature gates: their values count for the flags of today.
  */
 final class OldFlags {
 
     private static final String PREFIX = "experimental-";
     private static final String FEATURE_GATES = "feature-gates";
-    private static final List<String> RENAMED = List.of("bootstrap-defrag-threshold-megabytes", "compact-hash-check-time",
-            "compaction-batch-limit", "compaction-sleep-interval", "corrupt-check-time", "distributed-tracing-address",
-            "distributed-tracing-instance-id", "distributed-tracing-sampling-rate", "distributed-tracing-service-name",
-            "downgrade-check-time", "enable-distributed-tracing", "memory-mlock", "peer-skip-client-san-verification",
-            "snapshot-catchup-entries", "warning-apply-duration", "warning-unary-request-duration", "watch-progress-notify-interval");
-    private static final Map<String, String> GATES = Map.of("compact-hash-check-enabled", "CompactHashCheck",
-            "enable-lease-checkpoint", "LeaseCheckpoint", "enable-lease-checkpoint-persist", "LeaseCheckpointPersist",
-            "initial-corrupt-check", "InitialCorruptCheck", "stop-grpc-service-on-defrag", "StopGRPCServiceOnDefrag",
-            "txn-mode-write-with-shared-buffer", "TxnModeWriteWithSharedBuffer");
+    private static final List<String> RENAMED = List.of(
+            "bootstrap-defrag-threshold-megabytes",
+            "compact-hash-check-time",
+            "compaction-batch-limit",
+            "compaction-sleep-interval",
+            "corrupt-check-time",
+            "distributed-tracing-address",
+            "distributed-tracing-instance-id",
+            "distributed-tracing-sampling-rate",
+            "distributed-tracing-service-name",
+            "downgrade-check-time",
+            "enable-distributed-tracing",
+            "memory-mlock",
+            "peer-skip-client-san-verification",
+            "snapshot-catchup-entries",
+            "warning-apply-duration",
+            "warning-unary-request-duration",
+            "watch-progress-notify-interval");
+    private static final Map<String, String> GATES = Map.of(
+            "compact-hash-check-enabled",
+            "CompactHashCheck",
+            "enable-lease-checkpoint",
+            "LeaseCheckpoint",
+            "enable-lease-checkpoint-persist",
+            "LeaseCheckpointPersist",
+            "initial-corrupt-check",
+            "InitialCorruptCheck",
+            "stop-grpc-service-on-defrag",
+            "StopGRPCServiceOnDefrag",
+            "txn-mode-write-with-shared-buffer",
+            "TxnModeWriteWithSharedBuffer");
 
     private OldFlags() {}
 
@@ -36,13 +58,21 @@ final class OldFlags {
             if (now == null) throw new IllegalStateException("no flag of today: " + name);
             old.put(PREFIX + name, new Definition(PREFIX + name, now.type(), Support.RENAMED));
         }
-        for (String name : GATES.keySet()) old.put(PREFIX + name, new Definition(PREFIX + name, FlagValue.BOOL, Support.RENAMED));
+        for (String name : GATES.keySet()) {
+            old.put(PREFIX + name, new Definition(PREFIX + name, FlagValue.BOOL, Support.RENAMED));
+        }
         flags.putAll(old);
-        // What belonged to API version 2: a member without it is the same member. A proxy is none, hence refused below; so is --discovery, as
-        // a flag that does not exist.
+        // What belonged to API version 2: a member without it is the same member. A proxy is none, hence refused below;
+        // so is --discovery, as a flag that does not exist.
         define(flags, FlagValue.BOOL, "enable-v2");
         define(flags, FlagValue.TEXT, "experimental-enable-v2v3", "proxy");
-        define(flags, FlagValue.UINT, "proxy-failure-wait", "proxy-refresh-interval", "proxy-dial-timeout", "proxy-write-timeout",
+        define(
+                flags,
+                FlagValue.UINT,
+                "proxy-failure-wait",
+                "proxy-refresh-interval",
+                "proxy-dial-timeout",
+                "proxy-write-timeout",
                 "proxy-read-timeout");
     }
 
@@ -63,21 +93,25 @@ final class OldFlags {
             if (gate != null) {
                 String word = gate + "=" + values.remove(old);
                 String gates = values.get(FEATURE_GATES) instanceof String given ? given : "";
-                if (Arrays.stream(gates.split(",", -1)).anyMatch(each -> each.strip().startsWith(gate + "="))) {
-                    throw new ConfigError("cannot set --" + old + " and the feature gate " + gate + " at the same time, please use --feature-gates only");
+                if (Arrays.stream(gates.split(",", -1))
+                        .anyMatch(each -> each.strip().startsWith(gate + "="))) {
+                    throw new ConfigError("cannot set --" + old + " and the feature gate " + gate
+                            + " at the same time, please use --feature-gates only");
                 }
                 values.put(FEATURE_GATES, gates.isEmpty() ? word : gates + "," + word);
                 told.accept(old, "--feature-gates=" + word);
             } else if (RENAMED.contains(name)) {
                 if (values.containsKey(name)) {
-                    throw new ConfigError("cannot set --" + old + " and --" + name + " at the same time, please use --" + name + " only");
+                    throw new ConfigError("cannot set --" + old + " and --" + name + " at the same time, please use --"
+                            + name + " only");
                 }
                 values.put(name, values.remove(old));
                 told.accept(old, "--" + name);
             }
         }
         if (!List.of("", "off").contains(values.getOrDefault("proxy", ""))) {
-            throw new ConfigError("--proxy=" + values.get("proxy") + ": there is no proxy of API version 2; etcd grpc-proxy and etcd gateway are there");
+            throw new ConfigError("--proxy=" + values.get("proxy")
+                    + ": there is no proxy of API version 2; etcd grpc-proxy and etcd gateway are there");
         }
     }
 }

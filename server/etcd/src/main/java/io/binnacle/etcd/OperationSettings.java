@@ -14,7 +14,11 @@ import java.util.concurrent.TimeUnit;
  * @param warningUnaryNanos calls that take longer are logged
  * @param tracing whether and whereto spans are sent
  */
-record OperationSettings(String autoCompactionMode, String autoCompactionRetention, long warningApplyNanos, long warningUnaryNanos,
+record OperationSettings(
+        String autoCompactionMode,
+        String autoCompactionRetention,
+        long warningApplyNanos,
+        long warningUnaryNanos,
         TracingFlags tracing) {
 
     private static final long WARNING_UNARY_DEFAULT = TimeUnit.MILLISECONDS.toNanos(300);
@@ -31,9 +35,12 @@ record OperationSettings(String autoCompactionMode, String autoCompactionRetenti
             throw new ConfigError("unknown auto-compaction-mode \"" + mode + "\"");
         }
         long unary = flags.number("warning-unary-request-duration", WARNING_UNARY_DEFAULT);
-        return new OperationSettings(mode, flags.text("auto-compaction-retention", "0"),
+        return new OperationSettings(
+                mode,
+                flags.text("auto-compaction-retention", "0"),
                 flags.number("warning-apply-duration", TimeUnit.MILLISECONDS.toNanos(100)),
-                unary == 0 ? WARNING_UNARY_DEFAULT : unary, TracingFlags.of(flags));
+                unary == 0 ? WARNING_UNARY_DEFAULT : unary,
+                TracingFlags.of(flags));
     }
 
     /**

@@ -130,26 +130,107 @@ final class PeerSeries implements PeerEvents, Series.Family {
     @Override
     public void write(StringBuilder out) {
         values(out, "active_peers", "gauge", "The current number of active peer connections.", local, "Remote", active);
-        values(out, "disconnected_peers_total", "counter", "The total number of disconnected peers.", local, "Remote", disconnected);
-        values(out, "peer_sent_bytes_total", "counter", "The total number of bytes sent to peers.", "", "To", sentBytes);
-        values(out, "peer_received_bytes_total", "counter", "The total number of bytes received from peers.", "", "From", receivedBytes);
-        values(out, "peer_sent_failures_total", "counter", "The total number of send failures from peers.", "", "To", sendFailures);
-        values(out, "peer_received_failures_total", "counter", "The total number of receive failures from peers.", "", "From",
+        values(
+                out,
+                "disconnected_peers_total",
+                "counter",
+                "The total number of disconnected peers.",
+                local,
+                "Remote",
+                disconnected);
+        values(
+                out,
+                "peer_sent_bytes_total",
+                "counter",
+                "The total number of bytes sent to peers.",
+                "",
+                "To",
+                sentBytes);
+        values(
+                out,
+                "peer_received_bytes_total",
+                "counter",
+                "The total number of bytes received from peers.",
+                "",
+                "From",
+                receivedBytes);
+        values(
+                out,
+                "peer_sent_failures_total",
+                "counter",
+                "The total number of send failures from peers.",
+                "",
+                "To",
+                sendFailures);
+        values(
+                out,
+                "peer_received_failures_total",
+                "counter",
+                "The total number of receive failures from peers.",
+                "",
+                "From",
                 receiveFailures);
         histograms(out, ROUND_TRIP, ROUND_TRIP_HELP, "To", roundTrips);
-        values(out, "snapshot_send_inflights_total", "gauge", "Total number of inflight snapshot sends", "", "To", snapshotsSending);
-        values(out, "snapshot_send_success", "counter", "Total number of successful snapshot sends", "", "To", snapshotsSent);
-        values(out, "snapshot_send_failures", "counter", "Total number of snapshot send failures", "", "To", snapshotsUnsent);
+        values(
+                out,
+                "snapshot_send_inflights_total",
+                "gauge",
+                "Total number of inflight snapshot sends",
+                "",
+                "To",
+                snapshotsSending);
+        values(
+                out,
+                "snapshot_send_success",
+                "counter",
+                "Total number of successful snapshot sends",
+                "",
+                "To",
+                snapshotsSent);
+        values(
+                out,
+                "snapshot_send_failures",
+                "counter",
+                "Total number of snapshot send failures",
+                "",
+                "To",
+                snapshotsUnsent);
         histograms(out, SEND, SEND_HELP, "To", snapshotSends);
-        values(out, "snapshot_receive_inflights_total", "gauge", "Total number of inflight snapshot receives", "", "From",
+        values(
+                out,
+                "snapshot_receive_inflights_total",
+                "gauge",
+                "Total number of inflight snapshot receives",
+                "",
+                "From",
                 snapshotsReceiving);
-        values(out, "snapshot_receive_success", "counter", "Total number of successful snapshot receives", "", "From", snapshotsReceived);
-        values(out, "snapshot_receive_failures", "counter", "Total number of snapshot receive failures", "", "From", snapshotsUnreceived);
+        values(
+                out,
+                "snapshot_receive_success",
+                "counter",
+                "Total number of successful snapshot receives",
+                "",
+                "From",
+                snapshotsReceived);
+        values(
+                out,
+                "snapshot_receive_failures",
+                "counter",
+                "Total number of snapshot receive failures",
+                "",
+                "From",
+                snapshotsUnreceived);
         histograms(out, RECEIVE, RECEIVE_HELP, "From", snapshotReceipts);
     }
 
     /** A family that has no value yet is left out, as etcd's client library does it. */
-    private static <K> void values(StringBuilder out, String shortName, String type, String help, String before, String labelName,
+    private static <K> void values(
+            StringBuilder out,
+            String shortName,
+            String type,
+            String help,
+            String before,
+            String labelName,
             Map<K, LongAdder> family) {
         if (family.isEmpty()) return;
         String name = "etcd_network_" + shortName;
@@ -159,7 +240,8 @@ final class PeerSeries implements PeerEvents, Series.Family {
         sorted.forEach((label, value) -> Series.line(out, name, before + label, (double) value.sum()));
     }
 
-    private static <K> void histograms(StringBuilder out, String name, String help, String labelName, Map<K, Histogram> family) {
+    private static <K> void histograms(
+            StringBuilder out, String name, String help, String labelName, Map<K, Histogram> family) {
         if (family.isEmpty()) return;
         Series.head(out, name, "histogram", help);
         Map<String, Histogram> sorted = new TreeMap<>();

@@ -51,7 +51,14 @@ final class PeerSide {
      * @param from the address that connections come from; null for any
      * @throws StartError if a file for TLS cannot be used
      */
-    PeerSide(ServerConfig config, TlsSide tls, @Nullable InetAddress from, RpcLoops loops, Clock clock, Disk disk, Offload offload)
+    PeerSide(
+            ServerConfig config,
+            TlsSide tls,
+            @Nullable InetAddress from,
+            RpcLoops loops,
+            Clock clock,
+            Disk disk,
+            Offload offload)
             throws StartError {
         this.config = config;
         this.loops = loops;
@@ -66,9 +73,13 @@ final class PeerSide {
     Transport open(long memberId, long clusterId) {
         series.local(memberId);
         RaftTransport made = new RaftTransport(
-                new LocalPeer(memberId, clusterId, config.advertisePeerUrls(), SemVer.SERVER), List.copyOf(loops.loops()), http, clock,
-                offload, series, PeerLimits.of(TimeUnit.MILLISECONDS.toNanos(config.electionMillis()),
-                        silenceNanos()));
+                new LocalPeer(memberId, clusterId, config.advertisePeerUrls(), SemVer.SERVER),
+                List.copyOf(loops.loops()),
+                http,
+                clock,
+                offload,
+                series,
+                PeerLimits.of(TimeUnit.MILLISECONDS.toNanos(config.electionMillis()), silenceNanos()));
         transport = made;
         return made;
     }
@@ -100,9 +111,12 @@ final class PeerSide {
 
     /** What the peer port answers. */
     HttpHandler routes(LocalMember member, Services services, Reconfiguration changes) {
-        HttpHandler duties = new PeerHttp(member, changes, why -> RefusalStatus.of(why).message(), services::mayAdminister, offload)
+        HttpHandler duties = new PeerHttp(
+                        member, changes, why -> RefusalStatus.of(why).message(), services::mayAdminister, offload)
                 .routes(exchange -> PlainAnswers.notFound(exchange));
         SnapshotFolder folder = new SnapshotFolder(disk, config.dataDir().resolve("member/snap"), offload);
-        return new PeerRoutes(Check.present(transport), folder).addTo(HttpRoutes.builder(duties)).build();
+        return new PeerRoutes(Check.present(transport), folder)
+                .addTo(HttpRoutes.builder(duties))
+                .build();
     }
 }

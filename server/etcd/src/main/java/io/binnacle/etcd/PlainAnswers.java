@@ -15,7 +15,8 @@ final class PlainAnswers {
 
     /** A text that no browser may take for anything else. */
     static void text(HttpExchange exchange, int status, String text) {
-        exchange.respond(status, Metadata.of("Content-Type", TYPE, "X-Content-Type-Options", "nosniff"), Bytes.utf8(text));
+        exchange.respond(
+                status, Metadata.of("Content-Type", TYPE, "X-Content-Type-Options", "nosniff"), Bytes.utf8(text));
     }
 
     static void notFound(HttpExchange exchange) {
@@ -45,7 +46,9 @@ final class PlainAnswers {
         String location = HttpPaths.encoded(path) + (query == null ? "" : "?" + visible(query));
         boolean get = exchange.method().equals("GET");
         Metadata fields = Metadata.of("Location", location);
-        if (get || exchange.method().equals("HEAD")) fields = fields.and(Metadata.of("Content-Type", "text/html; charset=utf-8"));
+        if (get || exchange.method().equals("HEAD")) {
+            fields = fields.and(Metadata.of("Content-Type", "text/html; charset=utf-8"));
+        }
         String text = "<a href=\"" + escaped(location) + "\">Temporary Redirect</a>.\n\n";
         exchange.respond(307, fields, get ? Bytes.utf8(text) : Bytes.EMPTY);
     }
@@ -55,13 +58,20 @@ final class PlainAnswers {
         StringBuilder text = new StringBuilder(query.length());
         for (int at = 0; at < query.length(); at++) {
             char c = query.charAt(at);
-            if (c > ' ' && c < 0x7f) text.append(c);
-            else text.append('%').append(HexFormat.of().toHexDigits((byte) c));
+            if (c > ' ' && c < 0x7f) {
+                text.append(c);
+            } else {
+                text.append('%').append(HexFormat.of().toHexDigits((byte) c));
+            }
         }
         return text.toString();
     }
 
     private static String escaped(String text) {
-        return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace("\"", "&#34;").replace("'", "&#39;");
+        return text.replace("&", "&amp;")
+                .replace("<", "&lt;")
+                .replace(">", "&gt;")
+                .replace("\"", "&#34;")
+                .replace("'", "&#39;");
     }
 }

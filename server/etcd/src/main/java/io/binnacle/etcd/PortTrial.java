@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Binds each address once and lets it go, before anything is read or written: a port that is taken is told at once, and a new directory
- * does not keep the ids that come of a wrong URL.
+ * Binds each address once and lets it go, before anything is read or written: a port that is taken is told at once, and
+ * a new directory does not keep the ids that come of a wrong URL.
  */
 final class PortTrial {
 
@@ -38,7 +38,8 @@ final class PortTrial {
 
     private static void each(List<String> urls, ServerConfig config, RpcLoops loops) throws StartError, IOException {
         for (String url : urls) {
-            ClientListeners.bound(RpcServer.builder(loops).reusePort(config.socketReusePort()), List.of(url)).close();
+            ClientListeners.bound(RpcServer.builder(loops).reusePort(config.socketReusePort()), List.of(url))
+                    .close();
         }
     }
 }

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The series of the process, those of the JVM, and of Go's those that can be said of a JVM as well; why the others are not here is said in
- * docs/compat.md. Read when asked for.
+ * The series of the process, those of the JVM, and of Go's those that can be said of a JVM as well; why the others are
+ * not here is said in docs/compat.md. Read when asked for.
  */
 final class ProcessSeries {
 
@@ -30,25 +30,55 @@ final class ProcessSeries {
     private static void process(Series series) {
         var os = ManagementFactory.getOperatingSystemMXBean();
         if (os instanceof com.sun.management.OperatingSystemMXBean more) {
-            series.read("process_cpu_seconds_total", "counter", "Total user and system CPU time spent in seconds.",
+            series.read(
+                    "process_cpu_seconds_total",
+                    "counter",
+                    "Total user and system CPU time spent in seconds.",
                     () -> more.getProcessCpuTime() / NANOS_PER_SECOND);
         }
         if (os instanceof com.sun.management.UnixOperatingSystemMXBean unix) {
-            series.read("process_open_fds", "gauge", "Number of open file descriptors.", unix::getOpenFileDescriptorCount);
-            series.read("os_fd_used", "gauge", "The number of used file descriptors.", unix::getOpenFileDescriptorCount);
+            series.read(
+                    "process_open_fds", "gauge", "Number of open file descriptors.", unix::getOpenFileDescriptorCount);
+            series.read(
+                    "os_fd_used", "gauge", "The number of used file descriptors.", unix::getOpenFileDescriptorCount);
             series.read("os_fd_limit", "gauge", "The file descriptor limit.", unix::getMaxFileDescriptorCount);
-            series.read("process_max_fds", "gauge", "Maximum number of open file descriptors.", unix::getMaxFileDescriptorCount);
+            series.read(
+                    "process_max_fds",
+                    "gauge",
+                    "Maximum number of open file descriptors.",
+                    unix::getMaxFileDescriptorCount);
         }
-        series.read("process_resident_memory_bytes", "gauge", "Resident memory size in bytes.", () -> statusKiB("VmRSS:") * 1024);
-        series.read("process_virtual_memory_bytes", "gauge", "Virtual memory size in bytes.", () -> statusKiB("VmSize:") * 1024);
-        series.read("process_virtual_memory_max_bytes", "gauge", "Maximum amount of virtual memory available in bytes.",
+        series.read(
+                "process_resident_memory_bytes",
+                "gauge",
+                "Resident memory size in bytes.",
+                () -> statusKiB("VmRSS:") * 1024);
+        series.read(
+                "process_virtual_memory_bytes",
+                "gauge",
+                "Virtual memory size in bytes.",
+                () -> statusKiB("VmSize:") * 1024);
+        series.read(
+                "process_virtual_memory_max_bytes",
+                "gauge",
+                "Maximum amount of virtual memory available in bytes.",
                 ProcessSeries::virtualMemoryMax);
-        series.read("process_network_receive_bytes_total", "counter", "Number of bytes received by the process over the network.",
+        series.read(
+                "process_network_receive_bytes_total",
+                "counter",
+                "Number of bytes received by the process over the network.",
                 () -> octets("InOctets"));
-        series.read("process_network_transmit_bytes_total", "counter", "Number of bytes sent by the process over the network.",
+        series.read(
+                "process_network_transmit_bytes_total",
+                "counter",
+                "Number of bytes sent by the process over the network.",
                 () -> octets("OutOctets"));
         double started = ManagementFactory.getRuntimeMXBean().getStartTime() / MILLIS_PER_SECOND;
-        series.read("process_start_time_seconds", "gauge", "Start time of the process since unix epoch in seconds.", () -> started);
+        series.read(
+                "process_start_time_seconds",
+                "gauge",
+                "Start time of the process since unix epoch in seconds.",
+                () -> started);
     }
 
     /** Under Go's names, what a JVM has too. */
@@ -56,32 +86,75 @@ final class ProcessSeries {
         MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
         var threads = ManagementFactory.getThreadMXBean();
         List<GarbageCollectorMXBean> collectors = ManagementFactory.getGarbageCollectorMXBeans();
-        series.constant("go_info", "Information about the Go environment.", "version=\"java" + Runtime.version() + "\"", 1);
+        series.constant(
+                "go_info", "Information about the Go environment.", "version=\"java" + Runtime.version() + "\"", 1);
         series.read("go_threads", "gauge", "Number of OS threads created.", threads::getThreadCount);
         series.read("go_goroutines", "gauge", "Number of goroutines that currently exist.", threads::getThreadCount);
-        series.read("go_sched_gomaxprocs_threads", "gauge", "The number of processors that threads can use.",
+        series.read(
+                "go_sched_gomaxprocs_threads",
+                "gauge",
+                "The number of processors that threads can use.",
                 () -> Runtime.getRuntime().availableProcessors());
-        series.read("go_gc_gomemlimit_bytes", "gauge", "The largest heap that is allowed.", () -> Runtime.getRuntime().maxMemory());
+        series.read(
+                "go_gc_gomemlimit_bytes",
+                "gauge",
+                "The largest heap that is allowed.",
+                () -> Runtime.getRuntime().maxMemory());
         series.family(out -> {
             String name = "go_gc_duration_seconds";
             Series.head(out, name, "summary", "The time spent in collections and their number.");
             Series.line(out, name + "_sum", "", collectionSeconds(collectors));
-            Series.line(out, name + "_count", "", (double) collectors.stream().mapToLong(one -> Math.max(0, one.getCollectionCount())).sum());
+            Series.line(out, name + "_count", "", (double) collectors.stream()
+                    .mapToLong(one -> Math.max(0, one.getCollectionCount()))
+                    .sum());
         });
-        heap(series, "alloc_bytes", "Number of bytes allocated in heap and currently in use.", () -> memory.getHeapMemoryUsage().getUsed());
-        heap(series, "heap_alloc_bytes", "Number of heap bytes allocated and currently in use.", () -> memory.getHeapMemoryUsage().getUsed());
-        heap(series, "heap_inuse_bytes", "Number of heap bytes that are in use.", () -> memory.getHeapMemoryUsage().getUsed());
-        heap(series, "heap_idle_bytes", "Number of heap bytes waiting to be used.",
-                () -> memory.getHeapMemoryUsage().getCommitted() - memory.getHeapMemoryUsage().getUsed());
-        heap(series, "heap_sys_bytes", "Number of heap bytes obtained from system.", () -> memory.getHeapMemoryUsage().getCommitted());
-        heap(series, "sys_bytes", "Number of bytes obtained from system.",
-                () -> memory.getHeapMemoryUsage().getCommitted() + memory.getNonHeapMemoryUsage().getCommitted());
-        heap(series, "other_sys_bytes", "Number of bytes used for other system allocations.",
+        heap(
+                series,
+                "alloc_bytes",
+                "Number of bytes allocated in heap and currently in use.",
+                () -> memory.getHeapMemoryUsage().getUsed());
+        heap(
+                series,
+                "heap_alloc_bytes",
+                "Number of heap bytes allocated and currently in use.",
+                () -> memory.getHeapMemoryUsage().getUsed());
+        heap(
+                series,
+                "heap_inuse_bytes",
+                "Number of heap bytes that are in use.",
+                () -> memory.getHeapMemoryUsage().getUsed());
+        heap(
+                series,
+                "heap_idle_bytes",
+                "Number of heap bytes waiting to be used.",
+                () -> memory.getHeapMemoryUsage().getCommitted()
+                        - memory.getHeapMemoryUsage().getUsed());
+        heap(
+                series,
+                "heap_sys_bytes",
+                "Number of heap bytes obtained from system.",
+                () -> memory.getHeapMemoryUsage().getCommitted());
+        heap(
+                series,
+                "sys_bytes",
+                "Number of bytes obtained from system.",
+                () -> memory.getHeapMemoryUsage().getCommitted()
+                        + memory.getNonHeapMemoryUsage().getCommitted());
+        heap(
+                series,
+                "other_sys_bytes",
+                "Number of bytes used for other system allocations.",
                 () -> memory.getNonHeapMemoryUsage().getCommitted());
-        heap(series, "last_gc_time_seconds", "Number of seconds since 1970 of last garbage collection.",
+        heap(
+                series,
+                "last_gc_time_seconds",
+                "Number of seconds since 1970 of last garbage collection.",
                 () -> lastCollectionSeconds(collectors));
         if (threads instanceof com.sun.management.ThreadMXBean more) {
-            series.read("go_memstats_alloc_bytes_total", "counter", "Total number of bytes allocated in heap until now, even if released already.",
+            series.read(
+                    "go_memstats_alloc_bytes_total",
+                    "counter",
+                    "Total number of bytes allocated in heap until now, even if released already.",
                     more::getTotalThreadAllocatedBytes);
         }
     }
@@ -91,14 +164,19 @@ final class ProcessSeries {
     }
 
     private static double collectionSeconds(List<GarbageCollectorMXBean> collectors) {
-        return collectors.stream().mapToLong(one -> Math.max(0, one.getCollectionTime())).sum() / MILLIS_PER_SECOND;
+        return collectors.stream()
+                        .mapToLong(one -> Math.max(0, one.getCollectionTime()))
+                        .sum()
+                / MILLIS_PER_SECOND;
     }
 
     /** 0 before the first. */
     private static double lastCollectionSeconds(List<GarbageCollectorMXBean> collectors) {
         long newest = 0;
         for (GarbageCollectorMXBean one : collectors) {
-            if (!(one instanceof com.sun.management.GarbageCollectorMXBean more) || more.getLastGcInfo() == null) continue;
+            if (!(one instanceof com.sun.management.GarbageCollectorMXBean more) || more.getLastGcInfo() == null) {
+                continue;
+            }
             newest = Math.max(newest, more.getLastGcInfo().getEndTime());
         }
         return newest == 0 ? 0 : (ManagementFactory.getRuntimeMXBean().getStartTime() + newest) / MILLIS_PER_SECOND;
@@ -107,10 +185,21 @@ final class ProcessSeries {
     private static void jvm(Series series) {
         MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
         List<GarbageCollectorMXBean> collectors = ManagementFactory.getGarbageCollectorMXBeans();
-        series.read("jvm_memory_heap_used_bytes", "gauge", "Used bytes of the heap.", () -> memory.getHeapMemoryUsage().getUsed());
-        series.read("jvm_memory_heap_committed_bytes", "gauge", "Committed bytes of the heap.",
+        series.read(
+                "jvm_memory_heap_used_bytes",
+                "gauge",
+                "Used bytes of the heap.",
+                () -> memory.getHeapMemoryUsage().getUsed());
+        series.read(
+                "jvm_memory_heap_committed_bytes",
+                "gauge",
+                "Committed bytes of the heap.",
                 () -> memory.getHeapMemoryUsage().getCommitted());
-        series.read("jvm_gc_collection_seconds_total", "counter", "Time spent in collections.", () -> collectionSeconds(collectors));
+        series.read(
+                "jvm_gc_collection_seconds_total",
+                "counter",
+                "Time spent in collections.",
+                () -> collectionSeconds(collectors));
     }
 
     /** A line of {@code /proc/self/status}; 0 where there is no such file, that is outside Linux. */
@@ -132,7 +221,9 @@ final class ProcessSeries {
 
     /** A column of the second pair of lines for IP in {@code /proc/self/net/netstat}: names, then values. */
     private static double octets(String name) {
-        List<String> lines = linesOf("net/netstat").stream().filter(line -> line.startsWith("IpExt:")).toList();
+        List<String> lines = linesOf("net/netstat").stream()
+                .filter(line -> line.startsWith("IpExt:"))
+                .toList();
         if (lines.size() < 2) return 0;
         List<String> names = List.of(lines.get(0).split(" ", -1));
         String[] values = lines.get(1).split(" ", -1);

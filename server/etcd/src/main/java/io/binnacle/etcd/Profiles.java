@@ -22,8 +22,8 @@ import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
 
 /**
- * {@code /debug/pprof/}: under the names of Go's profiles what a JVM has of the kind. Recordings are made one at a time, off the
- * loops. Safe for all loops.
+ * {@code /debug/pprof/}: under the names of Go's profiles what a JVM has of the kind. Recordings are made one at a
+ * time, off the loops. Safe for all loops.
  */
 final class Profiles {
 
@@ -33,8 +33,12 @@ final class Profiles {
     private static final long SECONDS_MAX = 300;
     private static final long RECORDING_BYTES_MAX = 64 << 20;
     /** Events that hold environments and command lines, also those of other processes; Go's profiles have neither. */
-    private static final Set<String> SECRET = Set.of("jdk.InitialEnvironmentVariable", "jdk.InitialSystemProperty", "jdk.JVMInformation",
-            "jdk.ProcessStart", "jdk.SystemProcess");
+    private static final Set<String> SECRET = Set.of(
+            "jdk.InitialEnvironmentVariable",
+            "jdk.InitialSystemProperty",
+            "jdk.JVMInformation",
+            "jdk.ProcessStart",
+            "jdk.SystemProcess");
     /** Names and what is behind them, as the index tells. */
     private static final List<Map.Entry<String, String>> INDEX = List.of(
             Map.entry("cmdline", "the command line"),
@@ -70,12 +74,19 @@ final class Profiles {
     }
 
     private static void index(HttpExchange exchange) {
-        StringBuilder page = new StringBuilder("<html><head><title>/debug/pprof/</title></head><body><h1>/debug/pprof/</h1><table>\n");
+        StringBuilder page = new StringBuilder(
+                "<html><head><title>/debug/pprof/</title></head><body><h1>/debug/pprof/</h1><table>\n");
         for (Map.Entry<String, String> each : INDEX) {
-            page.append("<tr><td><a href=\"").append(each.getKey()).append("\">").append(each.getKey()).append("</a></td><td>")
-                    .append(each.getValue()).append("</td></tr>\n");
+            page.append("<tr><td><a href=\"")
+                    .append(each.getKey())
+                    .append("\">")
+                    .append(each.getKey())
+                    .append("</a></td><td>")
+                    .append(each.getValue())
+                    .append("</td></tr>\n");
         }
-        exchange.start(200, Metadata.of("Content-Type", "text/html; charset=utf-8", "X-Content-Type-Options", "nosniff"));
+        exchange.start(
+                200, Metadata.of("Content-Type", "text/html; charset=utf-8", "X-Content-Type-Options", "nosniff"));
         exchange.write(Bytes.utf8(page.append("</table></body></html>\n").toString()));
         exchange.end();
     }
@@ -90,8 +101,14 @@ final class Profiles {
     private static String threads() {
         StringBuilder dump = new StringBuilder();
         Thread.getAllStackTraces().forEach((thread, stack) -> {
-            dump.append('"').append(thread.getName()).append("\" ").append(thread.getState()).append('\n');
-            for (StackTraceElement frame : stack) dump.append("\tat ").append(frame).append('\n');
+            dump.append('"')
+                    .append(thread.getName())
+                    .append("\" ")
+                    .append(thread.getState())
+                    .append('\n');
+            for (StackTraceElement frame : stack) {
+                dump.append("\tat ").append(frame).append('\n');
+            }
             dump.append('\n');
         });
         return dump.toString();
@@ -100,9 +117,12 @@ final class Profiles {
     private static String classes() {
         try {
             Object[] arguments = {new String[] {"-all"}}; // without a collection first
-            return (String) ManagementFactory.getPlatformMBeanServer().invoke(
-                    new ObjectName("com.sun.management:type=DiagnosticCommand"), "gcClassHistogram", arguments,
-                    new String[] {String[].class.getName()});
+            return (String) ManagementFactory.getPlatformMBeanServer()
+                    .invoke(
+                            new ObjectName("com.sun.management:type=DiagnosticCommand"),
+                            "gcClassHistogram",
+                            arguments,
+                            new String[] {String[].class.getName()});
         } catch (JMException missing) {
             return "this JVM does not tell: " + missing.getMessage() + "\n";
         }
@@ -130,7 +150,10 @@ final class Profiles {
                 made.setMaxSize(RECORDING_BYTES_MAX);
                 made.start();
                 exchange.loop().execute(() -> {
-                    var _ = exchange.loop().schedule(() -> offload.run(exchange.loop().elsewhere(() -> finish(exchange, name, made))), TimeUnit.SECONDS.toNanos(seconds));
+                    var _ = exchange.loop()
+                            .schedule(
+                                    () -> offload.run(exchange.loop().elsewhere(() -> finish(exchange, name, made))),
+                                    TimeUnit.SECONDS.toNanos(seconds));
                 });
             } catch (IOException | ParseException | IllegalStateException failed) {
                 failed(exchange, failed);
@@ -143,22 +166,33 @@ final class Profiles {
             made.stop();
             byte[] bytes = withoutSecrets(made, name);
             recording.set(false);
-            exchange.loop().execute(() -> exchange.respond(200, Metadata.of("Content-Type", "application/octet-stream",
-                    "Content-Disposition", "attachment; filename=\"" + name + ".jfr\"", "X-Content-Type-Options", "nosniff"),
-                    Bytes.of(bytes)));
+            exchange.loop()
+                    .execute(() -> exchange.respond(
+                            200,
+                            Metadata.of(
+                                    "Content-Type",
+                                    "application/octet-stream",
+                                    "Content-Disposition",
+                                    "attachment; filename=\"" + name + ".jfr\"",
+                                    "X-Content-Type-Options",
+                                    "nosniff"),
+                            Bytes.of(bytes)));
         } catch (IOException failed) {
             failed(exchange, failed);
         }
     }
 
-    /** The recording could leave them out by itself, but its file also has what other recordings of the process ask for. */
+    /**
+     * The recording could leave them out by itself, but its file also has what other recordings of the process ask for.
+     */
     private static byte[] withoutSecrets(Recording made, String name) throws IOException {
         Path whole = Files.createTempFile("etcd-" + name, ".jfr");
         Path shown = Files.createTempFile("etcd-" + name, ".jfr");
         try {
             made.dump(whole);
             try (RecordingFile events = new RecordingFile(whole)) {
-                events.write(shown, event -> !SECRET.contains(event.getEventType().getName()));
+                events.write(
+                        shown, event -> !SECRET.contains(event.getEventType().getName()));
             }
             return Files.readAllBytes(shown);
         } finally {
@@ -169,6 +203,8 @@ final class Profiles {
 
     private void failed(HttpExchange exchange, Exception why) {
         recording.set(false);
-        exchange.loop().execute(() -> PlainAnswers.text(exchange, 500, "Could not enable profiling: " + why.getMessage() + "\n"));
+        exchange.loop()
+                .execute(() ->
+                        PlainAnswers.text(exchange, 500, "Could not enable profiling: " + why.getMessage() + "\n"));
     }
 }

@@ -50,7 +50,8 @@ final class ProxyHttp {
     }
 
     private static void answer(HttpExchange exchange, String trouble) {
-        String json = "{\"health\":\"" + trouble.isEmpty() + "\",\"reason\":\"" + trouble.replace("\\", "\\\\").replace("\"", "\\\"") + "\"}";
+        String json = "{\"health\":\"" + trouble.isEmpty() + "\",\"reason\":\""
+                + trouble.replace("\\", "\\\\").replace("\"", "\\\"") + "\"}";
         if (trouble.isEmpty()) {
             exchange.respond(200, Metadata.of("Content-Type", "text/plain; charset=utf-8"), Bytes.utf8(json));
             return;

@@ -48,6 +48,7 @@ final class ProxyProcess implements AutoCloseable {
     private static final Pattern ADDRESS = Pattern.compile("(\\[[0-9a-fA-F:.]+]|[A-Za-z0-9.-]*):[0-9]{1,5}");
     /** What gRPC puts around a message of the longest kind. */
     private static final int OVERHEAD_BYTES = 512 * 1024;
+
     private static final int RECEIVE_BYTES_MIN = 4 << 20;
     private static final long CONNECT_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
     private static final int GREETINGS_MAX = 3;
@@ -108,14 +109,26 @@ final class ProxyProcess implements AutoCloseable {
         Upstream self = self(secure);
         endings.add(self::close);
         ProxySeries series = new ProxySeries(proxy, unexpected);
-        MemberMetrics metrics = new MemberMetrics(new NettyHttpClient(loops, offload::run, new TlsDialling(files.dialSettings())),
-                endpoints.stream().map(Endpoint::of).toList(), said);
+        MemberMetrics metrics = new MemberMetrics(
+                new NettyHttpClient(loops, offload::run, new TlsDialling(files.dialSettings())),
+                endpoints.stream().map(Endpoint::of).toList(),
+                said);
         HttpRoutes routes = new ProxyHttp(upstream, self, series, metrics).routes(offload);
-        ClientHttp http = ClientHttp.proxyPort(routes, flags.bool("enable-pprof") ? new Profiles(commandLine, offload) : null);
-        List<RpcMethod> methods = flags.bool("experimental-enable-grpc-logging") ? CallLog.of(proxy.methods()) : proxy.methods();
+        ClientHttp http =
+                ClientHttp.proxyPort(routes, flags.bool("enable-pprof") ? new Profiles(commandLine, offload) : null);
+        List<RpcMethod> methods =
+                flags.bool("experimental-enable-grpc-logging") ? CallLog.of(proxy.methods()) : proxy.methods();
         greet(upstream);
-        ClientListeners clients = ClientListeners.bind(List.of(url), () -> RpcServer.builder(loops).methods(methods)
-                .http(http).observer(series.rpc()).config(limits()), tls, this::bind, NO_CERTIFICATE);
+        ClientListeners clients = ClientListeners.bind(
+                List.of(url),
+                () -> RpcServer.builder(loops)
+                        .methods(methods)
+                        .http(http)
+                        .observer(series.rpc())
+                        .config(limits()),
+                tls,
+                this::bind,
+                NO_CERTIFICATE);
         LOG.atInfo().addKeyValue("address", listen).log("listening for gRPC proxy client requests");
         tls.announce();
         clients.encrypt();
@@ -123,20 +136,26 @@ final class ProxyProcess implements AutoCloseable {
         if (!metricsUrl.isEmpty()) {
             if (!metricsUrl.contains("://")) throw new ConfigError("cannot parse \"" + metricsUrl + "\"");
             String address = metricsUrl.substring(metricsUrl.indexOf("://") + 3);
-            ClientListeners apart = ClientListeners.bind(List.of(url(Addresses.isSecure(metricsUrl), address)),
-                    () -> RpcServer.builder(loops).http(http), tls, this::bind, NO_CERTIFICATE);
+            ClientListeners apart = ClientListeners.bind(
+                    List.of(url(Addresses.isSecure(metricsUrl), address)),
+                    () -> RpcServer.builder(loops).http(http),
+                    tls,
+                    this::bind,
+                    NO_CERTIFICATE);
             apart.encrypt();
             apart.serveQuietly();
             LOG.atInfo().addKeyValue("address", metricsUrl).log("gRPC proxy listening for metrics");
         }
         clients.serveQuietly();
         proxy.start();
-        LOG.atInfo().addKeyValue("address", Addresses.text(clients.firstAddress())).log("started gRPC proxy");
+        LOG.atInfo()
+                .addKeyValue("address", Addresses.text(clients.firstAddress()))
+                .log("started gRPC proxy");
     }
 
     /**
-     * Connects to the cluster and asks it something, so that the first client finds the way open. A proxy that reaches no member starts as
-     * well.
+     * Connects to the cluster and asks it something, so that the first client finds the way open. A proxy that reaches
+     * no member starts as well.
      */
     private static void greet(Upstream cluster) throws InterruptedException {
         if (!cluster.connect(CONNECT_NANOS_MAX)) return;
@@ -147,30 +166,53 @@ final class ProxyProcess implements AutoCloseable {
 
     private RpcServer bind(RpcServer.Builder builder, List<String> urls) throws StartError, IOException {
         RpcServer bound = ClientListeners.bound(builder, urls);
-        if (server == null) server = bound;
-        else endings.add(bound::close);
+        if (server == null) {
+            server = bound;
+        } else {
+            endings.add(bound::close);
+        }
         return bound;
     }
 
     private static String url(boolean secure, String address) throws StartError {
         int colon = address.lastIndexOf(':');
-        if (colon < 0 || address.endsWith("]")) throw new StartError("listen tcp: address " + address + ": missing port in address");
-        if (!ADDRESS.matcher(address).matches()) throw new StartError("listen tcp: address " + address + ": no host and port");
+        if (colon < 0 || address.endsWith("]")) {
+            throw new StartError("listen tcp: address " + address + ": missing port in address");
+        }
+        if (!ADDRESS.matcher(address).matches()) {
+            throw new StartError("listen tcp: address " + address + ": no host and port");
+        }
         return (secure ? "https://" : "http://") + (colon == 0 ? "0.0.0.0" : "") + address;
     }
 
     private TlsSide tls(String url, Offload offload) throws StartError, ConfigError {
-        TlsFlags given = new TlsFlags(flags.string("cert-file"), flags.string("key-file"), "", "", false, flags.string("trusted-ca-file"),
-                flags.string("client-crl-file"), List.of(), List.of(), false, flags.strings("listen-cipher-suites"),
-                TlsFlags.versions(flags.string("tls-min-version"), flags.string("tls-max-version")), flags.bool("auto-tls"),
+        TlsFlags given = new TlsFlags(
+                flags.string("cert-file"),
+                flags.string("key-file"),
+                "",
+                "",
+                false,
+                flags.string("trusted-ca-file"),
+                flags.string("client-crl-file"),
+                List.of(),
+                List.of(),
+                false,
+                flags.strings("listen-cipher-suites"),
+                TlsFlags.versions(flags.string("tls-min-version"), flags.string("tls-max-version")),
+                flags.bool("auto-tls"),
                 flags.number("self-signed-cert-validity"));
         return TlsSide.of("proxy", given, List.of(url), Path.of(flags.string("data-dir")), new SecureRandom(), offload);
     }
 
     private RpcConfig limits() {
-        long longest = Math.clamp(flags.number("max-send-bytes") + OVERHEAD_BYTES, RECEIVE_BYTES_MIN, Integer.MAX_VALUE);
-        return RpcConfig.defaults().withReceiveBytesMax((int) longest).withMaxConcurrentStreams(flags.number("max-concurrent-streams"))
-                .withKeepAlive(flags.nanos("grpc-keepalive-min-time"), flags.nanos("grpc-keepalive-interval"),
+        long longest =
+                Math.clamp(flags.number("max-send-bytes") + OVERHEAD_BYTES, RECEIVE_BYTES_MIN, Integer.MAX_VALUE);
+        return RpcConfig.defaults()
+                .withReceiveBytesMax((int) longest)
+                .withMaxConcurrentStreams(flags.number("max-concurrent-streams"))
+                .withKeepAlive(
+                        flags.nanos("grpc-keepalive-min-time"),
+                        flags.nanos("grpc-keepalive-interval"),
                         flags.nanos("grpc-keepalive-timeout"));
     }
 
@@ -178,14 +220,21 @@ final class ProxyProcess implements AutoCloseable {
         String domain = flags.string("discovery-srv");
         if (!domain.isEmpty()) {
             try {
-                List<ClientRecord> named = NamedMembers.find(SrvResolver.ofSystem(), domain, flags.string("discovery-srv-name"),
+                List<ClientRecord> named = NamedMembers.find(
+                        SrvResolver.ofSystem(),
+                        domain,
+                        flags.string("discovery-srv-name"),
                         flags.bool("insecure-discovery"));
-                if (!named.isEmpty()) return named.stream().map(ClientRecord::url).toList();
+                if (!named.isEmpty()) {
+                    return named.stream().map(ClientRecord::url).toList();
+                }
             } catch (LookupFailure unknown) {
                 throw new StartError(unknown.getMessage(), unknown);
             }
         }
-        List<String> given = flags.strings("endpoints").stream().filter(each -> !each.isEmpty()).toList();
+        List<String> given = flags.strings("endpoints").stream()
+                .filter(each -> !each.isEmpty())
+                .toList();
         if (given.isEmpty()) throw new StartError("etcdclient: no available endpoints");
         return given;
     }
@@ -195,7 +244,8 @@ final class ProxyProcess implements AutoCloseable {
         String certificate = flags.string("cert");
         String key = flags.string("key");
         if (certificate.isEmpty() != key.isEmpty()) {
-            throw new StartError("KeyFile and CertFile must both be present[key: " + key + ", cert: " + certificate + "]");
+            throw new StartError(
+                    "KeyFile and CertFile must both be present[key: " + key + ", cert: " + certificate + "]");
         }
         if (!certificate.isEmpty()) refuseNamed(certificate);
         return new ClientFiles(certificate, key, flags.string("cacert"), flags.bool("insecure-skip-tls-verify"));
@@ -212,16 +262,27 @@ final class ProxyProcess implements AutoCloseable {
     /** The way that clients take. Whose certificate is shown there needs no proof. */
     private Upstream self(boolean secure) throws IOException, GeneralSecurityException {
         String advertised = flags.string("advertise-client-url");
-        boolean files = !flags.string("cert-file").isEmpty() && !flags.string("key-file").isEmpty();
-        ClientFiles own = new ClientFiles(files ? flags.string("cert-file") : "", files ? flags.string("key-file") : "", "", true);
-        return upstream(List.of(advertised.isEmpty() ? flags.string("listen-addr") : advertised), secure ? own.context() : null, false);
+        boolean files = !flags.string("cert-file").isEmpty()
+                && !flags.string("key-file").isEmpty();
+        ClientFiles own = new ClientFiles(
+                files ? flags.string("cert-file") : "", files ? flags.string("key-file") : "", "", true);
+        return upstream(
+                List.of(advertised.isEmpty() ? flags.string("listen-addr") : advertised),
+                secure ? own.context() : null,
+                false);
     }
 
     private Upstream upstream(List<String> endpoints, @Nullable SSLContext context, boolean namesChecked) {
-        ChannelSettings settings = new ChannelSettings(endpoints.stream().map(Endpoint::of).toList(), context,
-                namesChecked, "", "binnacle-proxy/" + Release.running().version(),
-                Math.clamp(flags.number("max-recv-bytes"), 1, Integer.MAX_VALUE), ChannelSettings.keepaliveMillis(flags.nanos("dial-keepalive-time")),
-                Math.max(1, millis(flags.nanos("dial-keepalive-timeout"))), flags.bool("permit-without-stream"),
+        ChannelSettings settings = new ChannelSettings(
+                endpoints.stream().map(Endpoint::of).toList(),
+                context,
+                namesChecked,
+                "",
+                "binnacle-proxy/" + Release.running().version(),
+                Math.clamp(flags.number("max-recv-bytes"), 1, Integer.MAX_VALUE),
+                ChannelSettings.keepaliveMillis(flags.nanos("dial-keepalive-time")),
+                Math.max(1, millis(flags.nanos("dial-keepalive-timeout"))),
+                flags.bool("permit-without-stream"),
                 work -> Thread.ofVirtual().name("upstream").unstarted(work));
         return new Upstream(settings, Math.clamp(flags.number("max-send-bytes"), 1, Integer.MAX_VALUE));
     }
@@ -231,25 +292,38 @@ final class ProxyProcess implements AutoCloseable {
     }
 
     private ProxySettings settings() throws IOException {
-        return new ProxySettings(flags.string("namespace"), hostName(), flags.string("advertise-client-url"), flags.string("resolver-prefix"),
-                flags.number("resolver-ttl"), flags.nanos("endpoints-auto-sync-interval"), flags.bool("experimental-serializable-ordering"),
+        return new ProxySettings(
+                flags.string("namespace"),
+                hostName(),
+                flags.string("advertise-client-url"),
+                flags.string("resolver-prefix"),
+                flags.number("resolver-ttl"),
+                flags.nanos("endpoints-auto-sync-interval"),
+                flags.bool("experimental-serializable-ordering"),
                 flags.string("experimental-leasing-prefix"));
     }
 
     private static String hostName() throws IOException {
         Path kernel = Path.of("/proc/sys/kernel/hostname");
-        return Files.exists(kernel) ? Files.readString(kernel).strip() : java.net.InetAddress.getLocalHost().getHostName();
+        return Files.exists(kernel)
+                ? Files.readString(kernel).strip()
+                : java.net.InetAddress.getLocalHost().getHostName();
     }
 
     /** Where clients are served, with the port that the system chose for port 0. */
     InetSocketAddress address() {
-        return (InetSocketAddress) io.binnacle.base.Check.present(server).addresses().getFirst();
+        return (InetSocketAddress)
+                io.binnacle.base.Check.present(server).addresses().getFirst();
     }
 
     /** Lets open calls end for a short time. */
     @Override
     public void close() {
-        if (server != null) server.shutdownGracefully(DRAIN_NANOS_MAX).completeOnTimeout(null, 2 * DRAIN_NANOS_MAX, TimeUnit.NANOSECONDS).join();
+        if (server != null) {
+            server.shutdownGracefully(DRAIN_NANOS_MAX)
+                    .completeOnTimeout(null, 2 * DRAIN_NANOS_MAX, TimeUnit.NANOSECONDS)
+                    .join();
+        }
         endings.reversed().forEach(Runnable::run);
         loops.close();
     }

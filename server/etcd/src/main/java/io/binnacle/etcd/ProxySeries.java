@@ -3,7 +3,10 @@ package io.binnacle.etcd;
 import io.binnacle.proxy.grpc.GrpcProxy;
 import io.binnacle.rpc.RpcObserver;
 
-/** The metrics of a proxy itself: those of calls, of the process, and under etcd's names of the cache and of shared watching. */
+/**
+ * The metrics of a proxy itself: those of calls, of the process, and under etcd's names of the cache and of shared
+ * watching.
+ */
 final class ProxySeries {
 
     private final Series series = new Series();
@@ -11,9 +14,14 @@ final class ProxySeries {
 
     ProxySeries(GrpcProxy proxy, UnexpectedErrors unexpected) {
         series.read("etcd_grpc_proxy_cache_hits_total", "gauge", "Total number of cache hits", proxy::cacheHits);
-        series.read("etcd_grpc_proxy_cache_keys_total", "gauge", "Total number of keys/ranges cached", proxy::cacheSize);
+        series.read(
+                "etcd_grpc_proxy_cache_keys_total", "gauge", "Total number of keys/ranges cached", proxy::cacheSize);
         series.read("etcd_grpc_proxy_cache_misses_total", "gauge", "Total number of cache misses", proxy::cacheMisses);
-        series.read("etcd_grpc_proxy_watchers_coalescing_total", "gauge", "Total number of current watchers coalescing", proxy::sharedWatchers);
+        series.read(
+                "etcd_grpc_proxy_watchers_coalescing_total",
+                "gauge",
+                "Total number of current watchers coalescing",
+                proxy::sharedWatchers);
         series.family(rpc);
         series.family(unexpected);
         ProcessSeries.add(series);

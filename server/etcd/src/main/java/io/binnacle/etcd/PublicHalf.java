@@ -18,7 +18,10 @@ import java.security.spec.ECPublicKeySpec;
 import java.security.spec.NamedParameterSpec;
 import java.security.spec.RSAPublicKeySpec;
 
-/** The public key that belongs to a private one, for who gives only the latter. Once, at start: not made to be fast or constant in time. */
+/**
+ * The public key that belongs to a private one, for who gives only the latter. Once, at start: not made to be fast or
+ * constant in time.
+ */
 final class PublicHalf {
 
     private PublicHalf() {}
@@ -26,12 +29,15 @@ final class PublicHalf {
     static PublicKey of(PrivateKey key) throws InvalidKeyException {
         try {
             return switch (key) {
-                case RSAPrivateCrtKey rsa -> KeyFactory.getInstance("RSA")
-                        .generatePublic(new RSAPublicKeySpec(rsa.getModulus(), rsa.getPublicExponent()));
-                case ECPrivateKey ec -> KeyFactory.getInstance("EC")
-                        .generatePublic(new ECPublicKeySpec(times(ec.getS(), ec.getParams()), ec.getParams()));
+                case RSAPrivateCrtKey rsa ->
+                    KeyFactory.getInstance("RSA")
+                            .generatePublic(new RSAPublicKeySpec(rsa.getModulus(), rsa.getPublicExponent()));
+                case ECPrivateKey ec ->
+                    KeyFactory.getInstance("EC")
+                            .generatePublic(new ECPublicKeySpec(times(ec.getS(), ec.getParams()), ec.getParams()));
                 case EdECPrivateKey ed -> edwards(ed);
-                default -> throw new InvalidKeyException("no public key can be told from a key for " + key.getAlgorithm());
+                default ->
+                    throw new InvalidKeyException("no public key can be told from a key for " + key.getAlgorithm());
             };
         } catch (InvalidKeyException known) {
             throw known;
@@ -74,7 +80,9 @@ final class PublicHalf {
         BigInteger y = one.getAffineY();
         boolean same = one.equals(other);
         if (!same && x.equals(other.getAffineX())) return ECPoint.POINT_INFINITY;
-        BigInteger rise = same ? x.pow(2).multiply(BigInteger.valueOf(3)).add(a) : other.getAffineY().subtract(y);
+        BigInteger rise = same
+                ? x.pow(2).multiply(BigInteger.valueOf(3)).add(a)
+                : other.getAffineY().subtract(y);
         BigInteger run = same ? y.shiftLeft(1) : other.getAffineX().subtract(x);
         BigInteger slope = rise.multiply(run.modInverse(prime)).mod(prime);
         BigInteger newX = slope.pow(2).subtract(x).subtract(other.getAffineX()).mod(prime);

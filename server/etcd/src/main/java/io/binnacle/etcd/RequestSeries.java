@@ -17,17 +17,31 @@ final class RequestSeries {
         series.family(out -> requests(out, counts));
         series.family(out -> applied(out, counts));
         series.family(out -> ranges(out, counts));
-        series.read("etcd_server_slow_apply_total", "counter",
-                "The total number of slow apply requests (likely overloaded from slow disk).", counts.slowApplies::sum);
-        series.read("etcd_server_slow_read_indexes_total", "counter",
+        series.read(
+                "etcd_server_slow_apply_total",
+                "counter",
+                "The total number of slow apply requests (likely overloaded from slow disk).",
+                counts.slowApplies::sum);
+        series.read(
+                "etcd_server_slow_read_indexes_total",
+                "counter",
                 "The total number of pending read indexes not in sync with leader's or timed out read index requests.",
                 counts.slowReadIndexes::sum);
-        series.read("etcd_server_read_indexes_failed_total", "counter", "The total number of failed read indexes seen.",
+        series.read(
+                "etcd_server_read_indexes_failed_total",
+                "counter",
+                "The total number of failed read indexes seen.",
                 counts.failedReadIndexes::sum);
-        series.read("etcd_server_proposals_failed_total", "counter", "The total number of failed proposals seen.",
+        series.read(
+                "etcd_server_proposals_failed_total",
+                "counter",
+                "The total number of failed proposals seen.",
                 counts.failedProposals::sum);
-        series.read("etcd_server_heartbeat_send_failures_total", "counter",
-                "The total number of leader heartbeat send failures (likely overloaded from slow disk).", counts.lateHeartbeats::sum);
+        series.read(
+                "etcd_server_heartbeat_send_failures_total",
+                "counter",
+                "The total number of leader heartbeat send failures (likely overloaded from slow disk).",
+                counts.lateHeartbeats::sum);
         series.family(out -> streamFailures(out, counts));
     }
 
@@ -37,23 +51,34 @@ final class RequestSeries {
 
     private static void requests(StringBuilder out, MemberCounts counts) {
         Map<String, Histogram> sorted = new TreeMap<>();
-        counts.proposed.forEach((kind, succeeded, durations) -> sorted.put(labels(succeeded, KindDurations.nameOf(kind)), durations));
+        counts.proposed.forEach(
+                (kind, succeeded, durations) -> sorted.put(labels(succeeded, KindDurations.nameOf(kind)), durations));
         for (int success = 0; success <= 1; success++) {
             addUnlessEmpty(sorted, labels(success == 1, "Range"), counts.ranges[success]);
             addUnlessEmpty(sorted, labels(success == 1, "ReadonlyTxn"), counts.readTxns[success]);
         }
-        write(out, "etcd_server_request_duration_seconds", "Response latency distribution in seconds for each type.", sorted);
+        write(
+                out,
+                "etcd_server_request_duration_seconds",
+                "Response latency distribution in seconds for each type.",
+                sorted);
     }
 
     private static void applied(StringBuilder out, MemberCounts counts) {
         Map<String, Histogram> sorted = new TreeMap<>();
-        counts.applied.forEach((kind, succeeded, durations) -> sorted.put(
-                "op=\"" + opOf(kind) + "\",success=\"" + succeeded + "\",version=\"v3\"", durations));
-        write(out, "etcd_server_apply_duration_seconds", "The latency distributions of v2 apply called by backend.", sorted);
+        counts.applied.forEach((kind, succeeded, durations) ->
+                sorted.put("op=\"" + opOf(kind) + "\",success=\"" + succeeded + "\",version=\"v3\"", durations));
+        write(
+                out,
+                "etcd_server_apply_duration_seconds",
+                "The latency distributions of v2 apply called by backend.",
+                sorted);
     }
 
     private static String opOf(Kind kind) {
-        return kind == Kind.AUTH_STATUS || kind == Kind.NONE || kind == Kind.LEGACY ? "unknown" : KindDurations.nameOf(kind);
+        return kind == Kind.AUTH_STATUS || kind == Kind.NONE || kind == Kind.LEGACY
+                ? "unknown"
+                : KindDurations.nameOf(kind);
     }
 
     private static void ranges(StringBuilder out, MemberCounts counts) {
@@ -92,11 +117,18 @@ final class RequestSeries {
     static void clients(Series series, ClientRequests clients) {
         series.family(out -> {
             Map<String, Long> sorted = new TreeMap<>();
-            clients.forEach((version, stream, count) -> sorted.put("client_api_version=\"" + Series.escaped(version) + "\",type=\""
-                    + (stream ? "stream" : "unary") + "\"", count));
+            clients.forEach((version, stream, count) -> sorted.put(
+                    "client_api_version=\"" + Series.escaped(version) + "\",type=\"" + (stream ? "stream" : "unary")
+                            + "\"",
+                    count));
             if (sorted.isEmpty()) return;
-            Series.head(out, "etcd_server_client_requests_total", "counter", "The total number of client requests per client version.");
-            sorted.forEach((labels, count) -> Series.line(out, "etcd_server_client_requests_total", labels, (double) count));
+            Series.head(
+                    out,
+                    "etcd_server_client_requests_total",
+                    "counter",
+                    "The total number of client requests per client version.");
+            sorted.forEach(
+                    (labels, count) -> Series.line(out, "etcd_server_client_requests_total", labels, (double) count));
         });
     }
 }

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** The grpc_server_* series, under the names of the usual Go interceptor, and etcd's byte counters. Safe for all threads. */
+/**
+ * The grpc_server_* series, under the names of the usual Go interceptor, and etcd's byte counters. Safe for all
+ * threads.
+ */
 final class RpcSeries implements RpcObserver, Series.Family {
 
     /** Upper bounds of call durations in seconds: those of Prometheus' client libraries. */
@@ -106,33 +109,64 @@ final class RpcSeries implements RpcObserver, Series.Family {
                 counts.add(value);
             });
         }
-        Series.head(out, "grpc_server_handled_total", "counter",
+        Series.head(
+                out,
+                "grpc_server_handled_total",
+                "counter",
                 "Total number of RPCs completed on the server, regardless of success or failure.");
         for (int at = 0; at < labels.size(); at++) {
             for (Code code : Code.values()) {
-                Series.line(out, "grpc_server_handled_total", "grpc_code=\"" + code.title() + "\"," + labels.get(at),
+                Series.line(
+                        out,
+                        "grpc_server_handled_total",
+                        "grpc_code=\"" + code.title() + "\"," + labels.get(at),
                         (double) counts.get(at).handled[code.number()].sum());
             }
         }
         if (extensive) writeDurations(out, labels, counts);
-        write(out, "grpc_server_msg_received_total", "Total number of RPC stream messages received on the server.",
-                labels, counts, one -> one.received);
-        write(out, "grpc_server_msg_sent_total", "Total number of gRPC stream messages sent by the server.",
-                labels, counts, one -> one.sent);
-        write(out, "grpc_server_started_total", "Total number of RPCs started on the server.",
-                labels, counts, one -> one.started);
-        Series.head(out, "etcd_network_client_grpc_received_bytes_total", "counter",
+        write(
+                out,
+                "grpc_server_msg_received_total",
+                "Total number of RPC stream messages received on the server.",
+                labels,
+                counts,
+                one -> one.received);
+        write(
+                out,
+                "grpc_server_msg_sent_total",
+                "Total number of gRPC stream messages sent by the server.",
+                labels,
+                counts,
+                one -> one.sent);
+        write(
+                out,
+                "grpc_server_started_total",
+                "Total number of RPCs started on the server.",
+                labels,
+                counts,
+                one -> one.started);
+        Series.head(
+                out,
+                "etcd_network_client_grpc_received_bytes_total",
+                "counter",
                 "The total number of bytes received from grpc clients.");
         Series.line(out, "etcd_network_client_grpc_received_bytes_total", "", (double) receivedBytes.sum());
-        Series.head(out, "etcd_network_client_grpc_sent_bytes_total", "counter",
+        Series.head(
+                out,
+                "etcd_network_client_grpc_sent_bytes_total",
+                "counter",
                 "The total number of bytes sent to grpc clients.");
         Series.line(out, "etcd_network_client_grpc_sent_bytes_total", "", (double) sentBytes.sum());
     }
 
     private static void writeDurations(StringBuilder out, List<String> labels, List<MethodCounts> counts) {
         String name = "grpc_server_handling_seconds";
-        Series.head(out, name, "histogram",
-                "Histogram of response latency (seconds) of gRPC that had been application-level handled by the server.");
+        Series.head(
+                out,
+                name,
+                "histogram",
+                "Histogram of response latency (seconds) of gRPC that had been application-level handled by the"
+                        + " server.");
         for (int method = 0; method < labels.size(); method++) {
             MethodCounts one = counts.get(method);
             double below = 0;
@@ -146,11 +180,12 @@ final class RpcSeries implements RpcObserver, Series.Family {
         }
     }
 
-    private static void write(StringBuilder out, String name, String help, List<String> labels, List<MethodCounts> counts,
-            Value value) {
+    private static void write(
+            StringBuilder out, String name, String help, List<String> labels, List<MethodCounts> counts, Value value) {
         Series.head(out, name, "counter", help);
         for (int at = 0; at < labels.size(); at++) {
-            Series.line(out, name, labels.get(at), (double) value.of(counts.get(at)).sum());
+            Series.line(
+                    out, name, labels.get(at), (double) value.of(counts.get(at)).sum());
         }
     }
 }

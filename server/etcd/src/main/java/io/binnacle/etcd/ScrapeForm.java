@@ -32,8 +32,11 @@ record ScrapeForm(boolean delimited, String escaping, boolean gzip) {
             String asked = clause.parameters().getOrDefault("escaping", "");
             if (ESCAPINGS.contains(asked)) escaping = asked;
             String version = clause.parameters().getOrDefault("version", "");
-            boolean messages = clause.type().equals(PROTOBUF) && FAMILY.equals(clause.parameters().get("proto"));
-            if (messages && "delimited".equals(clause.parameters().get("encoding"))) return new ScrapeForm(true, escaping, gzip);
+            boolean messages = clause.type().equals(PROTOBUF)
+                    && FAMILY.equals(clause.parameters().get("proto"));
+            if (messages && "delimited".equals(clause.parameters().get("encoding"))) {
+                return new ScrapeForm(true, escaping, gzip);
+            }
             if (clause.type().equals("text/plain") && (version.isEmpty() || version.equals("0.0.4"))) break;
         }
         return new ScrapeForm(false, escaping, gzip);
@@ -59,7 +62,11 @@ record ScrapeForm(boolean delimited, String escaping, boolean gzip) {
                 Map<String, String> parameters = new HashMap<>();
                 for (int at = 1; at < words.length; at++) {
                     int equals = words[at].indexOf('=');
-                    if (equals > 0) parameters.put(words[at].substring(0, equals).strip(), words[at].substring(equals + 1).strip());
+                    if (equals > 0) {
+                        parameters.put(
+                                words[at].substring(0, equals).strip(),
+                                words[at].substring(equals + 1).strip());
+                    }
                 }
                 clauses.add(new Clause(words[0].strip().toLowerCase(Locale.ROOT), parameters, quality(parameters)));
             }
@@ -77,7 +84,9 @@ record ScrapeForm(boolean delimited, String escaping, boolean gzip) {
     }
 
     String contentType() {
-        String type = delimited ? PROTOBUF + "; proto=" + FAMILY + "; encoding=delimited" : "text/plain; version=0.0.4; charset=utf-8";
+        String type = delimited
+                ? PROTOBUF + "; proto=" + FAMILY + "; encoding=delimited"
+                : "text/plain; version=0.0.4; charset=utf-8";
         return type + "; escaping=" + escaping;
     }
 }

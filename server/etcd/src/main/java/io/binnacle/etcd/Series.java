@@ -103,7 +103,11 @@ final class Series {
         long below = 0;
         for (int at = 0; at <= histogram.bounds(); at++) {
             below += histogram.count(at);
-            line(out, name + "_bucket", (labels.isEmpty() ? "" : labels + ",") + "le=\"" + number(histogram.bound(at)) + "\"", (double) below);
+            line(
+                    out,
+                    name + "_bucket",
+                    (labels.isEmpty() ? "" : labels + ",") + "le=\"" + number(histogram.bound(at)) + "\"",
+                    (double) below);
         }
         line(out, name + "_sum", labels, histogram.sum());
         line(out, name + "_count", labels, (double) below);

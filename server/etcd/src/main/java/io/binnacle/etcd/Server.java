@@ -71,14 +71,15 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * A member with its threads and listeners: what {@code bin/etcd} runs and what can be embedded. Started once and stopped
- * once, by whichever threads.
+ * A member with its threads and listeners: what {@code bin/etcd} runs and what can be embedded. Started once and
+ * stopped once, by whichever threads.
  */
 public final class Server implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Server.class);
 
-    private static final String NO_PEER_CERTIFICATE = "cannot listen on TLS for %s: KeyFile and CertFile are not presented";
+    private static final String NO_PEER_CERTIFICATE =
+            "cannot listen on TLS for %s: KeyFile and CertFile are not presented";
     /** What of the log is kept in memory at most. */
     private static final long LOG_BYTES_MAX = 256L << 20;
     /** Of a thousand keys each. */
@@ -110,7 +111,8 @@ public final class Server implements AutoCloseable {
             throws StartError, IOException, InterruptedException {
         this.config = config;
         this.fatal = fatal;
-        this.disk = new MeteredDisk(config.unsafeNoFsync() ? SystemDisk.unsynced() : new SystemDisk(), clock, config.walDir());
+        this.disk = new MeteredDisk(
+                config.unsafeNoFsync() ? SystemDisk.unsynced() : new SystemDisk(), clock, config.walDir());
         UnexpectedErrors unexpected = new UnexpectedErrors(clock);
         this.loops = RpcLoops.start(RpcLoops.defaultCount(), "client", thrown -> onLoop(thrown, unexpected));
         boolean done = false;
@@ -129,9 +131,18 @@ public final class Server implements AutoCloseable {
             CompactionPolicy compaction = config.ops().autoCompaction();
             StartLine.log(config, restarted, founders, from == null ? "" : from.getHostAddress(), compaction);
             PeerSide peerSide = new PeerSide(config, peerTls, from, loops, clock, disk, offload);
-            MemberWorld world = new MemberWorld(disk, clock, new SplittableRandom(), raftLogger(), coreWaker,
-                    backendConfig(committerWaker, coreWaker), WalConfig.DEFAULT, offload,
-                    new ThreadReadAhead("restore", READ_AHEAD_BATCHES), peerSide::open, peerSide.remote());
+            MemberWorld world = new MemberWorld(
+                    disk,
+                    clock,
+                    new SplittableRandom(),
+                    raftLogger(),
+                    coreWaker,
+                    backendConfig(committerWaker, coreWaker),
+                    WalConfig.DEFAULT,
+                    offload,
+                    new ThreadReadAhead("restore", READ_AHEAD_BATCHES),
+                    peerSide::open,
+                    peerSide.remote());
             TokenScheme tokens = AuthTokenFlag.read(config.auth().token(), secrets);
             StartNotes.early(config);
             this.member = start(founders, restarted, world);
@@ -139,20 +150,28 @@ public final class Server implements AutoCloseable {
             checkVersion(member);
             member.onRemoved(afterRemoval);
             member.proposals().favourRevocations(config.gates().isOn("PriorityRequest"));
-            member.slow().configure(config.ops().warningApplyNanos(), why -> RefusalStatus.of(why).message(), member::header);
+            member.slow()
+                    .configure(
+                            config.ops().warningApplyNanos(),
+                            why -> RefusalStatus.of(why).message(),
+                            member::header);
             this.handover = new LeadershipHandover(member);
             OtherMembers others = peerSide.others(member);
             LeaderCalls leader = new LeaderCalls(member, others);
             Reconfiguration changes = new Reconfiguration(member, leader, config.strictReconfigCheck());
             member.published().auth().tokens().ttlNanos(config.auth().tokenTtlNanos());
-            Identities identities = new Identities(member, tokens, config.clientTls().clientCertAuth());
+            Identities identities =
+                    new Identities(member, tokens, config.clientTls().clientCertAuth());
             Services services = new Services(member, identities, config.maxRequestBytes(), config.maxTxnOps());
             services.ends().limitNanos(config.ops().warningUnaryNanos());
-            Passwords passwords = new Passwords(offload, secrets, config.auth().bcryptCost(),
+            Passwords passwords = new Passwords(
+                    offload,
+                    secrets,
+                    config.auth().bcryptCost(),
                     Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
             LateWaker watchWaker = new LateWaker();
-            WatchService watches = new WatchService(services, loops.loops(), config.progressNanos(), watchWaker,
-                    new SplittableRandom());
+            WatchService watches = new WatchService(
+                    services, loops.loops(), config.progressNanos(), watchWaker, new SplittableRandom());
             member.changeListener(watches);
             this.metrics = new Metrics(config, member);
             metrics.add(unexpected);
@@ -164,19 +183,36 @@ public final class Server implements AutoCloseable {
             List<RpcMethod> methods = methods(config, services, watches, offload, passwords, changes, leases);
             this.clients = new ClientSide(config, loops, member, metrics, clientTls);
             clients.bind(tracing == null ? methods : tracing.follow(methods), commandLine, offload, this::bind);
-            this.peers = peers(() -> RpcServer.builder(loops).config(peerSide.limits())
-                    .http(peerSide.routes(member, services, changes)), peerTls);
+            this.peers = peers(
+                    () -> RpcServer.builder(loops)
+                            .config(peerSide.limits())
+                            .http(peerSide.routes(member, services, changes)),
+                    peerTls);
             peers.encrypt();
             watchWaker.target(thread(watches.catchUp()));
-            // Members that start together ask each other for their hashes: who did not answer yet would hold up the others, and they it.
+            // Members that start together ask each other for their hashes: who did not answer yet would hold up the
+            // others, and they it.
             peers.serveQuietly();
             if (restarted && config.gates().initialCorruptCheck()) InitialHashCheck.run(member, others);
-            startThreads(coreWaker, committerWaker, List.of(
-                    new MembershipLog(member),
-                    new VersionMonitor(member, others, config.downgradeCheckNanos() > 0 ? config.downgradeCheckNanos() : NEVER_NANOS),
-                    new HashMonitor(member, others, offload, config.corruptCheckNanos(),
-                            config.gates().compactHashCheck() ? config.compactHashCheckNanos() : 0),
-                    new AutoCompactor(member, compaction, why -> RefusalStatus.of(why).message())));
+            startThreads(
+                    coreWaker,
+                    committerWaker,
+                    List.of(
+                            new MembershipLog(member),
+                            new VersionMonitor(
+                                    member,
+                                    others,
+                                    config.downgradeCheckNanos() > 0 ? config.downgradeCheckNanos() : NEVER_NANOS),
+                            new HashMonitor(
+                                    member,
+                                    others,
+                                    offload,
+                                    config.corruptCheckNanos(),
+                                    config.gates().compactHashCheck() ? config.compactHashCheckNanos() : 0),
+                            new AutoCompactor(
+                                    member,
+                                    compaction,
+                                    why -> RefusalStatus.of(why).message())));
             BootDefragmentation.begin(member, config.bootstrapDefragMegabytes());
             sayOfPeers("serving peer traffic");
             clientTls.announce();
@@ -194,7 +230,8 @@ public final class Server implements AutoCloseable {
      *
      * @param commandLine what the process was started with, for those who ask it
      * @param fatal told once, on any thread, why the member cannot go on after it had started
-     * @param afterRemoval told once, on an agent's thread, that this member does not belong to its cluster any more and is to be closed
+     * @param afterRemoval told once, on an agent's thread, that this member does not belong to its cluster any more and
+     *     is to be closed
      * @throws StartError if the configuration, the directory or a port does not allow it
      * @throws IOException if the disk fails
      */
@@ -206,8 +243,10 @@ public final class Server implements AutoCloseable {
     private TlsSide peerTls(SecureRandom secrets, Offload offload) throws StartError {
         List<String> urls = config.listenPeerUrls();
         if (config.socketReuseAddress() || config.socketReusePort()) {
-            LOG.atInfo().addKeyValue("reuse-address", config.socketReuseAddress())
-                    .addKeyValue("reuse-port", config.socketReusePort()).log("configuring socket options");
+            LOG.atInfo()
+                    .addKeyValue("reuse-address", config.socketReuseAddress())
+                    .addKeyValue("reuse-port", config.socketReusePort())
+                    .log("configuring socket options");
         }
         LOG.atInfo().addKeyValue("listen-peer-urls", urls).log("configuring peer listeners");
         TlsSide tls = TlsSide.of("peer", config.peerTls(), urls, config.dataDir(), secrets, offload);
@@ -217,7 +256,8 @@ public final class Server implements AutoCloseable {
             for (String url : urls) {
                 if (!Addresses.isSecure(url)) continue;
                 if (!tls.hasCertificate()) {
-                    throw new StartError(NO_PEER_CERTIFICATE.formatted(Addresses.text(Addresses.of(List.of(url)).getFirst())));
+                    throw new StartError(NO_PEER_CERTIFICATE.formatted(
+                            Addresses.text(Addresses.of(List.of(url)).getFirst())));
                 }
                 tls.listening(false);
             }
@@ -256,8 +296,14 @@ public final class Server implements AutoCloseable {
     }
 
     /** All that is offered to clients over gRPC. */
-    static List<RpcMethod> methods(ServerConfig config, Services services, WatchService watches, Offload offload, Passwords passwords,
-            Reconfiguration changes, LeaderLeases leases) {
+    static List<RpcMethod> methods(
+            ServerConfig config,
+            Services services,
+            WatchService watches,
+            Offload offload,
+            Passwords passwords,
+            Reconfiguration changes,
+            LeaderLeases leases) {
         List<RpcMethod> inner = new ArrayList<>();
         inner.addAll(new KvService(services, offload).methods());
         inner.addAll(watches.methods());
@@ -276,16 +322,20 @@ public final class Server implements AutoCloseable {
 
     private void sayServing() {
         SemVer cluster = member.membership().clusterVersion();
-        LoggingEventBuilder starting = LOG.atInfo().addKeyValue("local-member-id", Member.hex(member.id()))
+        LoggingEventBuilder starting = LOG.atInfo()
+                .addKeyValue("local-member-id", Member.hex(member.id()))
                 .addKeyValue("local-server-version", SemVer.SERVER.toString());
         if (cluster != null) starting = starting.addKeyValue("cluster-id", Member.hex(member.clusterId()));
-        starting.addKeyValue("cluster-version", cluster == null ? "to_be_decided" : cluster.majorMinor()).log("starting etcd server");
-        LOG.atInfo().addKeyValue("local-member-id", Member.hex(member.id()))
+        starting.addKeyValue("cluster-version", cluster == null ? "to_be_decided" : cluster.majorMinor())
+                .log("starting etcd server");
+        LOG.atInfo()
+                .addKeyValue("local-member-id", Member.hex(member.id()))
                 .addKeyValue("initial-advertise-peer-urls", config.advertisePeerUrls())
                 .addKeyValue("listen-peer-urls", config.listenPeerUrls())
                 .addKeyValue("advertise-client-urls", config.advertiseClientUrls())
                 .addKeyValue("listen-client-urls", config.listenClientUrls())
-                .addKeyValue("listen-metrics-urls", config.listenMetricsUrls()).log("now serving peer/client/metrics");
+                .addKeyValue("listen-metrics-urls", config.listenMetricsUrls())
+                .log("now serving peer/client/metrics");
     }
 
     private ClientListeners peers(Supplier<RpcServer.Builder> described, TlsSide tls) throws StartError, IOException {
@@ -311,9 +361,11 @@ public final class Server implements AutoCloseable {
         committerWaker.target(thread(member.backend().committer()));
         member.wakeCompactorBy(thread(member.compactor()));
         member.segmentPipeline().wakenBy(thread(member.logFiles()));
-        member.segmentPipeline().troubleTo(why -> LOG.atWarn()
-                .addKeyValue("segment-bytes", WalConfig.DEFAULT.segmentBytes()).addKeyValue("error", why.getMessage())
-                .log("failed to preallocate space when creating a new WAL"));
+        member.segmentPipeline()
+                .troubleTo(why -> LOG.atWarn()
+                        .addKeyValue("segment-bytes", WalConfig.DEFAULT.segmentBytes())
+                        .addKeyValue("error", why.getMessage())
+                        .log("failed to preallocate space when creating a new WAL"));
         running = true;
         for (AgentThread thread : threads) thread.start();
     }
@@ -343,7 +395,10 @@ public final class Server implements AutoCloseable {
     private void failed(Throwable why, String where) {
         if (why instanceof MemberClosed) return; // who still reads while it ends
         if (!failed.compareAndSet(false, true)) return;
-        LOG.atError().addMarker(Logs.FATAL).addKeyValue("agent", where).setCause(why)
+        LOG.atError()
+                .addMarker(Logs.FATAL)
+                .addKeyValue("agent", where)
+                .setCause(why)
                 .log("the member cannot go on: " + why.getMessage());
         fatal.accept(where + ": " + why);
     }
@@ -354,24 +409,44 @@ public final class Server implements AutoCloseable {
                 .withSealWrites(config.backendBatchLimit() > 0 ? config.backendBatchLimit() : Long.MAX_VALUE);
     }
 
-    private LocalMember start(Founders founders, boolean restarted, MemberWorld world) throws StartError, IOException, InterruptedException {
+    private LocalMember start(Founders founders, boolean restarted, MemberWorld world)
+            throws StartError, IOException, InterruptedException {
         try {
             if (config.learnersMax() < 0) throw new StartError("membership: too many learner members in cluster");
             return new MemberStart(setupOf(config, founders.discovered(config, restarted)), world).start();
         } catch (StartError refused) {
-            if (refused.file().isEmpty()) LOG.atError().addKeyValue("error", refused.getMessage()).log("bootstrap failed");
+            if (refused.file().isEmpty()) {
+                LOG.atError().addKeyValue("error", refused.getMessage()).log("bootstrap failed");
+            }
             throw refused;
         }
     }
 
     private static MemberSetup setupOf(ServerConfig config, Founders founders) {
-        return new MemberSetup(config.name(), config.dataDir(), config.walDir(), founders.peerUrls(),
-                founders.token(), config.initialClusterState().equals("existing"), config.advertisePeerUrls(),
-                config.advertiseClientUrls(), TimeUnit.MILLISECONDS.toNanos(config.heartbeatMillis()),
-                config.electionTicks(), config.preVote(), config.initialElectionTickAdvance(),
-                config.requestTimeoutNanos(), config.snapshotEntries(), config.catchupEntries(),
-                config.maxSnapshots(), config.maxWals(), config.quotaBytes(), config.compactionBatchLimit(),
-                config.compactionSleepNanos(), config.learnersMax(), config.forceNewCluster(), LOG_BYTES_MAX);
+        return new MemberSetup(
+                config.name(),
+                config.dataDir(),
+                config.walDir(),
+                founders.peerUrls(),
+                founders.token(),
+                config.initialClusterState().equals("existing"),
+                config.advertisePeerUrls(),
+                config.advertiseClientUrls(),
+                TimeUnit.MILLISECONDS.toNanos(config.heartbeatMillis()),
+                config.electionTicks(),
+                config.preVote(),
+                config.initialElectionTickAdvance(),
+                config.requestTimeoutNanos(),
+                config.snapshotEntries(),
+                config.catchupEntries(),
+                config.maxSnapshots(),
+                config.maxWals(),
+                config.quotaBytes(),
+                config.compactionBatchLimit(),
+                config.compactionSleepNanos(),
+                config.learnersMax(),
+                config.forceNewCluster(),
+                LOG_BYTES_MAX);
     }
 
     private static RaftLogger raftLogger() {
@@ -402,27 +477,36 @@ public final class Server implements AutoCloseable {
     /** Ends calls, agents and files in etcd's order; clients get up to the request timeout to leave. */
     @Override
     public void close() {
-        LOG.atInfo().addKeyValue("name", config.name()).addKeyValue("data-dir", config.dataDir().toString())
+        LOG.atInfo()
+                .addKeyValue("name", config.name())
+                .addKeyValue("data-dir", config.dataDir().toString())
                 .addKeyValue("advertise-peer-urls", config.advertisePeerUrls())
                 .addKeyValue("advertise-client-urls", config.advertiseClientUrls())
                 .log("closing etcd server");
         for (RpcServer listener : listeners) {
             if (peers.contains(listener)) continue; // the others are needed to the end
-            listener.shutdownGracefully(config.requestTimeoutNanos()).completeOnTimeout(null,
-                    2 * config.requestTimeoutNanos(), TimeUnit.NANOSECONDS).join();
+            listener.shutdownGracefully(config.requestTimeoutNanos())
+                    .completeOnTimeout(null, 2 * config.requestTimeoutNanos(), TimeUnit.NANOSECONDS)
+                    .join();
         }
         handover.run();
         sayOfPeers("stopping serving peer traffic");
         release();
         sayOfPeers("stopped serving peer traffic");
-        LOG.atInfo().addKeyValue("name", config.name()).addKeyValue("data-dir", config.dataDir().toString())
+        LOG.atInfo()
+                .addKeyValue("name", config.name())
+                .addKeyValue("data-dir", config.dataDir().toString())
                 .addKeyValue("advertise-peer-urls", config.advertisePeerUrls())
                 .addKeyValue("advertise-client-urls", config.advertiseClientUrls())
                 .log("closed etcd server");
     }
 
     private void sayOfPeers(String line) {
-        for (String url : config.listenPeerUrls()) LOG.atInfo().addKeyValue("address", url.substring(url.indexOf("://") + 3)).log(line);
+        for (String url : config.listenPeerUrls()) {
+            LOG.atInfo()
+                    .addKeyValue("address", url.substring(url.indexOf("://") + 3))
+                    .log(line);
+        }
     }
 
     /** Lets go of the log and of what else an agent's end does where no agent has begun. */
@@ -430,18 +514,22 @@ public final class Server implements AutoCloseable {
         try {
             new AgentGroup("core", member.coreAgents()).onClose();
         } catch (Exception failed) {
-            LOG.atWarn().addKeyValue("error", String.valueOf(failed.getMessage())).log("closing a member that did not start failed");
+            LOG.atWarn()
+                    .addKeyValue("error", String.valueOf(failed.getMessage()))
+                    .log("closing a member that did not start failed");
         }
     }
 
     private void release() {
         if (member != null) member.leaveOthers(); // before their connections end
-        for (RpcServer listener : listeners) listener.close(); // before the threads: their handlers need what those keep up to date
+        // before the threads: their handlers need what those keep up to date
+        for (RpcServer listener : listeners) listener.close();
         listeners.clear();
         if (tracing != null) tracing.close();
         List<String> late = AgentThread.end(threads, AGENT_END_NANOS);
         threads.clear();
-        failed.set(true); // an agent that is late finds its files closed, and whoever still reads the member: neither is a failure of it
+        // an agent that is late finds its files closed, and whoever still reads the member: neither is a failure of it
+        failed.set(true);
         if (member != null) {
             if (!running) closeUnstarted(member);
             member.close();

@@ -27,22 +27,62 @@ import org.slf4j.LoggerFactory;
  * @param defaultHost what was advertised instead of localhost, if anything
  */
 record ServerConfig(
-        String name, Path dataDir, boolean dataDirDefaulted, Path walDir, String walDirText,
-        long snapshotCount, long snapshotCatchupEntries, int maxSnapshots, int maxWals,
-        long heartbeatMillis, long electionMillis, boolean initialElectionTickAdvance, boolean preVote,
-        List<String> listenPeerUrls, List<String> listenClientUrls, List<String> listenMetricsUrls,
-        List<String> advertisePeerUrls, List<String> advertiseClientUrls,
-        String initialCluster, String initialClusterState, String initialClusterToken,
-        long quotaBackendBytes, long backendBatchIntervalNanos,
-        int maxTxnOps, int maxRequestBytes, long maxConcurrentStreams,
-        long keepaliveMinTimeNanos, long keepaliveIntervalNanos, long keepaliveTimeoutNanos,
-        int compactionBatchLimit, long compactionSleepNanos, long watchProgressNanos, long downgradeCheckNanos,
-        boolean strictReconfigCheck, int learnersMax, boolean forceNewCluster, FeatureGates gates,
-        long corruptCheckNanos, long compactHashCheckNanos,
-        OperationSettings ops, LogSettings log, boolean extensiveMetrics,
-        AuthSettings auth, TlsFlags clientTls, TlsFlags peerTls, HttpFlags http, DiscoveryFlags discovery,
-        long raftReadNanos, long raftWriteNanos, boolean socketReusePort, boolean socketReuseAddress,
-        boolean memoryMlock, boolean unsafeNoFsync, long backendBatchLimit, long bootstrapDefragMegabytes, DefaultHost defaultHost) {
+        String name,
+        Path dataDir,
+        boolean dataDirDefaulted,
+        Path walDir,
+        String walDirText,
+        long snapshotCount,
+        long snapshotCatchupEntries,
+        int maxSnapshots,
+        int maxWals,
+        long heartbeatMillis,
+        long electionMillis,
+        boolean initialElectionTickAdvance,
+        boolean preVote,
+        List<String> listenPeerUrls,
+        List<String> listenClientUrls,
+        List<String> listenMetricsUrls,
+        List<String> advertisePeerUrls,
+        List<String> advertiseClientUrls,
+        String initialCluster,
+        String initialClusterState,
+        String initialClusterToken,
+        long quotaBackendBytes,
+        long backendBatchIntervalNanos,
+        int maxTxnOps,
+        int maxRequestBytes,
+        long maxConcurrentStreams,
+        long keepaliveMinTimeNanos,
+        long keepaliveIntervalNanos,
+        long keepaliveTimeoutNanos,
+        int compactionBatchLimit,
+        long compactionSleepNanos,
+        long watchProgressNanos,
+        long downgradeCheckNanos,
+        boolean strictReconfigCheck,
+        int learnersMax,
+        boolean forceNewCluster,
+        FeatureGates gates,
+        long corruptCheckNanos,
+        long compactHashCheckNanos,
+        OperationSettings ops,
+        LogSettings log,
+        boolean extensiveMetrics,
+        AuthSettings auth,
+        TlsFlags clientTls,
+        TlsFlags peerTls,
+        HttpFlags http,
+        DiscoveryFlags discovery,
+        long raftReadNanos,
+        long raftWriteNanos,
+        boolean socketReusePort,
+        boolean socketReuseAddress,
+        boolean memoryMlock,
+        boolean unsafeNoFsync,
+        long backendBatchLimit,
+        long bootstrapDefragMegabytes,
+        DefaultHost defaultHost) {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerConfig.class);
     private static final long RAFT_TIMEOUT_NANOS_MIN = TimeUnit.SECONDS.toNanos(5);
@@ -54,6 +94,7 @@ record ServerConfig(
 
     /** The founders where neither they nor a name are given. */
     static final String INITIAL_CLUSTER_DEFAULT = NAME + "=" + PEER_URL;
+
     static final long QUOTA_DEFAULT_BYTES = 2L << 30;
 
     /** Ticks of the heartbeat interval in an election timeout. */
@@ -105,8 +146,10 @@ record ServerConfig(
         checkBindable(listenMetrics);
         List<String> advertisePeer = flags.list("initial-advertise-peer-urls", List.of(PEER_URL));
         // On the command line listening URLs without advertised ones are a mistake; in a file they are not.
-        boolean clientGiven = !flags.ofFile() && flags.isSet("listen-client-urls") && !flags.isSet("advertise-client-urls");
-        List<String> advertiseClient = flags.list("advertise-client-urls", clientGiven ? List.of() : List.of(CLIENT_URL));
+        boolean clientGiven =
+                !flags.ofFile() && flags.isSet("listen-client-urls") && !flags.isSet("advertise-client-urls");
+        List<String> advertiseClient =
+                flags.list("advertise-client-urls", clientGiven ? List.of() : List.of(CLIENT_URL));
         checkReachable(advertisePeer, advertiseClient);
         DiscoveryFlags discovery = DiscoveryFlags.of(flags);
         String cluster = cluster(flags, discovery);
@@ -125,24 +168,44 @@ record ServerConfig(
         TlsFlags clientTls = TlsFlags.client(flags);
         long corruptCheck = flags.number("corrupt-check-time", 0);
         if (corruptCheck < 0) { // etcd panics on it once it serves
-            throw new ConfigError("--corrupt-check-time must not be negative (set to " + GoDuration.format(corruptCheck) + ")");
+            throw new ConfigError(
+                    "--corrupt-check-time must not be negative (set to " + GoDuration.format(corruptCheck) + ")");
         }
         boolean noDataDir = flags.text("data-dir", "").isEmpty();
-        Path dataDir = Path.of(noDataDir ? name + ".etcd" : flags.text("data-dir", "")).toAbsolutePath().normalize();
+        Path dataDir = Path.of(noDataDir ? name + ".etcd" : flags.text("data-dir", ""))
+                .toAbsolutePath()
+                .normalize();
         String walDir = flags.text("wal-dir", "");
         DefaultHost host = DefaultHost.of(listenPeer, listenClient, advertisePeer, advertiseClient);
         boolean nameAlone = !name.equals(NAME) && cluster.equals(INITIAL_CLUSTER_DEFAULT);
-        return new ServerConfig(name, dataDir, noDataDir,
-                walDir.isEmpty() ? dataDir.resolve("member/wal") : Path.of(walDir).toAbsolutePath().normalize(), walDir,
+        return new ServerConfig(
+                name,
+                dataDir,
+                noDataDir,
+                walDir.isEmpty()
+                        ? dataDir.resolve("member/wal")
+                        : Path.of(walDir).toAbsolutePath().normalize(),
+                walDir,
                 flags.number("snapshot-count", SNAPSHOT_COUNT_DEFAULT),
                 flags.number("snapshot-catchup-entries", CATCHUP_ENTRIES_DEFAULT),
-                small(flags.number("max-snapshots", 5)), small(flags.number("max-wals", 5)),
-                heartbeat, election, flags.bool("initial-election-tick-advance", true), flags.bool("pre-vote", true),
-                listenPeer, listenClient, listenMetrics, host.peerUrls(), host.clientUrls(),
-                nameAlone ? InitialCluster.ofName(name, host.peerUrls()) : cluster, flags.text("initial-cluster-state", "new"), flags.text("initial-cluster-token", "etcd-cluster"),
+                small(flags.number("max-snapshots", 5)),
+                small(flags.number("max-wals", 5)),
+                heartbeat,
+                election,
+                flags.bool("initial-election-tick-advance", true),
+                flags.bool("pre-vote", true),
+                listenPeer,
+                listenClient,
+                listenMetrics,
+                host.peerUrls(),
+                host.clientUrls(),
+                nameAlone ? InitialCluster.ofName(name, host.peerUrls()) : cluster,
+                flags.text("initial-cluster-state", "new"),
+                flags.text("initial-cluster-token", "etcd-cluster"),
                 flags.number("quota-backend-bytes", 0),
                 positive(flags.number("backend-batch-interval", 0), TimeUnit.MILLISECONDS.toNanos(100)),
-                small(flags.number("max-txn-ops", 128)), small(flags.number("max-request-bytes", 1_572_864)),
+                small(flags.number("max-txn-ops", 128)),
+                small(flags.number("max-request-bytes", 1_572_864)),
                 flags.number("max-concurrent-streams", 4_294_967_295L),
                 flags.number("grpc-keepalive-min-time", TimeUnit.SECONDS.toNanos(5)),
                 flags.number("grpc-keepalive-interval", TimeUnit.HOURS.toNanos(2)),
@@ -151,15 +214,29 @@ record ServerConfig(
                 positive(flags.number("compaction-sleep-interval", 0), TimeUnit.MILLISECONDS.toNanos(10)),
                 flags.number("watch-progress-notify-interval", 0),
                 flags.number("downgrade-check-time", TimeUnit.SECONDS.toNanos(5)),
-                flags.bool("strict-reconfig-check", true), small(flags.number("max-learners", 1)), flags.bool("force-new-cluster", false),
-                gates, corruptCheck, hashCheck, ops, log,
+                flags.bool("strict-reconfig-check", true),
+                small(flags.number("max-learners", 1)),
+                flags.bool("force-new-cluster", false),
+                gates,
+                corruptCheck,
+                hashCheck,
+                ops,
+                log,
                 flags.text("metrics", "basic").equals("extensive"),
-                AuthSettings.of(flags), clientTls, TlsFlags.peer(flags), http, discovery,
+                AuthSettings.of(flags),
+                clientTls,
+                TlsFlags.peer(flags),
+                http,
+                discovery,
                 Math.max(RAFT_TIMEOUT_NANOS_MIN, flags.number("raft-read-timeout", RAFT_TIMEOUT_NANOS_MIN)),
                 Math.max(RAFT_TIMEOUT_NANOS_MIN, flags.number("raft-write-timeout", RAFT_TIMEOUT_NANOS_MIN)),
-                flags.bool("socket-reuse-port", false), flags.bool("socket-reuse-address", false),
-                flags.bool("memory-mlock", false), flags.bool("unsafe-no-fsync", false), flags.number("backend-batch-limit", 0),
-                flags.number("bootstrap-defrag-threshold-megabytes", 0), host);
+                flags.bool("socket-reuse-port", false),
+                flags.bool("socket-reuse-address", false),
+                flags.bool("memory-mlock", false),
+                flags.bool("unsafe-no-fsync", false),
+                flags.number("backend-batch-limit", 0),
+                flags.number("bootstrap-defrag-threshold-megabytes", 0),
+                host);
     }
 
     /** etcd checks the configuration once more when the server starts, and so warns twice. */
@@ -184,8 +261,10 @@ record ServerConfig(
 
     private static void warnOfName(String name) {
         if (!name.equals(NAME)) return;
-        LOG.atWarn().addKeyValue("name", name).log("it isn't recommended to use default name, please set a value for --name. "
-                + "Note that etcd might run into issue when multiple members have the same default name");
+        LOG.atWarn()
+                .addKeyValue("name", name)
+                .log("it isn't recommended to use default name, please set a value for --name. "
+                        + "Note that etcd might run into issue when multiple members have the same default name");
     }
 
     /** The founders as given; none where they are to be discovered and only the default stands against it. */
@@ -198,7 +277,9 @@ record ServerConfig(
 
     private static void checkBootstrap(Flags flags, String cluster, DiscoveryFlags discovery) throws ConfigError {
         String state = flags.text("initial-cluster-state", "new");
-        if (!state.equals("new") && !state.equals("existing")) throw new ConfigError("unexpected clusterState \"" + state + "\"");
+        if (!state.equals("new") && !state.equals("existing")) {
+            throw new ConfigError("unexpected clusterState \"" + state + "\"");
+        }
         int ways = (cluster.isEmpty() ? 0 : 1) + (discovery.byRecords() ? 1 : 0) + (discovery.byService() ? 1 : 0);
         if (ways > 1) {
             throw new ConfigError("multiple discovery or bootstrap flags are set. Choose one of \"initial-cluster\", "
@@ -215,7 +296,8 @@ record ServerConfig(
                     + "--heartbeat-interval[" + heartbeat + "ms]");
         }
         if (election > 50_000) {
-            throw new ConfigError("--election-timeout[" + election + "ms] is too long, and should be set less than 50000ms");
+            throw new ConfigError(
+                    "--election-timeout[" + election + "ms] is too long, and should be set less than 50000ms");
         }
     }
 
@@ -223,7 +305,8 @@ record ServerConfig(
         FeatureGates gates = FeatureGates.of(flags.text("feature-gates", ""));
         warnOfCheckpoints(gates);
         if (gates.isOn("LeaseCheckpointPersist") && !gates.isOn("LeaseCheckpoint")) {
-            throw new ConfigError("enabling feature gate LeaseCheckpointPersist requires enabling feature gate LeaseCheckpoint");
+            throw new ConfigError(
+                    "enabling feature gate LeaseCheckpointPersist requires enabling feature gate LeaseCheckpoint");
         }
         return gates;
     }
@@ -231,7 +314,9 @@ record ServerConfig(
     private static void checkBindable(List<String> urls) throws ConfigError {
         for (String url : urls) {
             MemberUrl read = MemberUrl.again(url);
-            if (!read.socketFile() && !read.hasAddress() && !read.host().equals("localhost")) throw new ConfigError("expected IP in URL for binding (" + url + ")");
+            if (!read.socketFile() && !read.hasAddress() && !read.host().equals("localhost")) {
+                throw new ConfigError("expected IP in URL for binding (" + url + ")");
+            }
         }
     }
 
@@ -245,8 +330,8 @@ record ServerConfig(
         for (String url : clients) {
             if (hasNoHost(url)) {
                 throw new ConfigError("--advertise-client-urls \"" + String.join(",", clients)
-                        + "\" must be in the format \"host:port\", \"unix:/path/to/socket\" or \"unixs:/path/to/socket\" "
-                        + "(unexpected empty host (" + url + "))");
+                        + "\" must be in the format \"host:port\", \"unix:/path/to/socket\" or"
+                        + " \"unixs:/path/to/socket\" (unexpected empty host (" + url + "))");
             }
         }
     }

@@ -29,7 +29,12 @@ final class StartLine {
      * @param localAddress from which other members are dialled; empty for any
      * @param compaction what history is kept
      */
-    static void log(ServerConfig config, boolean initialized, Founders founders, String localAddress, CompactionPolicy compaction) {
+    static void log(
+            ServerConfig config,
+            boolean initialized,
+            Founders founders,
+            String localAddress,
+            CompactionPolicy compaction) {
         String retention = GoDuration.format(compaction.nanos());
         LoggingEventBuilder line = LOG.atInfo()
                 .addKeyValue("etcd-version", SemVer.SERVER.toString())
@@ -47,7 +52,8 @@ final class StartLine {
                 .addKeyValue("member-dir", config.dataDir().resolve("member").toString())
                 .addKeyValue("force-new-cluster", config.forceNewCluster())
                 .addKeyValue("heartbeat-interval", GoDuration.format(config.heartbeatMillis() * 1_000_000))
-                .addKeyValue("election-timeout",
+                .addKeyValue(
+                        "election-timeout",
                         GoDuration.format(config.electionTicks() * config.heartbeatMillis() * 1_000_000))
                 .addKeyValue("initial-election-tick-advance", config.initialElectionTickAdvance())
                 .addKeyValue("snapshot-count", config.snapshotCount())
@@ -85,7 +91,9 @@ final class StartLine {
 
     private static LoggingEventBuilder discovery(LoggingEventBuilder line, DiscoveryFlags discovery) {
         return line.addKeyValue("discovery-token", discovery.token())
-                .addKeyValue("discovery-endpoints", ShownLine.value("discovery-endpoints", String.join(",", discovery.endpoints())))
+                .addKeyValue(
+                        "discovery-endpoints",
+                        ShownLine.value("discovery-endpoints", String.join(",", discovery.endpoints())))
                 .addKeyValue("discovery-dial-timeout", GoDuration.format(discovery.dialNanos()))
                 .addKeyValue("discovery-request-timeout", GoDuration.format(discovery.requestNanos()))
                 .addKeyValue("discovery-keepalive-time", GoDuration.format(discovery.keepaliveNanos()))

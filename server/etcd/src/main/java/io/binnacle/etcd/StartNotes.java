@@ -21,7 +21,8 @@ final class StartNotes {
     /** Before the member's files are opened. */
     static void early(ServerConfig config) {
         if (config.maxRequestBytes() > REQUEST_BYTES_RECOMMENDED) {
-            LOG.atWarn().addKeyValue("max-request-bytes", config.maxRequestBytes())
+            LOG.atWarn()
+                    .addKeyValue("max-request-bytes", config.maxRequestBytes())
                     .addKeyValue("max-request-size", HumanBytes.format(config.maxRequestBytes()))
                     .addKeyValue("recommended-request-bytes", REQUEST_BYTES_RECOMMENDED)
                     .addKeyValue("recommended-request-size", HumanBytes.format(REQUEST_BYTES_RECOMMENDED))
@@ -34,32 +35,45 @@ final class StartNotes {
         if (tokens instanceof TokenScheme.Simple) LOG.warn("simple token is not cryptographically signed");
         quota(config.quotaBackendBytes());
         if (config.snapshotCount() == 0) {
-            LOG.atInfo().addKeyValue("given-snapshot-count", 0).addKeyValue("updated-snapshot-count", config.snapshotEntries())
+            LOG.atInfo()
+                    .addKeyValue("given-snapshot-count", 0)
+                    .addKeyValue("updated-snapshot-count", config.snapshotEntries())
                     .log("updating snapshot-count to default");
         }
         if (config.snapshotCatchupEntries() == 0) {
-            LOG.atInfo().addKeyValue("given-snapshot-catchup-entries", 0)
+            LOG.atInfo()
+                    .addKeyValue("given-snapshot-catchup-entries", 0)
                     .addKeyValue("updated-snapshot-catchup-entries", config.catchupEntries())
                     .log("updating snapshot catch-up entries to default");
         }
         if (config.watchProgressNanos() != 0 && config.watchProgressNanos() < PROGRESS_NANOS_MIN) {
-            LOG.atWarn().addKeyValue("min-watch-progress-notify-interval", GoDuration.format(PROGRESS_NANOS_MIN))
+            LOG.atWarn()
+                    .addKeyValue("min-watch-progress-notify-interval", GoDuration.format(PROGRESS_NANOS_MIN))
                     .log("adjusting watch progress notify interval to minimum period");
         }
     }
 
     private static void quota(long given) {
         if (given < 0) {
-            LOG.atInfo().addKeyValue("quota-name", QUOTA).addKeyValue("quota-size-bytes", given).log("disabled backend quota");
+            LOG.atInfo()
+                    .addKeyValue("quota-name", QUOTA)
+                    .addKeyValue("quota-size-bytes", given)
+                    .log("disabled backend quota");
             return;
         }
         long bytes = given == 0 ? ServerConfig.QUOTA_DEFAULT_BYTES : given;
         if (bytes > QUOTA_BYTES_RECOMMENDED) {
-            LOG.atWarn().addKeyValue("quota-name", QUOTA).addKeyValue("quota-size-bytes", bytes)
-                    .addKeyValue("quota-size", HumanBytes.format(bytes)).addKeyValue("quota-maximum-size-bytes", QUOTA_BYTES_RECOMMENDED)
-                    .addKeyValue("quota-maximum-size", HumanBytes.format(QUOTA_BYTES_RECOMMENDED)).log("quota exceeds the maximum value");
+            LOG.atWarn()
+                    .addKeyValue("quota-name", QUOTA)
+                    .addKeyValue("quota-size-bytes", bytes)
+                    .addKeyValue("quota-size", HumanBytes.format(bytes))
+                    .addKeyValue("quota-maximum-size-bytes", QUOTA_BYTES_RECOMMENDED)
+                    .addKeyValue("quota-maximum-size", HumanBytes.format(QUOTA_BYTES_RECOMMENDED))
+                    .log("quota exceeds the maximum value");
         }
-        LOG.atInfo().addKeyValue("quota-name", QUOTA).addKeyValue("quota-size-bytes", bytes)
+        LOG.atInfo()
+                .addKeyValue("quota-name", QUOTA)
+                .addKeyValue("quota-size-bytes", bytes)
                 .addKeyValue("quota-size", HumanBytes.format(bytes))
                 .log(given == 0 ? "enabled backend quota with default value" : "enabled backend quota");
     }

@@ -21,24 +21,53 @@ import java.util.Set;
  * @param auto whether to make a certificate where none is given
  * @param autoYears how long such a one is valid
  */
-record TlsFlags(String certificate, String key, String clientCertificate, String clientKey, boolean clientCertAuth,
-        String authorities, String revocations, List<String> clientHosts, List<String> allowedNames, boolean skipSanCheck,
-        List<String> suites, List<String> versions, boolean auto, long autoYears) {
+record TlsFlags(
+        String certificate,
+        String key,
+        String clientCertificate,
+        String clientKey,
+        boolean clientCertAuth,
+        String authorities,
+        String revocations,
+        List<String> clientHosts,
+        List<String> allowedNames,
+        boolean skipSanCheck,
+        List<String> suites,
+        List<String> versions,
+        boolean auto,
+        long autoYears) {
 
     private static final String TLS12 = "TLS1.2";
     private static final String TLS13 = "TLS1.3";
 
     /** Names that Go knows, with the short forms of two; some of them no other library offers any more. */
-    private static final Set<String> SUITES = Set.of("TLS_RSA_WITH_RC4_128_SHA", "TLS_RSA_WITH_3DES_EDE_CBC_SHA",
-            "TLS_RSA_WITH_AES_128_CBC_SHA", "TLS_RSA_WITH_AES_256_CBC_SHA", "TLS_RSA_WITH_AES_128_CBC_SHA256",
-            "TLS_RSA_WITH_AES_128_GCM_SHA256", "TLS_RSA_WITH_AES_256_GCM_SHA384", "TLS_ECDHE_ECDSA_WITH_RC4_128_SHA",
-            "TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA", "TLS_ECDHE_ECDSA_WITH_AES_256_CBC_SHA", "TLS_ECDHE_RSA_WITH_RC4_128_SHA",
-            "TLS_ECDHE_RSA_WITH_3DES_EDE_CBC_SHA", "TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA", "TLS_ECDHE_RSA_WITH_AES_256_CBC_SHA",
-            "TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA256", "TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA256",
-            "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256", "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256",
-            "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384", "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384",
-            "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256", "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256",
-            "TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256");
+    private static final Set<String> SUITES = Set.of(
+            "TLS_RSA_WITH_RC4_128_SHA",
+            "TLS_RSA_WITH_3DES_EDE_CBC_SHA",
+            "TLS_RSA_WITH_AES_128_CBC_SHA",
+            "TLS_RSA_WITH_AES_256_CBC_SHA",
+            "TLS_RSA_WITH_AES_128_CBC_SHA256",
+            "TLS_RSA_WITH_AES_128_GCM_SHA256",
+            "TLS_RSA_WITH_AES_256_GCM_SHA384",
+            "TLS_ECDHE_ECDSA_WITH_RC4_128_SHA",
+            "TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA",
+            "TLS_ECDHE_ECDSA_WITH_AES_256_CBC_SHA",
+            "TLS_ECDHE_RSA_WITH_RC4_128_SHA",
+            "TLS_ECDHE_RSA_WITH_3DES_EDE_CBC_SHA",
+            "TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA",
+            "TLS_ECDHE_RSA_WITH_AES_256_CBC_SHA",
+            "TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA256",
+            "TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA256",
+            "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
+            "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256",
+            "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384",
+            "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384",
+            "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256",
+            "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256",
+            "TLS_AES_128_GCM_SHA256",
+            "TLS_AES_256_GCM_SHA384",
+            "TLS_CHACHA20_POLY1305_SHA256");
+
     private static final String SHORT_FORM = "CHACHA20_POLY1305";
 
     /** Those towards clients. */
@@ -58,22 +87,46 @@ record TlsFlags(String certificate, String key, String clientCertificate, String
             throw new ConfigError("cipher suites cannot be configured when only TLS1.3 is enabled");
         }
         boolean peer = !prefix.isEmpty();
-        return new TlsFlags(flags.text(prefix + "cert-file", ""), flags.text(prefix + "key-file", ""),
-                flags.text(prefix + "client-cert-file", ""), flags.text(prefix + "client-key-file", ""),
-                flags.bool(prefix + "client-cert-auth", false), flags.text(prefix + "trusted-ca-file", ""),
-                flags.text(revocations, ""), names(flags, hosts), names(flags, (peer ? "peer" : "client") + "-cert-allowed-cn"),
-                peer && flags.bool("peer-skip-client-san-verification", false), suites, versions,
-                flags.bool(prefix + "auto-tls", false), flags.number("self-signed-cert-validity", 1));
+        return new TlsFlags(
+                flags.text(prefix + "cert-file", ""),
+                flags.text(prefix + "key-file", ""),
+                flags.text(prefix + "client-cert-file", ""),
+                flags.text(prefix + "client-key-file", ""),
+                flags.bool(prefix + "client-cert-auth", false),
+                flags.text(prefix + "trusted-ca-file", ""),
+                flags.text(revocations, ""),
+                names(flags, hosts),
+                names(flags, (peer ? "peer" : "client") + "-cert-allowed-cn"),
+                peer && flags.bool("peer-skip-client-san-verification", false),
+                suites,
+                versions,
+                flags.bool(prefix + "auto-tls", false),
+                flags.number("self-signed-cert-validity", 1));
     }
 
     private static List<String> names(Flags flags, String name) {
-        return flags.list(name, List.of()).stream().filter(each -> !each.isEmpty()).toList();
+        return flags.list(name, List.of()).stream()
+                .filter(each -> !each.isEmpty())
+                .toList();
     }
 
     /** What holds with a certificate of one's own making: nothing but versions and suites is kept, as by etcd. */
     TlsFlags selfMade(String itsCertificate, String itsKey) {
-        return new TlsFlags(itsCertificate, itsKey, itsCertificate, itsKey, false, "", "", List.of(), List.of(), false, suites,
-                versions, auto, autoYears);
+        return new TlsFlags(
+                itsCertificate,
+                itsKey,
+                itsCertificate,
+                itsKey,
+                false,
+                "",
+                "",
+                List.of(),
+                List.of(),
+                false,
+                suites,
+                versions,
+                auto,
+                autoYears);
     }
 
     /** The versions between two as flags name them; empty for the usual bound. */
@@ -82,7 +135,9 @@ record TlsFlags(String certificate, String key, String clientCertificate, String
         String most = version(max);
         String from = least.isEmpty() ? TLS12 : least;
         String to = most.isEmpty() ? TLS13 : most;
-        if (from.compareTo(to) > 0) throw new ConfigError("min version (" + from + ") is greater than max version (" + to + ")");
+        if (from.compareTo(to) > 0) {
+            throw new ConfigError("min version (" + from + ") is greater than max version (" + to + ")");
+        }
         return from.equals(to) ? List.of(name(from)) : List.of(name(from), name(to));
     }
 
@@ -111,6 +166,8 @@ record TlsFlags(String certificate, String key, String clientCertificate, String
 
     /** The suites by their full names. */
     List<String> fullSuites() {
-        return suites.stream().map(name -> name.endsWith(SHORT_FORM) ? name + "_SHA256" : name).toList();
+        return suites.stream()
+                .map(name -> name.endsWith(SHORT_FORM) ? name + "_SHA256" : name)
+                .toList();
     }
 }

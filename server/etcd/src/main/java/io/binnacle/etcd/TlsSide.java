@@ -64,9 +64,12 @@ final class TlsSide {
      * @param offload for look-ups of names
      * @throws StartError for a cipher suite that nobody knows, or a certificate that cannot be made
      */
-    static TlsSide of(String name, TlsFlags flags, List<String> urls, Path dataDir, SecureRandom random, Offload offload)
+    static TlsSide of(
+            String name, TlsFlags flags, List<String> urls, Path dataDir, SecureRandom random, Offload offload)
             throws StartError {
-        if (!flags.unknownSuite().isEmpty()) throw new StartError("unexpected TLS cipher suite \"" + flags.unknownSuite() + "\"");
+        if (!flags.unknownSuite().isEmpty()) {
+            throw new StartError("unexpected TLS cipher suite \"" + flags.unknownSuite() + "\"");
+        }
         if (!flags.auto()) return new TlsSide(name, flags, offload, false);
         if (flags.filesGiven()) {
             LOG.warn("ignoring {} auto TLS since certs given", name);
@@ -81,14 +84,17 @@ final class TlsSide {
         Path certificate = folder.resolve("cert.pem");
         Path key = folder.resolve("key.pem");
         try {
-            if (!Files.exists(certificate) || !Files.exists(key)) make(urls, flags.autoYears(), folder, certificate, key, random);
+            if (!Files.exists(certificate) || !Files.exists(key)) {
+                make(urls, flags.autoYears(), folder, certificate, key, random);
+            }
         } catch (GeneralSecurityException | IOException failed) {
             throw new StartError(String.valueOf(failed.getMessage()), failed);
         }
         return new TlsSide(name, flags.selfMade(certificate.toString(), key.toString()), offload, true);
     }
 
-    private static void make(List<String> urls, long years, Path folder, Path certificate, Path key, SecureRandom random)
+    private static void make(
+            List<String> urls, long years, Path folder, Path certificate, Path key, SecureRandom random)
             throws IOException, GeneralSecurityException, StartError {
         List<String> hosts = new ArrayList<>();
         for (String url : urls) {
@@ -97,10 +103,13 @@ final class TlsSide {
         }
         Instant now = Instant.now();
         Instant end = now.plus(YEAR.multipliedBy(years));
-        LOG.atWarn().addKeyValue("certificate-validity-bound-not-after", end.toString()).log("automatically generate certificates");
-        Made made = CertificateMaker.make(new Subject("etcd", "", hosts, true, List.of(Subject.SERVER)), "secp521r1", now, end,
-                null, random);
-        Files.createDirectories(folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        LOG.atWarn()
+                .addKeyValue("certificate-validity-bound-not-after", end.toString())
+                .log("automatically generate certificates");
+        Made made = CertificateMaker.make(
+                new Subject("etcd", "", hosts, true, List.of(Subject.SERVER)), "secp521r1", now, end, null, random);
+        Files.createDirectories(
+                folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         Files.writeString(certificate, made.certificatePem());
         LOG.atInfo().addKeyValue("path", certificate.toString()).log("created cert file");
         Files.deleteIfExists(key);
@@ -117,10 +126,16 @@ final class TlsSide {
     /** Says what TLS will be made from, if anything is. */
     void announce() {
         if (!hasCertificate()) return;
-        LOG.atInfo().addKeyValue("tls-info", "cert = " + flags.certificate() + ", key = " + flags.key() + ", client-cert="
-                        + flags.clientCertificate() + ", client-key=" + flags.clientKey() + ", trusted-ca = " + flags.authorities()
-                        + ", client-cert-auth = " + flags.clientCertAuth() + ", crl-file = " + flags.revocations())
-                .addKeyValue("cipher-suites", flags.suites()).log("starting with " + name + " TLS");
+        LOG.atInfo()
+                .addKeyValue(
+                        "tls-info",
+                        "cert = " + flags.certificate() + ", key = " + flags.key() + ", client-cert="
+                                + flags.clientCertificate() + ", client-key=" + flags.clientKey() + ", trusted-ca = "
+                                + flags.authorities()
+                                + ", client-cert-auth = " + flags.clientCertAuth() + ", crl-file = "
+                                + flags.revocations())
+                .addKeyValue("cipher-suites", flags.suites())
+                .log("starting with " + name + " TLS");
     }
 
     /**
@@ -133,12 +148,16 @@ final class TlsSide {
         for (String url : urls) {
             if (Addresses.isSecure(url) || (name.equals("peer") && !url.startsWith("http:"))) continue;
             if (hasCertificate()) {
-                LOG.atWarn().addKeyValue(name + "-url", url)
-                        .log("scheme is " + plain + " while key and cert files are present; ignoring key and cert files");
+                LOG.atWarn()
+                        .addKeyValue(name + "-url", url)
+                        .log("scheme is " + plain
+                                + " while key and cert files are present; ignoring key and cert files");
             }
             if (flags.clientCertAuth()) {
-                LOG.atWarn().addKeyValue(name + "-url", url).log("scheme is " + plain + " while --" + authFlag
-                        + " is enabled; ignoring client cert auth for this URL");
+                LOG.atWarn()
+                        .addKeyValue(name + "-url", url)
+                        .log("scheme is " + plain + " while --" + authFlag
+                                + " is enabled; ignoring client cert auth for this URL");
             }
         }
     }
@@ -147,8 +166,10 @@ final class TlsSide {
     void checkSuites() throws StartError {
         List<String> suites = flags.fullSuites();
         if (suites.isEmpty() || suites.stream().anyMatch(HTTP2_SUITES::contains)) return;
-        throw new StartError("http2: TLSConfig.CipherSuites is missing an HTTP/2-required AES_128_GCM_SHA256 cipher (need at least one of "
-                + String.join(" or ", HTTP2_SUITES) + ")");
+        throw new StartError(
+                "http2: TLSConfig.CipherSuites is missing an HTTP/2-required AES_128_GCM_SHA256 cipher (need at least"
+                        + " one of "
+                        + String.join(" or ", HTTP2_SUITES) + ")");
     }
 
     /**
@@ -160,9 +181,22 @@ final class TlsSide {
         try {
             checkPairs();
             boolean shown = flags.clientCertAuth() || !flags.authorities().isEmpty();
-            return new TlsEncryption(new TlsSettings(Path.of(flags.certificate()), Path.of(flags.key()), shown, authorities(),
-                    path(flags.revocations()), flags.clientHosts(), flags.allowedNames(), name.equals("peer") && !flags.skipSanCheck(),
-                    flags.fullSuites(), flags.versions(), PROTOCOLS, plainToo), offload::run, this::refused);
+            return new TlsEncryption(
+                    new TlsSettings(
+                            Path.of(flags.certificate()),
+                            Path.of(flags.key()),
+                            shown,
+                            authorities(),
+                            path(flags.revocations()),
+                            flags.clientHosts(),
+                            flags.allowedNames(),
+                            name.equals("peer") && !flags.skipSanCheck(),
+                            flags.fullSuites(),
+                            flags.versions(),
+                            PROTOCOLS,
+                            plainToo),
+                    offload::run,
+                    this::refused);
         } catch (GeneralSecurityException | IOException unusable) {
             throw new StartError(String.valueOf(unusable.getMessage()), unusable);
         }
@@ -173,10 +207,16 @@ final class TlsSide {
         try {
             if (hasCertificate()) checkPairs();
             boolean own = !flags.clientCertificate().isEmpty();
-            return new TlsDialling(new TlsDialSettings(path(own ? flags.clientCertificate() : flags.certificate()),
-                    path(own ? flags.clientKey() : flags.key()), authorities(), selfMade, "",
-                    hasCertificate() ? flags.clientHosts() : List.of(), hasCertificate() ? flags.allowedNames() : List.of(),
-                    flags.fullSuites(), flags.versions()));
+            return new TlsDialling(new TlsDialSettings(
+                    path(own ? flags.clientCertificate() : flags.certificate()),
+                    path(own ? flags.clientKey() : flags.key()),
+                    authorities(),
+                    selfMade,
+                    "",
+                    hasCertificate() ? flags.clientHosts() : List.of(),
+                    hasCertificate() ? flags.allowedNames() : List.of(),
+                    flags.fullSuites(),
+                    flags.versions()));
         } catch (GeneralSecurityException | IOException unusable) {
             throw new StartError(String.valueOf(unusable.getMessage()), unusable);
         }
@@ -193,20 +233,23 @@ final class TlsSide {
         }
         CertifiedKey.of(CertifiedKey.read(Path.of(flags.certificate())), CertifiedKey.read(Path.of(flags.key())));
         if (flags.clientKey().isEmpty() != flags.clientCertificate().isEmpty()) {
-            throw new StartError("ClientKeyFile and ClientCertFile must both be present or both absent: key: " + flags.clientKey()
-                    + ", cert: " + flags.clientCertificate() + "]");
+            throw new StartError("ClientKeyFile and ClientCertFile must both be present or both absent: key: "
+                    + flags.clientKey() + ", cert: " + flags.clientCertificate() + "]");
         }
         if (!flags.clientKey().isEmpty()) {
-            CertifiedKey.of(CertifiedKey.read(Path.of(flags.clientCertificate())), CertifiedKey.read(Path.of(flags.clientKey())));
+            CertifiedKey.of(
+                    CertifiedKey.read(Path.of(flags.clientCertificate())),
+                    CertifiedKey.read(Path.of(flags.clientKey())));
         }
         if (!flags.allowedNames().isEmpty() && !flags.clientHosts().isEmpty()) {
-            throw new StartError("AllowedCNs and AllowedHostnames are mutually exclusive (cns=" + quoted(flags.allowedNames())
-                    + ", hostnames=" + quoted(flags.clientHosts()) + ")");
+            throw new StartError("AllowedCNs and AllowedHostnames are mutually exclusive (cns="
+                    + quoted(flags.allowedNames()) + ", hostnames=" + quoted(flags.clientHosts()) + ")");
         }
     }
 
     private static String quoted(List<String> names) {
-        return "[" + String.join(" ", names.stream().map(each -> '"' + each + '"').toList()) + "]";
+        return "["
+                + String.join(" ", names.stream().map(each -> '"' + each + '"').toList()) + "]";
     }
 
     private List<X509Certificate> authorities() throws IOException, CertificateException {
@@ -217,7 +260,8 @@ final class TlsSide {
 
     private void refused(String remote, String serverName, List<X509Certificate> shown, String why) {
         if (selfMade) return; // etcd logs none of these there
-        LoggingEventBuilder line = LOG.atWarn().addKeyValue("remote-addr", remote).addKeyValue("server-name", serverName);
+        LoggingEventBuilder line =
+                LOG.atWarn().addKeyValue("remote-addr", remote).addKeyValue("server-name", serverName);
         if (!shown.isEmpty()) {
             line = line.addKeyValue("ip-addresses", HostNames.addresses(shown.getFirst()))
                     .addKeyValue("dns-names", HostNames.dnsNames(shown.getFirst()));

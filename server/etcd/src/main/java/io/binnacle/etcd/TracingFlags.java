@@ -23,17 +23,26 @@ record TracingFlags(boolean enabled, String address, String serviceName, String 
         long rate = flags.number("distributed-tracing-sampling-rate", 0);
         if (enabled && rate < 0) throw wrong("tracing sampling rate must be positive");
         if (enabled && rate > MILLION) throw wrong("tracing sampling rate must be less than " + MILLION);
-        return new TracingFlags(enabled, flags.text("distributed-tracing-address", "localhost:4317"),
-                flags.text("distributed-tracing-service-name", "etcd"), flags.text("distributed-tracing-instance-id", ""),
+        return new TracingFlags(
+                enabled,
+                flags.text("distributed-tracing-address", "localhost:4317"),
+                flags.text("distributed-tracing-service-name", "etcd"),
+                flags.text("distributed-tracing-instance-id", ""),
                 enabled ? (int) rate : 0);
     }
 
     /** Begins to trace; null where nobody wants it, and then nothing of OpenTelemetry is loaded. */
-    @Nullable Tracing start() {
+    @Nullable
+    Tracing start() {
         if (!enabled) return null;
-        Tracing tracing = Tracing.start(address, serviceName, instanceId, samplingPerMillion, SenderFacts.of(System.getenv()));
-        LOG.atDebug().addKeyValue("address", address).addKeyValue("service-name", serviceName).addKeyValue("service-instance-id", instanceId)
-                .addKeyValue("sampling-rate", samplingPerMillion).log("distributed tracing enabled");
+        Tracing tracing =
+                Tracing.start(address, serviceName, instanceId, samplingPerMillion, SenderFacts.of(System.getenv()));
+        LOG.atDebug()
+                .addKeyValue("address", address)
+                .addKeyValue("service-name", serviceName)
+                .addKeyValue("service-instance-id", instanceId)
+                .addKeyValue("sampling-rate", samplingPerMillion)
+                .log("distributed tracing enabled");
         LOG.info("distributed tracing setup enabled");
         return tracing;
     }

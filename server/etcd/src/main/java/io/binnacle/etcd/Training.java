@@ -31,9 +31,10 @@ import java.util.stream.IntStream;
 import javax.net.SocketFactory;
 
 /**
- * Run by the launcher in the background to train the ahead-of-time cache (ADR 0005): a lone member and a cluster with TLS everywhere, on
- * directories of their own and on free loopback ports, driven through their sockets by the calls that a cluster's first minutes are made
- * of, then closed. Runs on the main thread; ends with 0 if every call was answered, and by an exception otherwise.
+ * Run by the launcher in the background to train the ahead-of-time cache (ADR 0005): a lone member and a cluster with
+ * TLS everywhere, on directories of their own and on free loopback ports, driven through their sockets by the calls
+ * that a cluster's first minutes are made of, then closed. Runs on the main thread; ends with 0 if every call was
+ * answered, and by an exception otherwise.
  */
 final class Training {
     private static final int ROUNDS = 150;
@@ -59,23 +60,37 @@ final class Training {
             flags.add("--" + side + "trusted-ca-file=" + tls.authority());
             flags.add("--" + side + "client-cert-auth");
         }
-        train(directory.resolve("cluster"), MEMBERS, "https", flags, tls.context().getSocketFactory());
+        train(
+                directory.resolve("cluster"),
+                MEMBERS,
+                "https",
+                flags,
+                tls.context().getSocketFactory());
     }
 
-    private static void train(Path directory, int size, String scheme, List<String> flags, SocketFactory sockets) throws Exception {
+    private static void train(Path directory, int size, String scheme, List<String> flags, SocketFactory sockets)
+            throws Exception {
         List<String> peers = new ArrayList<>();
         for (int number = 0; number < size; number++) peers.add(scheme + "://127.0.0.1:" + freePort());
-        String cluster = IntStream.range(0, size).mapToObj(number -> "m" + number + "=" + peers.get(number)).collect(Collectors.joining(","));
+        String cluster = IntStream.range(0, size)
+                .mapToObj(number -> "m" + number + "=" + peers.get(number))
+                .collect(Collectors.joining(","));
         List<Server> members = new ArrayList<>();
         try {
             for (int number = 0; number < size; number++) {
                 List<String> line = new ArrayList<>(flags);
-                line.addAll(List.of("--name=m" + number, "--data-dir=" + directory.resolve("m" + number),
-                        "--listen-client-urls=" + scheme + "://127.0.0.1:0", "--advertise-client-urls=" + scheme + "://127.0.0.1:0",
-                        "--listen-peer-urls=" + peers.get(number), "--initial-advertise-peer-urls=" + peers.get(number),
+                line.addAll(List.of(
+                        "--name=m" + number,
+                        "--data-dir=" + directory.resolve("m" + number),
+                        "--listen-client-urls=" + scheme + "://127.0.0.1:0",
+                        "--advertise-client-urls=" + scheme + "://127.0.0.1:0",
+                        "--listen-peer-urls=" + peers.get(number),
+                        "--initial-advertise-peer-urls=" + peers.get(number),
                         "--initial-cluster=" + cluster));
-                ServerConfig config = Etcd.configure(Flags.parse(EtcdFlags.all(), line), Map.of(), log -> Logs.setUp(log, JournalSocket.SYSTEM));
-                members.add(Server.start(config, line, why -> Runtime.getRuntime().halt(1), () -> {}));
+                ServerConfig config = Etcd.configure(
+                        Flags.parse(EtcdFlags.all(), line), Map.of(), log -> Logs.setUp(log, JournalSocket.SYSTEM));
+                members.add(
+                        Server.start(config, line, why -> Runtime.getRuntime().halt(1), () -> {}));
             }
             for (Server member : members) member.serveWhenReady();
             for (Server member : members) {
@@ -83,7 +98,9 @@ final class Training {
                 try (TrainingConnection connection = TrainingConnection.open(address, sockets)) {
                     new Training(connection).drive();
                 }
-                for (String path : List.of("/health", "/version", "/metrics")) TrainingConnection.get(address, sockets, path);
+                for (String path : List.of("/health", "/version", "/metrics")) {
+                    TrainingConnection.get(address, sockets, path);
+                }
             }
         } finally {
             for (Server member : members) member.close();
@@ -97,19 +114,47 @@ final class Training {
     }
 
     private void drive() throws IOException {
-        connection.open("/etcdserverpb.Watch/Watch", WatchRequest.newBuilder()
-                .setCreateRequest(WatchCreateRequest.newBuilder().setKey(key(0)).setRangeEnd(ByteString.copyFromUtf8("z")))
-                .build().toByteArray());
+        connection.open(
+                "/etcdserverpb.Watch/Watch",
+                WatchRequest.newBuilder()
+                        .setCreateRequest(WatchCreateRequest.newBuilder()
+                                .setKey(key(0))
+                                .setRangeEnd(ByteString.copyFromUtf8("z")))
+                        .build()
+                        .toByteArray());
         long lease = 4711;
-        unary("Lease/LeaseGrant", LeaseGrantRequest.newBuilder().setTTL(600).setID(lease).build());
-        connection.open("/etcdserverpb.Lease/LeaseKeepAlive", LeaseKeepAliveRequest.newBuilder().setID(lease).build().toByteArray());
+        unary(
+                "Lease/LeaseGrant",
+                LeaseGrantRequest.newBuilder().setTTL(600).setID(lease).build());
+        connection.open(
+                "/etcdserverpb.Lease/LeaseKeepAlive",
+                LeaseKeepAliveRequest.newBuilder().setID(lease).build().toByteArray());
         for (int i = 0; i < ROUNDS; i++) {
-            unary("KV/Put", PutRequest.newBuilder().setKey(key(i)).setValue(VALUE).setLease(i % 10 == 0 ? lease : 0).build());
-            unary("KV/Range", RangeRequest.newBuilder().setKey(key(i)).setSerializable(i % 2 == 0).build());
+            unary(
+                    "KV/Put",
+                    PutRequest.newBuilder()
+                            .setKey(key(i))
+                            .setValue(VALUE)
+                            .setLease(i % 10 == 0 ? lease : 0)
+                            .build());
+            unary(
+                    "KV/Range",
+                    RangeRequest.newBuilder()
+                            .setKey(key(i))
+                            .setSerializable(i % 2 == 0)
+                            .build());
             unary("KV/Txn", guardedUpdate(i));
         }
-        unary("KV/Range", RangeRequest.newBuilder().setKey(key(0)).setRangeEnd(ByteString.copyFromUtf8("z")).setLimit(50).build());
-        unary("KV/DeleteRange", DeleteRangeRequest.newBuilder().setKey(key(1)).setPrevKv(true).build());
+        unary(
+                "KV/Range",
+                RangeRequest.newBuilder()
+                        .setKey(key(0))
+                        .setRangeEnd(ByteString.copyFromUtf8("z"))
+                        .setLimit(50)
+                        .build());
+        unary(
+                "KV/DeleteRange",
+                DeleteRangeRequest.newBuilder().setKey(key(1)).setPrevKv(true).build());
         unary("KV/Compact", CompactionRequest.newBuilder().setRevision(ROUNDS).build());
         unary("Maintenance/Status", StatusRequest.getDefaultInstance());
         unary("Cluster/MemberList", MemberListRequest.getDefaultInstance());
@@ -118,9 +163,14 @@ final class Training {
     /** What a Kubernetes control plane writes with. */
     private static TxnRequest guardedUpdate(int i) {
         return TxnRequest.newBuilder()
-                .addCompare(Compare.newBuilder().setKey(key(i)).setTarget(Compare.CompareTarget.MOD).setModRevision(i))
-                .addSuccess(RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder().setKey(key(i)).setValue(VALUE)))
-                .addFailure(RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(key(i))))
+                .addCompare(Compare.newBuilder()
+                        .setKey(key(i))
+                        .setTarget(Compare.CompareTarget.MOD)
+                        .setModRevision(i))
+                .addSuccess(RequestOp.newBuilder()
+                        .setRequestPut(PutRequest.newBuilder().setKey(key(i)).setValue(VALUE)))
+                .addFailure(RequestOp.newBuilder()
+                        .setRequestRange(RangeRequest.newBuilder().setKey(key(i))))
                 .build();
     }
 

@@ -13,9 +13,9 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
 /**
- * As much of an HTTP/2 client (RFC 9113) as {@link Training} needs, on one blocking socket: one call at a time, answers are read and
- * thrown away, header fields are sent uncompressed. Not for other use. One thread; each read waits at most a minute, since the
- * training has the lowest priority of all.
+ * As much of an HTTP/2 client (RFC 9113) as {@link Training} needs, on one blocking socket: one call at a time, answers
+ * are read and thrown away, header fields are sent uncompressed. Not for other use. One thread; each read waits at most
+ * a minute, since the training has the lowest priority of all.
  */
 final class TrainingConnection implements AutoCloseable {
     private static final byte[] PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
@@ -49,7 +49,8 @@ final class TrainingConnection implements AutoCloseable {
 
     /** Over the sockets of a factory, be they encrypted or not. */
     static TrainingConnection open(InetSocketAddress address, SocketFactory sockets) throws IOException {
-        TrainingConnection connection = new TrainingConnection(connect(address, sockets, "h2"), "127.0.0.1:" + address.getPort());
+        TrainingConnection connection =
+                new TrainingConnection(connect(address, sockets, "h2"), "127.0.0.1:" + address.getPort());
         connection.out.write(PREFACE);
         connection.frame(SETTINGS, 0, 0, new byte[0]);
         connection.frame(WINDOW_UPDATE, 0, 0, new byte[] {WINDOW_BYTES >> 24, 0, 0, 0});
@@ -59,15 +60,17 @@ final class TrainingConnection implements AutoCloseable {
     /** An HTTP/1.1 request on a connection of its own. */
     static void get(InetSocketAddress address, SocketFactory sockets, String path) throws IOException {
         try (Socket socket = connect(address, sockets, "http/1.1")) {
-            socket.getOutputStream().write(("GET " + path + " HTTP/1.1\r\nHost: training\r\nConnection: close\r\n\r\n")
-                    .getBytes(StandardCharsets.US_ASCII));
+            socket.getOutputStream()
+                    .write(("GET " + path + " HTTP/1.1\r\nHost: training\r\nConnection: close\r\n\r\n")
+                            .getBytes(StandardCharsets.US_ASCII));
             if (socket.getInputStream().readNBytes(RESPONSE_BYTES_MAX).length == 0) {
                 throw new IOException("no answer for " + path);
             }
         }
     }
 
-    private static Socket connect(InetSocketAddress address, SocketFactory sockets, String protocol) throws IOException {
+    private static Socket connect(InetSocketAddress address, SocketFactory sockets, String protocol)
+            throws IOException {
         Socket socket = sockets.createSocket();
         if (socket instanceof SSLSocket encrypted) {
             SSLParameters parameters = encrypted.getSSLParameters();
@@ -111,7 +114,11 @@ final class TrainingConnection implements AutoCloseable {
 
     /** HPACK's literal field without indexing, new name, no Huffman code (RFC 7541 §6.2.2); lengths below 127. */
     private static void field(StringBuilder block, String name, String value) {
-        block.append('\0').append((char) name.length()).append(name).append((char) value.length()).append(value);
+        block.append('\0')
+                .append((char) name.length())
+                .append(name)
+                .append((char) value.length())
+                .append(value);
     }
 
     private void frame(int type, int flags, int stream, byte[] payload) throws IOException {
@@ -140,12 +147,13 @@ final class TrainingConnection implements AutoCloseable {
                 }
                 case DATA, HEADERS -> {
                     boolean ended = (flags & END_STREAM) != 0;
-                    if (from == stream && (ended || (flagsWanted == 0 && type == DATA))) {
-                        return;
-                    }
+                    if (from == stream && (ended || (flagsWanted == 0 && type == DATA))) return;
                 }
-                case RST_STREAM, GOAWAY -> throw new IOException("refused: frame of type " + type + " for stream " + from);
-                default -> { /* nothing that concerns an answer thrown away */ }
+                case RST_STREAM, GOAWAY ->
+                    throw new IOException("refused: frame of type " + type + " for stream " + from);
+                default -> {
+                    /* nothing that concerns an answer thrown away */
+                }
             }
         }
     }

@@ -11,8 +11,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * What was thrown on an event loop and not expected. It has ended the request that it was for, and the process goes on: so it is counted, and
- * told in the log, a few times a minute at most, since whoever can provoke it once can do so often. Safe for all threads.
+ * What was thrown on an event loop and not expected. It has ended the request that it was for, and the process goes on:
+ * so it is counted, and told in the log, a few times a minute at most, since whoever can provoke it once can do so
+ * often. Safe for all threads.
  */
 final class UnexpectedErrors implements Consumer<Throwable>, Series.Family {
 
@@ -36,7 +37,11 @@ final class UnexpectedErrors implements Consumer<Throwable>, Series.Family {
 
     @Override
     public void write(StringBuilder out) {
-        Series.head(out, NAME, "counter", "Errors that nobody expected. Each ended a request or a task of an event loop; the log tells of them.");
+        Series.head(
+                out,
+                NAME,
+                "counter",
+                "Errors that nobody expected. Each ended a request or a task of an event loop; the log tells of them.");
         Series.line(out, NAME, "", (double) count.sum());
     }
 
@@ -52,7 +57,8 @@ final class UnexpectedErrors implements Consumer<Throwable>, Series.Family {
         LoggingEventBuilder line = LOG.atError();
         if (thrown instanceof RequestFailure request) line = line.addKeyValue("path", shortened(request.path()));
         if (leftOut > 0) line = line.addKeyValue("left-out", leftOut);
-        line.addKeyValue("error", cause.toString()).setCause(cause)
+        line.addKeyValue("error", cause.toString())
+                .setCause(cause)
                 .log(ofRequest ? "a request has ended by an unexpected error" : "unexpected error on an event loop");
     }
 

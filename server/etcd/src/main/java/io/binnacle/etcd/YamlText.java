@@ -23,8 +23,9 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
 /**
- * Reads the first document of a YAML text as JSON values, with the meaning that Go's YAML library gives to plain words: that
- * of YAML 1.1 ({@code yes}, {@code 010}, {@code 1_0}, {@code <<}). Values are maps sorted by key, lists, texts, booleans, numbers and null.
+ * Reads the first document of a YAML text as JSON values, with the meaning that Go's YAML library gives to plain words:
+ * that of YAML 1.1 ({@code yes}, {@code 010}, {@code 1_0}, {@code <<}). Values are maps sorted by key, lists, texts,
+ * booleans, numbers and null.
  */
 final class YamlText {
 
@@ -32,7 +33,8 @@ final class YamlText {
     private static final int DEPTH_MAX = 100;
     private static final String MERGE = "<<";
     private static final List<String> NULLS = List.of("", "~", "null", "Null", "NULL");
-    private static final List<String> TRUES = List.of("y", "Y", "yes", "Yes", "YES", "true", "True", "TRUE", "on", "On", "ON");
+    private static final List<String> TRUES =
+            List.of("y", "Y", "yes", "Yes", "YES", "true", "True", "TRUE", "on", "On", "ON");
     private static final List<String> FALSES =
             List.of("n", "N", "no", "No", "NO", "false", "False", "FALSE", "off", "Off", "OFF");
     private static final Pattern INTEGER = Pattern.compile("[-+]?(0x[0-9a-fA-F]+|0b[01]+|0o?[0-7]*|[1-9][0-9]*)");
@@ -49,9 +51,12 @@ final class YamlText {
      */
     static @Nullable Object read(String text) throws ConfigError {
         try {
-            Iterator<Node> documents = new Compose(LoadSettings.builder().setLabel("configuration")
-                    .setMaxAliasesForCollections(NODES_MAX).build())
-                    .composeAllFromString(text).iterator();
+            Iterator<Node> documents = new Compose(LoadSettings.builder()
+                            .setLabel("configuration")
+                            .setMaxAliasesForCollections(NODES_MAX)
+                            .build())
+                    .composeAllFromString(text)
+                    .iterator();
             return documents.hasNext() ? new YamlText().value(documents.next(), 0) : null;
         } catch (MarkedYamlEngineException wrong) {
             String alias = "found undefined alias ";
@@ -68,7 +73,10 @@ final class YamlText {
         return new ConfigError("error converting YAML to JSON: yaml: " + why);
     }
 
-    /** Go's library counts the lines of its parser from zero, those of its scanner from one, and does not name line zero. */
+    /**
+     * Go's library counts the lines of its parser from zero, those of its scanner from one, and does not name line
+     * zero.
+     */
     private static String place(MarkedYamlEngineException wrong) {
         int problem = line(wrong.getProblemMark().orElse(null));
         int line = problem > 0 && wrong instanceof ScannerException ? problem + 1 : problem;
@@ -88,7 +96,9 @@ final class YamlText {
         if (problem.startsWith("expected ',' or ']'")) return "did not find expected ',' or ']'";
         if (problem.startsWith("expected ',' or '}'")) return "did not find expected ',' or '}'";
         if (problem.contains("cannot start any token")) return "found character that cannot start any token";
-        if (problem.startsWith("mapping values are not allowed")) return "mapping values are not allowed in this context";
+        if (problem.startsWith("mapping values are not allowed")) {
+            return "mapping values are not allowed in this context";
+        }
         if (problem.startsWith("expected <block end>")) {
             return sequence ? "did not find expected '-' indicator" : "did not find expected key";
         }
@@ -118,10 +128,14 @@ final class YamlText {
         for (NodeTuple pair : mapping.getValue()) {
             Object key = value(pair.getKeyNode(), depth + 1);
             Object value = value(pair.getValueNode(), depth + 1);
-            boolean merges = MERGE.equals(key) && pair.getKeyNode() instanceof ScalarNode scalar
+            boolean merges = MERGE.equals(key)
+                    && pair.getKeyNode() instanceof ScalarNode scalar
                     && scalar.getScalarStyle() == ScalarStyle.PLAIN;
-            if (merges) merge(merged, value);
-            else map.put(keyOf(key), value);
+            if (merges) {
+                merge(merged, value);
+            } else {
+                map.put(keyOf(key), value);
+            }
         }
         merged.forEach(map::putIfAbsent);
         return map;
@@ -163,7 +177,8 @@ final class YamlText {
         if (INTEGER.matcher(digits).matches()) {
             BigInteger number = integer(digits);
             // What no 64 bits hold is a floating-point number for Go.
-            return number.bitLength() <= (number.signum() < 0 ? 63 : 64) ? new BigDecimal(number)
+            return number.bitLength() <= (number.signum() < 0 ? 63 : 64)
+                    ? new BigDecimal(number)
                     : new BigDecimal(Double.toString(number.doubleValue()));
         }
         if (!FRACTION.matcher(digits).matches()) return text;
@@ -175,11 +190,17 @@ final class YamlText {
         boolean negative = word.startsWith("-");
         String digits = word.startsWith("-") || word.startsWith("+") ? word.substring(1) : word;
         BigInteger number;
-        if (digits.startsWith("0x")) number = new BigInteger(digits.substring(2), 16);
-        else if (digits.startsWith("0b")) number = new BigInteger(digits.substring(2), 2);
-        else if (digits.startsWith("0o") && digits.length() > 2) number = new BigInteger(digits.substring(2), 8);
-        else if (digits.length() > 1 && digits.startsWith("0")) number = new BigInteger(digits, 8);
-        else number = new BigInteger(digits);
+        if (digits.startsWith("0x")) {
+            number = new BigInteger(digits.substring(2), 16);
+        } else if (digits.startsWith("0b")) {
+            number = new BigInteger(digits.substring(2), 2);
+        } else if (digits.startsWith("0o") && digits.length() > 2) {
+            number = new BigInteger(digits.substring(2), 8);
+        } else if (digits.length() > 1 && digits.startsWith("0")) {
+            number = new BigInteger(digits, 8);
+        } else {
+            number = new BigInteger(digits);
+        }
         return negative ? number.negate() : number;
     }
 }

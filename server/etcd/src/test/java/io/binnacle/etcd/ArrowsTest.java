@@ -20,118 +20,236 @@ class ArrowsTest {
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .withImportOption(location -> !location.asURI().toString().startsWith(ownPlace()) && !location.contains("-tests.jar"))
-            .importPackages("io.binnacle.etcd", "io.binnacle.member", "io.binnacle.jsonapi", "io.binnacle.proxy", "io.binnacle.base.json", "io.binnacle.raft", "io.binnacle.mvcc");
+            .withImportOption(
+                    location -> !location.asURI().toString().startsWith(ownPlace()) && !location.contains("-tests.jar"))
+            .importPackages(
+                    "io.binnacle.etcd",
+                    "io.binnacle.member",
+                    "io.binnacle.jsonapi",
+                    "io.binnacle.proxy",
+                    "io.binnacle.base.json",
+                    "io.binnacle.raft",
+                    "io.binnacle.mvcc");
 
-    private static final String[] DETERMINISTIC = {"io.binnacle.raft..", "io.binnacle.mvcc..", "io.binnacle.member.apply.."};
+    private static final String[] DETERMINISTIC = {
+        "io.binnacle.raft..", "io.binnacle.mvcc..", "io.binnacle.member.apply.."
+    };
 
     /** Where time, chance and order come from that no seed repeats. */
-    private static final DescribedPredicate<JavaAccess<?>> UNREPEATABLE = DescribedPredicate.describe(
-            "clocks, threads, unseeded chance, parallel streams", access -> {
+    private static final DescribedPredicate<JavaAccess<?>> UNREPEATABLE =
+            DescribedPredicate.describe("clocks, threads, unseeded chance, parallel streams", access -> {
                 AccessTarget target = access.getTarget();
                 String owner = target.getOwner().getFullName();
                 String name = target.getName();
                 return switch (owner) {
-                    case "java.lang.System" -> Set.of("nanoTime", "currentTimeMillis", "identityHashCode", "getenv").contains(name);
+                    case "java.lang.System" ->
+                        Set.of("nanoTime", "currentTimeMillis", "identityHashCode", "getenv")
+                                .contains(name);
                     case "java.time.Instant", "java.time.LocalDateTime", "java.time.ZonedDateTime", "java.time.Clock" ->
-                            Set.of("now", "systemUTC", "systemDefaultZone").contains(name);
+                        Set.of("now", "systemUTC", "systemDefaultZone").contains(name);
                     case "java.util.UUID" -> name.equals("randomUUID");
                     case "java.lang.Math" -> name.equals("random");
-                    case "java.lang.Thread", "java.util.concurrent.ThreadLocalRandom", "java.security.SecureRandom",
-                            "java.util.concurrent.ForkJoinPool", "java.util.concurrent.Executors" -> true;
+                    case "java.lang.Thread",
+                            "java.util.concurrent.ThreadLocalRandom",
+                            "java.security.SecureRandom",
+                            "java.util.concurrent.ForkJoinPool",
+                            "java.util.concurrent.Executors" -> true;
                     case "java.util.Random", "java.util.SplittableRandom" ->
-                            name.equals("<init>") && target.getDescription().endsWith("<init>()>");
-                    default -> owner.startsWith("java.util.") && Set.of("parallel", "parallelStream").contains(name);
+                        name.equals("<init>") && target.getDescription().endsWith("<init>()>");
+                    default ->
+                        owner.startsWith("java.util.")
+                                && Set.of("parallel", "parallelStream").contains(name);
                 };
             });
 
     @Test
     void thePackagesAreFound() {
-        for (String name : new String[] {"raft.core", "mvcc", "member.apply", "member.consensus", "member.peer", "member.cluster",
-            "member.service", "jsonapi", "proxy.grpc", "etcd"}) {
+        for (String name : new String[] {
+            "raft.core",
+            "mvcc",
+            "member.apply",
+            "member.consensus",
+            "member.peer",
+            "member.cluster",
+            "member.service",
+            "jsonapi",
+            "proxy.grpc",
+            "etcd"
+        }) {
             assertThat(CLASSES.containPackage("io.binnacle." + name)).as(name).isTrue();
         }
     }
 
     @Test
     void applyKnowsNothingAboveTheStore() {
-        hold(noClasses().that().resideInAPackage("io.binnacle.member.apply..").should().dependOnClassesThat(
-                resideInAnyPackage("io.binnacle.member.consensus..", "io.binnacle.member.service..", "io.binnacle.etcd..",
-                        "io.binnacle.member.peer..", "io.binnacle.member.cluster..", "io.binnacle.wal..", "io.binnacle.rpc..", "io.binnacle.bolt..",
+        hold(noClasses()
+                .that()
+                .resideInAPackage("io.binnacle.member.apply..")
+                .should()
+                .dependOnClassesThat(resideInAnyPackage(
+                        "io.binnacle.member.consensus..",
+                        "io.binnacle.member.service..",
+                        "io.binnacle.etcd..",
+                        "io.binnacle.member.peer..",
+                        "io.binnacle.member.cluster..",
+                        "io.binnacle.wal..",
+                        "io.binnacle.rpc..",
+                        "io.binnacle.bolt..",
                         "io.binnacle.raft.core..")));
     }
 
     @Test
     void consensusKnowsNoServiceNoTransportAndNoProcess() {
-        hold(noClasses().that().resideInAPackage("io.binnacle.member.consensus..").should().dependOnClassesThat(
-                resideInAnyPackage("io.binnacle.member.service..", "io.binnacle.etcd..", "io.binnacle.member.peer..",
-                        "io.binnacle.member.cluster..", "io.binnacle.rpc..")));
+        hold(noClasses()
+                .that()
+                .resideInAPackage("io.binnacle.member.consensus..")
+                .should()
+                .dependOnClassesThat(resideInAnyPackage(
+                        "io.binnacle.member.service..",
+                        "io.binnacle.etcd..",
+                        "io.binnacle.member.peer..",
+                        "io.binnacle.member.cluster..",
+                        "io.binnacle.rpc..")));
     }
 
     @Test
     void dutiesTowardTheClusterKnowNoServiceAndNoProcess() {
-        hold(noClasses().that().resideInAPackage("io.binnacle.member.cluster..").should().dependOnClassesThat(
-                resideInAnyPackage("io.binnacle.member.service..", "io.binnacle.etcd..", "io.binnacle.wal..",
-                        "io.binnacle.raft.core..", "io.binnacle.bolt..")));
-        hold(noClasses().that().resideInAPackage("io.binnacle.member.peer..").should().dependOnClassesThat(
-                resideInAnyPackage("io.binnacle.member.cluster..")));
+        hold(noClasses()
+                .that()
+                .resideInAPackage("io.binnacle.member.cluster..")
+                .should()
+                .dependOnClassesThat(resideInAnyPackage(
+                        "io.binnacle.member.service..",
+                        "io.binnacle.etcd..",
+                        "io.binnacle.wal..",
+                        "io.binnacle.raft.core..",
+                        "io.binnacle.bolt..")));
+        hold(noClasses()
+                .that()
+                .resideInAPackage("io.binnacle.member.peer..")
+                .should()
+                .dependOnClassesThat(resideInAnyPackage("io.binnacle.member.cluster..")));
     }
 
     @Test
     void theTransportKnowsNoServiceNoStoreAndNoCore() {
-        hold(noClasses().that().resideInAPackage("io.binnacle.member.peer..").should().dependOnClassesThat(
-                resideInAnyPackage("io.binnacle.member.service..", "io.binnacle.etcd..", "io.binnacle.wal..",
-                        "io.binnacle.raft.core..", "io.binnacle.mvcc..", "io.binnacle.backend..", "io.binnacle.bolt..")));
+        hold(noClasses()
+                .that()
+                .resideInAPackage("io.binnacle.member.peer..")
+                .should()
+                .dependOnClassesThat(resideInAnyPackage(
+                        "io.binnacle.member.service..",
+                        "io.binnacle.etcd..",
+                        "io.binnacle.wal..",
+                        "io.binnacle.raft.core..",
+                        "io.binnacle.mvcc..",
+                        "io.binnacle.backend..",
+                        "io.binnacle.bolt..")));
     }
 
     @Test
     void servicesKnowNeitherBootNorTheLogNorTheCore() {
-        hold(noClasses().that().resideInAPackage("io.binnacle.member.service..").should().dependOnClassesThat(
-                resideInAnyPackage("io.binnacle.etcd..", "io.binnacle.member.peer..", "io.binnacle.wal..",
-                        "io.binnacle.raft.core..", "io.binnacle.bolt..")));
+        hold(noClasses()
+                .that()
+                .resideInAPackage("io.binnacle.member.service..")
+                .should()
+                .dependOnClassesThat(resideInAnyPackage(
+                        "io.binnacle.etcd..",
+                        "io.binnacle.member.peer..",
+                        "io.binnacle.wal..",
+                        "io.binnacle.raft.core..",
+                        "io.binnacle.bolt..")));
     }
 
     @Test
     void theGatewayKnowsMessagesAndPortsAlone() {
-        hold(noClasses().that().resideInAPackage("io.binnacle.jsonapi..").should().dependOnClassesThat(
-                resideInAPackage("io.binnacle..").and(DescribedPredicate.not(resideInAnyPackage("io.binnacle.jsonapi..",
-                        "io.binnacle.base.json..", "io.binnacle.api..", "io.binnacle.base..", "io.binnacle.rpc")))));
+        hold(noClasses()
+                .that()
+                .resideInAPackage("io.binnacle.jsonapi..")
+                .should()
+                .dependOnClassesThat(resideInAPackage("io.binnacle..")
+                        .and(DescribedPredicate.not(resideInAnyPackage(
+                                "io.binnacle.jsonapi..",
+                                "io.binnacle.base.json..",
+                                "io.binnacle.api..",
+                                "io.binnacle.base..",
+                                "io.binnacle.rpc")))));
     }
 
     @Test
     void jsonKnowsNothingOfTheServer() {
-        hold(noClasses().that().resideInAPackage("io.binnacle.base.json..").should().dependOnClassesThat(
-                resideInAPackage("io.binnacle..").and(DescribedPredicate.not(resideInAnyPackage("io.binnacle.base.json..", "io.binnacle.base..")))));
+        hold(noClasses()
+                .that()
+                .resideInAPackage("io.binnacle.base.json..")
+                .should()
+                .dependOnClassesThat(resideInAPackage("io.binnacle..")
+                        .and(DescribedPredicate.not(
+                                resideInAnyPackage("io.binnacle.base.json..", "io.binnacle.base..")))));
     }
 
     @Test
     void theGrpcProxyKnowsMessagesPortsAndTheClientAlone() {
-        hold(noClasses().that().resideInAPackage("io.binnacle.proxy.grpc..").should().dependOnClassesThat(
-                resideInAPackage("io.binnacle..").and(DescribedPredicate.not(resideInAnyPackage("io.binnacle.proxy.grpc..",
-                        "io.binnacle.base.json..", "io.binnacle.api..", "io.binnacle.base..", "io.binnacle.client", "io.binnacle.rpc")))));
+        hold(noClasses()
+                .that()
+                .resideInAPackage("io.binnacle.proxy.grpc..")
+                .should()
+                .dependOnClassesThat(resideInAPackage("io.binnacle..")
+                        .and(DescribedPredicate.not(resideInAnyPackage(
+                                "io.binnacle.proxy.grpc..",
+                                "io.binnacle.base.json..",
+                                "io.binnacle.api..",
+                                "io.binnacle.base..",
+                                "io.binnacle.client",
+                                "io.binnacle.rpc")))));
     }
 
     @Test
     void nettyIsKnownToBootAndTheTransportAlone() {
-        hold(noClasses().that(resideInAPackage("io.binnacle..")).and().resideOutsideOfPackages("io.binnacle.etcd..",
-                "io.binnacle.rpc.netty..").should().dependOnClassesThat(resideInAnyPackage("io.netty..", "io.binnacle.rpc.netty..")));
+        hold(noClasses()
+                .that(resideInAPackage("io.binnacle.."))
+                .and()
+                .resideOutsideOfPackages("io.binnacle.etcd..", "io.binnacle.rpc.netty..")
+                .should()
+                .dependOnClassesThat(resideInAnyPackage("io.netty..", "io.binnacle.rpc.netty..")));
     }
 
     @Test
     void openTelemetryIsKnownToTracingAloneAndTracingToBootAlone() {
-        hold(noClasses().that().resideOutsideOfPackage("io.binnacle.etcd.tracing..").should().dependOnClassesThat(
-                resideInAPackage("io.opentelemetry..")));
-        hold(noClasses().that().resideOutsideOfPackages("io.binnacle.etcd.tracing..", "io.binnacle.etcd..").should()
+        hold(noClasses()
+                .that()
+                .resideOutsideOfPackage("io.binnacle.etcd.tracing..")
+                .should()
+                .dependOnClassesThat(resideInAPackage("io.opentelemetry..")));
+        hold(noClasses()
+                .that()
+                .resideOutsideOfPackages("io.binnacle.etcd.tracing..", "io.binnacle.etcd..")
+                .should()
                 .dependOnClassesThat(resideInAPackage("io.binnacle.etcd.tracing..")));
     }
 
     @Test
     void raftAndStorageNeverMeet() {
-        hold(noClasses().that().resideInAPackage("io.binnacle.raft..").should().dependOnClassesThat(
-                resideInAnyPackage("io.binnacle.wal..", "io.binnacle.bolt..", "io.binnacle.backend..", "io.binnacle.mvcc..",
-                        "io.binnacle.io..", "io.binnacle.member..", "io.binnacle.rpc..")));
-        hold(noClasses().that().resideInAPackage("io.binnacle.mvcc..").should().dependOnClassesThat(
-                resideInAnyPackage("io.binnacle.raft..", "io.binnacle.wal..", "io.binnacle.bolt..", "io.binnacle.member..",
+        hold(noClasses()
+                .that()
+                .resideInAPackage("io.binnacle.raft..")
+                .should()
+                .dependOnClassesThat(resideInAnyPackage(
+                        "io.binnacle.wal..",
+                        "io.binnacle.bolt..",
+                        "io.binnacle.backend..",
+                        "io.binnacle.mvcc..",
+                        "io.binnacle.io..",
+                        "io.binnacle.member..",
+                        "io.binnacle.rpc..")));
+        hold(noClasses()
+                .that()
+                .resideInAPackage("io.binnacle.mvcc..")
+                .should()
+                .dependOnClassesThat(resideInAnyPackage(
+                        "io.binnacle.raft..",
+                        "io.binnacle.wal..",
+                        "io.binnacle.bolt..",
+                        "io.binnacle.member..",
                         "io.binnacle.rpc..")));
     }
 
@@ -142,14 +260,23 @@ class ArrowsTest {
 
     @Test
     void whatMustBeRepeatableHasNoTablesInTheOrderOfIdentity() {
-        hold(noClasses().that().resideInAnyPackage(DETERMINISTIC).should().dependOnClassesThat(
-                DescribedPredicate.describe("are identity hash tables", type -> Set.of("java.util.IdentityHashMap",
-                        "java.util.WeakHashMap").contains(type.getFullName()))));
+        hold(noClasses()
+                .that()
+                .resideInAnyPackage(DETERMINISTIC)
+                .should()
+                .dependOnClassesThat(DescribedPredicate.describe(
+                        "are identity hash tables",
+                        type -> Set.of("java.util.IdentityHashMap", "java.util.WeakHashMap")
+                                .contains(type.getFullName()))));
     }
 
     /** Where this class was loaded from: the tests, which may know everything. */
     private static String ownPlace() {
-        return ArrowsTest.class.getProtectionDomain().getCodeSource().getLocation().toString();
+        return ArrowsTest.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toString();
     }
 
     private static void hold(ArchRule rule) {

@@ -48,7 +48,10 @@ class AuthTokenFlagTest {
     }
 
     private static void refused(String flag, String text) {
-        assertThatThrownBy(() -> read(flag)).as(flag).isInstanceOf(StartError.class).hasMessage(text);
+        assertThatThrownBy(() -> read(flag))
+                .as(flag)
+                .isInstanceOf(StartError.class)
+                .hasMessage(text);
     }
 
     @Test
@@ -57,7 +60,9 @@ class AuthTokenFlagTest {
             KeyPair pair = pair(algorithm);
             Path key = pem(algorithm + ".key", "PRIVATE KEY", pair.getPrivate().getEncoded());
 
-            assertThat(read("jwt,sign-method=" + algorithm + ",priv-key=" + key)).as(algorithm).isInstanceOf(TokenScheme.Jwt.class);
+            assertThat(read("jwt,sign-method=" + algorithm + ",priv-key=" + key))
+                    .as(algorithm)
+                    .isInstanceOf(TokenScheme.Jwt.class);
         }
     }
 
@@ -66,12 +71,18 @@ class AuthTokenFlagTest {
         Path key = pem("own.key", "PRIVATE KEY", pair("ES256").getPrivate().getEncoded());
         Path other = pem("other.pub", "PUBLIC KEY", pair("ES256").getPublic().getEncoded());
 
-        refused("jwt,sign-method=ES256,priv-key=" + key + ",pub-key=" + other, "auth: public and private keys don't match");
+        refused(
+                "jwt,sign-method=ES256,priv-key=" + key + ",pub-key=" + other,
+                "auth: public and private keys don't match");
     }
 
     private static KeyPair pair(String algorithm) throws Exception {
-        if (algorithm.startsWith("Ed")) return KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
-        if (!algorithm.startsWith("ES")) return KeyPairGenerator.getInstance("RSA").generateKeyPair();
+        if (algorithm.startsWith("Ed")) {
+            return KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
+        }
+        if (!algorithm.startsWith("ES")) {
+            return KeyPairGenerator.getInstance("RSA").generateKeyPair();
+        }
         KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
         String bits = algorithm.equals("ES512") ? "521" : algorithm.substring(2);
         generator.initialize(new ECGenParameterSpec("secp" + bits + "r1"));
@@ -80,6 +91,7 @@ class AuthTokenFlagTest {
 
     private Path pem(String name, String label, byte[] der) throws Exception {
         String body = Base64.getMimeEncoder().encodeToString(der);
-        return Files.writeString(directory.resolve(name), "-----BEGIN " + label + "-----\n" + body + "\n-----END " + label + "-----\n");
+        return Files.writeString(
+                directory.resolve(name), "-----BEGIN " + label + "-----\n" + body + "\n-----END " + label + "-----\n");
     }
 }

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the configuration file says, beyond the recorded cases; errors are those that etcd 3.7.3 gave for the same text. */
+/**
+ * What the configuration file says, beyond the recorded cases; errors are those that etcd 3.7.3 gave for the same text.
+ */
 class ConfigFileTest {
 
     private static final String DECODING = "error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ";
@@ -24,28 +26,41 @@ class ConfigFileTest {
     }
 
     private static void refused(String yaml, String message) {
-        assertThatThrownBy(() -> read(yaml)).as(yaml).isInstanceOf(ConfigError.class).hasMessage(message);
+        assertThatThrownBy(() -> read(yaml))
+                .as(yaml)
+                .isInstanceOf(ConfigError.class)
+                .hasMessage(message);
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "discovery-config: {token: 1}|number|DiscoveryConfig.Config.discovery-config.token|string",
-        "discovery-config: {client: {endpoints: a}}|string|ConfigSpec.Config.discovery-config.client.endpoints|[]string",
-        "discovery-config: {client: {dial-timeout: 2s}}|string|ConfigSpec.Config.discovery-config.client.dial-timeout|time.Duration",
-        "discovery-config: {client: {secure: {cert: 1}}}|number|SecureConfig.Config.discovery-config.client.secure.cert|string",
-        "discovery-config: {client: {secure: foo}}|string|ConfigSpec.Config.discovery-config.client.secure|clientv3.SecureConfig",
-        "discovery-config: {client: foo}|string|DiscoveryConfig.Config.discovery-config.client|clientv3.ConfigSpec",
-        "discovery-config: foo|string|configYAML.Config.discovery-config|v3discovery.DiscoveryConfig",
-        "discovery-config: {client: {auth: {username: 1}}}|number|AuthConfig.Config.discovery-config.client.auth.username|string",
-        "socket-options: {reuse-port: 1}|number|SocketOpts.Config.socket-options.reuse-port|bool",
-        "socket-options: foo|string|configYAML.Config.socket-options|transport.SocketOpts",
-        "client-transport-security: {cert-file: 1}|number|securityConfig.configJSON.client-transport-security.cert-file|string",
-        "v2-deprecation: 1|number|configYAML.Config.v2-deprecation|config.V2DeprecationEnum",
-        "log-outputs: [1]|number|configYAML.Config.log-outputs|string",
-        "snapshot-count: x|string|configYAML.Config.snapshot-count|uint64",
-        "compaction-batch-limit: x|string|configYAML.Config.compaction-batch-limit|int",
-        "max-wals: 1e400|string|configYAML.Config.max-wals|uint",
-        "1: 2, max-wals: x|string|configYAML.Config.max-wals|uint"})
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "discovery-config: {token: 1}|number|DiscoveryConfig.Config.discovery-config.token|string",
+                "discovery-config: {client: {endpoints:"
+                        + " a}}|string|ConfigSpec.Config.discovery-config.client.endpoints|[]string",
+                "discovery-config: {client: {dial-timeout:"
+                        + " 2s}}|string|ConfigSpec.Config.discovery-config.client.dial-timeout|time.Duration",
+                "discovery-config: {client: {secure: {cert:"
+                        + " 1}}}|number|SecureConfig.Config.discovery-config.client.secure.cert|string",
+                "discovery-config: {client: {secure:"
+                        + " foo}}|string|ConfigSpec.Config.discovery-config.client.secure|clientv3.SecureConfig",
+                "discovery-config: {client:"
+                        + " foo}|string|DiscoveryConfig.Config.discovery-config.client|clientv3.ConfigSpec",
+                "discovery-config: foo|string|configYAML.Config.discovery-config|v3discovery.DiscoveryConfig",
+                "discovery-config: {client: {auth: {username:"
+                        + " 1}}}|number|AuthConfig.Config.discovery-config.client.auth.username|string",
+                "socket-options: {reuse-port: 1}|number|SocketOpts.Config.socket-options.reuse-port|bool",
+                "socket-options: foo|string|configYAML.Config.socket-options|transport.SocketOpts",
+                "client-transport-security: {cert-file:"
+                        + " 1}|number|securityConfig.configJSON.client-transport-security.cert-file|string",
+                "v2-deprecation: 1|number|configYAML.Config.v2-deprecation|config.V2DeprecationEnum",
+                "log-outputs: [1]|number|configYAML.Config.log-outputs|string",
+                "snapshot-count: x|string|configYAML.Config.snapshot-count|uint64",
+                "compaction-batch-limit: x|string|configYAML.Config.compaction-batch-limit|int",
+                "max-wals: 1e400|string|configYAML.Config.max-wals|uint",
+                "1: 2, max-wals: x|string|configYAML.Config.max-wals|uint"
+            })
     void aValueOfAnotherTypeIsNamedWithItsPlaceAndTheTypeWanted(String yaml, String kind, String field, String type) {
         refused("{" + yaml + "}", DECODING + kind + " into Go struct field " + field + " of type " + type);
     }
@@ -64,11 +79,11 @@ class ConfigFileTest {
     @Test
     void groupsStandForTheFlagsOfTheirSide() throws Exception {
         Flags flags = read("""
-                client-transport-security: {cert-file: /c, allowed-hostname: [a, b]}
-                peer-transport-security: {cert-file: /p, client-cert-auth: true, allowed-cn: [x]}
-                socket-options: {reuse-port: true}
-                discovery-config: {token: t, client: {endpoints: [e], dial-timeout: 7, secure: {cacert: /ca}, auth: {username: u}}}
-                """);
+            client-transport-security: {cert-file: /c, allowed-hostname: [a, b]}
+            peer-transport-security: {cert-file: /p, client-cert-auth: true, allowed-cn: [x]}
+            socket-options: {reuse-port: true}
+            discovery-config: {token: t, client: {endpoints: [e], dial-timeout: 7, secure: {cacert: /ca}, auth: {username: u}}}
+            """);
 
         assertThat(flags.text("cert-file", "")).isEqualTo("/c");
         assertThat(flags.list("client-cert-allowed-hostname", List.of())).containsExactly("a", "b");
@@ -86,7 +101,8 @@ class ConfigFileTest {
     void unknownKeysAreKeptByNameWithThoseAroundThem() throws Exception {
         Flags flags = read("foo: 1\nname: x\nclient-transport-security: {crl-file: /x}\ncert-file: /y\n");
 
-        assertThat(flags.unknownKeys()).containsExactlyInAnyOrder("foo", "client-transport-security.crl-file", "cert-file");
+        assertThat(flags.unknownKeys())
+                .containsExactlyInAnyOrder("foo", "client-transport-security.crl-file", "cert-file");
     }
 
     @Test
@@ -94,8 +110,15 @@ class ConfigFileTest {
         StringBuilder bomb = new StringBuilder("a0: &a0 [x, x, x, x, x, x, x, x, x, x]\n");
         for (int i = 1; i < 9; i++) {
             String before = "*a" + (i - 1);
-            bomb.append("a").append(i).append(": &a").append(i).append(" [").append(String.join(", ", List.of(before, before, before,
-                    before, before, before, before, before, before, before))).append("]\n");
+            bomb.append("a")
+                    .append(i)
+                    .append(": &a")
+                    .append(i)
+                    .append(" [")
+                    .append(String.join(
+                            ", ",
+                            List.of(before, before, before, before, before, before, before, before, before, before)))
+                    .append("]\n");
         }
         refused(bomb.toString(), CONVERTING + "document contains excessive aliasing");
     }

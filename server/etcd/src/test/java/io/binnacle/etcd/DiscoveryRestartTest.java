@@ -24,7 +24,8 @@ class DiscoveryRestartTest {
 
     /** The warnings about founders of a member that starts again with more flags, and serves. */
     private List<ILoggingEvent> warningsOfRestart(String... more) throws Exception {
-        MemberUnderTest.start(directory, MemberUnderTest.freePort(), MemberUnderTest.freePort()).close();
+        MemberUnderTest.start(directory, MemberUnderTest.freePort(), MemberUnderTest.freePort())
+                .close();
         Logger logger = (Logger) LoggerFactory.getLogger(Founders.class);
         ListAppender<ILoggingEvent> lines = new ListAppender<>();
         lines.start();
@@ -32,12 +33,18 @@ class DiscoveryRestartTest {
         logger.addAppender(lines);
         String peer = "http://127.0.0.1:" + MemberUnderTest.freePort();
         String client = "http://127.0.0.1:" + MemberUnderTest.freePort();
-        List<String> flags = new ArrayList<>(List.of("--data-dir=" + directory, "--listen-peer-urls=" + peer,
-                "--initial-advertise-peer-urls=" + peer, "--listen-client-urls=" + client, "--advertise-client-urls=" + client));
+        List<String> flags = new ArrayList<>(List.of(
+                "--data-dir=" + directory,
+                "--listen-peer-urls=" + peer,
+                "--initial-advertise-peer-urls=" + peer,
+                "--listen-client-urls=" + client,
+                "--advertise-client-urls=" + client));
         flags.addAll(List.of(more));
         try (EmbeddedMember member = EmbeddedMember.start(flags)) {
             member.ready().get(60, TimeUnit.SECONDS);
-            return lines.list.stream().filter(line -> line.getLevel() == Level.WARN).toList();
+            return lines.list.stream()
+                    .filter(line -> line.getLevel() == Level.WARN)
+                    .toList();
         } finally {
             logger.detachAppender(lines);
             logger.setLevel(null);
@@ -48,13 +55,18 @@ class DiscoveryRestartTest {
     void theDiscoveryServiceIsNotAskedAgainAndThatIsSaid() throws Exception {
         String nobody = "127.0.0.1:" + MemberUnderTest.freePort();
 
-        assertThat(warningsOfRestart("--discovery-token=t", "--discovery-endpoints=" + nobody)).singleElement().satisfies(line -> {
-            assertThat(line.getMessage()).isEqualTo("discovery token is ignored since cluster already initialized; valid logs are found");
-            assertThat(line.getKeyValuePairs()).singleElement().satisfies(pair -> {
-                assertThat(pair.key).isEqualTo("wal-dir");
-                assertThat(String.valueOf(pair.value)).isEqualTo(directory.resolve("member/wal").toString());
-            });
-        });
+        assertThat(warningsOfRestart("--discovery-token=t", "--discovery-endpoints=" + nobody))
+                .singleElement()
+                .satisfies(line -> {
+                    assertThat(line.getMessage())
+                            .isEqualTo("discovery token is ignored since cluster already initialized; valid logs are"
+                                    + " found");
+                    assertThat(line.getKeyValuePairs()).singleElement().satisfies(pair -> {
+                        assertThat(pair.key).isEqualTo("wal-dir");
+                        assertThat(String.valueOf(pair.value))
+                                .isEqualTo(directory.resolve("member/wal").toString());
+                    });
+                });
     }
 
     @Test

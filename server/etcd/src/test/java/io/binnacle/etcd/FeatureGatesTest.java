@@ -18,8 +18,10 @@ class FeatureGatesTest {
 
     @Test
     void gatesGivenTwiceAddUpAndTheLaterWordWins() throws Exception {
-        FeatureGates gates = config("--feature-gates=InitialCorruptCheck=true,CompactHashCheck=true",
-                "--feature-gates=CompactHashCheck=false").gates();
+        FeatureGates gates = config(
+                        "--feature-gates=InitialCorruptCheck=true,CompactHashCheck=true",
+                        "--feature-gates=CompactHashCheck=false")
+                .gates();
 
         assertThat(gates.initialCorruptCheck()).isTrue();
         assertThat(gates.compactHashCheck()).isFalse();
@@ -28,7 +30,8 @@ class FeatureGatesTest {
 
     @Test
     void allAlphaSwitchesWhatIsNotNamedByItself() throws Exception {
-        FeatureGates gates = config("--feature-gates=AllAlpha=true,InitialCorruptCheck=false").gates();
+        FeatureGates gates = config("--feature-gates=AllAlpha=true,InitialCorruptCheck=false")
+                .gates();
 
         assertThat(gates.compactHashCheck()).isTrue();
         assertThat(gates.initialCorruptCheck()).isFalse();
@@ -36,7 +39,8 @@ class FeatureGatesTest {
 
     @Test
     void gatesThatDoNothingHereAreToldUnlessTheyAskForWhatIsDoneAnyway() {
-        assertThat(FeatureGates.of("FastLeaseKeepAlive=true,LeaseCheckpoint=true,PriorityRequest=false").withoutEffect())
+        assertThat(FeatureGates.of("FastLeaseKeepAlive=true,LeaseCheckpoint=true,PriorityRequest=false")
+                        .withoutEffect())
                 .containsExactly("LeaseCheckpoint");
     }
 
@@ -47,8 +51,12 @@ class FeatureGatesTest {
         for (String[] row : SharedFolder.table("conformance/feature-gates.tsv")) {
             boolean on = row[1].equals("true");
             assertThat(FlagValue.GATES.read(row[0] + "=" + !on)).as(row[0]).isNotNull();
-            assertThat(FeatureGates.of(row[0] + "=" + !on).isOn(row[0])).as(row[0]).isEqualTo(!on);
-            if (!row[0].startsWith("All")) assertThat(FeatureGates.of("").isOn(row[0])).as(row[0]).isEqualTo(on);
+            assertThat(FeatureGates.of(row[0] + "=" + !on).isOn(row[0]))
+                    .as(row[0])
+                    .isEqualTo(!on);
+            if (!row[0].startsWith("All")) {
+                assertThat(FeatureGates.of("").isOn(row[0])).as(row[0]).isEqualTo(on);
+            }
             without.addAll(FeatureGates.of(row[0] + "=" + !on).withoutEffect());
             known++;
         }
@@ -57,7 +65,9 @@ class FeatureGatesTest {
 
     @Test
     void storedCheckpointsWantCheckpoints() {
-        assertThatThrownBy(() -> config("--feature-gates=LeaseCheckpointPersist=true")).isInstanceOf(ConfigError.class)
-                .hasMessage("enabling feature gate LeaseCheckpointPersist requires enabling feature gate LeaseCheckpoint");
+        assertThatThrownBy(() -> config("--feature-gates=LeaseCheckpointPersist=true"))
+                .isInstanceOf(ConfigError.class)
+                .hasMessage(
+                        "enabling feature gate LeaseCheckpointPersist requires enabling feature gate LeaseCheckpoint");
     }
 }

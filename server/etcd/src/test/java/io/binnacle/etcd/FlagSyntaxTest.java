@@ -41,19 +41,25 @@ class FlagSyntaxTest {
         int undefined = 0;
         for (String[] row : SharedFolder.table("conformance/flags.tsv")) {
             String name = row[0];
-            boolean removed = !List.of("-", "3.6", "3.7").contains(row[7]) || List.of("discovery", "discovery-proxy").contains(name);
+            boolean removed = !List.of("-", "3.6", "3.7").contains(row[7])
+                    || List.of("discovery", "discovery-proxy").contains(name);
             Definition definition = EtcdFlags.all().get(name);
             tabled.add(name);
             if (removed) {
                 assertThat(errorOf(List.of("--" + name + "=x"))).isEqualTo("flag provided but not defined: -" + name);
                 undefined++;
             } else if (!name.equals("help")) {
-                if (definition == null) missing.add(name);
-                else found.computeIfAbsent(definition.support(), each -> new TreeSet<>()).add(name);
+                if (definition == null) {
+                    missing.add(name);
+                } else {
+                    found.computeIfAbsent(definition.support(), each -> new TreeSet<>())
+                            .add(name);
+                }
             }
         }
         assertThat(tabled).containsAll(EtcdFlags.all().keySet());
-        System.out.println("flags.tsv: " + found.getOrDefault(Support.OBEYED, Set.of()).size() + " implemented, "
+        System.out.println("flags.tsv: "
+                + found.getOrDefault(Support.OBEYED, Set.of()).size() + " implemented, "
                 + found.getOrDefault(Support.HARMLESS, Set.of()).size() + " accepted without effect, " + undefined
                 + " undefined as in etcd, missing " + missing.size() + " " + missing);
         assertThat(missing).isEmpty();
@@ -75,17 +81,31 @@ class FlagSyntaxTest {
             String type = row[1];
             if (type.equals("-")) continue; // of 3.5
             FlagValue is = definition.type();
-            boolean fits = type.startsWith("ignored") ? is == FlagValue.IGNORED
-                    : type.equals("bool") ? is == FlagValue.BOOL
-                    : type.equals("duration") ? is == FlagValue.DURATION
-                    : type.equals("uint32") ? is == FlagValue.UINT32
-                    : type.startsWith("uint") ? is == FlagValue.UINT
-                    : type.startsWith("int") ? is == FlagValue.INT
-                    : type.equals("string list") ? is == FlagValue.WORDS
-                    : type.equals("unique string list") ? is == FlagValue.TEXTS
-                    : type.equals("unique url list") ? is == FlagValue.URLS
-                    : !is.isBoolean() && is != FlagValue.INT && is != FlagValue.UINT && is != FlagValue.DURATION;
-            assertThat(fits).as("--%s is %s here, %s in the table", row[0], is, type).isTrue();
+            boolean fits = type.startsWith("ignored")
+                    ? is == FlagValue.IGNORED
+                    : type.equals("bool")
+                            ? is == FlagValue.BOOL
+                            : type.equals("duration")
+                                    ? is == FlagValue.DURATION
+                                    : type.equals("uint32")
+                                            ? is == FlagValue.UINT32
+                                            : type.startsWith("uint")
+                                                    ? is == FlagValue.UINT
+                                                    : type.startsWith("int")
+                                                            ? is == FlagValue.INT
+                                                            : type.equals("string list")
+                                                                    ? is == FlagValue.WORDS
+                                                                    : type.equals("unique string list")
+                                                                            ? is == FlagValue.TEXTS
+                                                                            : type.equals("unique url list")
+                                                                                    ? is == FlagValue.URLS
+                                                                                    : !is.isBoolean()
+                                                                                            && is != FlagValue.INT
+                                                                                            && is != FlagValue.UINT
+                                                                                            && is != FlagValue.DURATION;
+            assertThat(fits)
+                    .as("--%s is %s here, %s in the table", row[0], is, type)
+                    .isTrue();
         }
     }
 

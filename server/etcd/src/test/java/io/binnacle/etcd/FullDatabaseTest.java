@@ -10,7 +10,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A database that has reached its quota takes writes again once old revisions are compacted, without a defragmentation. */
+/**
+ * A database that has reached its quota takes writes again once old revisions are compacted, without a defragmentation.
+ */
 @Timeout(120)
 class FullDatabaseTest {
 
@@ -35,12 +37,22 @@ class FullDatabaseTest {
         try (EmbeddedMember _ = MemberUnderTest.start(directory, 0, port, "--quota-backend-bytes=" + QUOTA)) {
             for (int round = 0; round < 5; round++) {
                 assertThat(fill(port)).as("puts in round %d", round).isGreaterThan(90);
-                String revision = MemberUnderTest.ask(port, "kv/range", "{\"key\":\"YQ==\",\"keys_only\":true}").at("/header/revision").asText();
+                String revision = MemberUnderTest.ask(port, "kv/range", "{\"key\":\"YQ==\",\"keys_only\":true}")
+                        .at("/header/revision")
+                        .asText();
                 MemberUnderTest.ask(port, "kv/compaction", "{\"revision\":\"" + revision + "\",\"physical\":true}");
-                String id = MemberUnderTest.ask(port, "maintenance/alarm", "{}").at("/alarms/0/memberID").asText();
-                MemberUnderTest.ask(port, "maintenance/alarm", "{\"action\":\"DEACTIVATE\",\"memberID\":\"" + id + "\",\"alarm\":\"NOSPACE\"}");
+                String id = MemberUnderTest.ask(port, "maintenance/alarm", "{}")
+                        .at("/alarms/0/memberID")
+                        .asText();
+                MemberUnderTest.ask(
+                        port,
+                        "maintenance/alarm",
+                        "{\"action\":\"DEACTIVATE\",\"memberID\":\"" + id + "\",\"alarm\":\"NOSPACE\"}");
             }
-            assertThat(MemberUnderTest.ask(port, "maintenance/status", "{}").get("dbSize").asLong()).isLessThan(QUOTA * 5 / 4);
+            assertThat(MemberUnderTest.ask(port, "maintenance/status", "{}")
+                            .get("dbSize")
+                            .asLong())
+                    .isLessThan(QUOTA * 5 / 4);
         }
     }
 }

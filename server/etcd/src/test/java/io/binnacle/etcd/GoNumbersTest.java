@@ -27,8 +27,12 @@ class GoNumbersTest {
 
     @Test
     void whatIsNoIntegerInGoIsNoneHere() {
-        for (String word : new String[] {"", "-", "1.5", "abc", "1_", "_1", "1__0", "08", "0x", "0b2", "0x_", "1e3", " 1"}) {
-            assertThatThrownBy(() -> GoNumbers.signed(word)).as(word).isInstanceOf(Invalid.class).hasMessage("parse error");
+        for (String word :
+                new String[] {"", "-", "1.5", "abc", "1_", "_1", "1__0", "08", "0x", "0b2", "0x_", "1e3", " 1"}) {
+            assertThatThrownBy(() -> GoNumbers.signed(word))
+                    .as(word)
+                    .isInstanceOf(Invalid.class)
+                    .hasMessage("parse error");
         }
         assertThatThrownBy(() -> GoNumbers.signed("9223372036854775808")).hasMessage("value out of range");
         assertThatThrownBy(() -> GoNumbers.unsigned("18446744073709551616")).hasMessage("value out of range");

@@ -24,13 +24,13 @@ class HttpAnswersTest {
     /** What cannot be equal, by its path: what stands instead is compared by shape. */
     private static final Map<String, String> SHAPES = Map.of(
             "/debug/vars", """
-                    \\{
-                    "cmdline": \\[.*\\],
-                    "file_descriptor_limit": \\d+,
-                    "memstats": \\{.*\\},
-                    "raft.status": \\{"id":".*"leadtransferee":"0"\\}
-                    \\}
-                    """,
+            \\{
+            "cmdline": \\[.*\\],
+            "file_descriptor_limit": \\d+,
+            "memstats": \\{.*\\},
+            "raft.status": \\{"id":".*"leadtransferee":"0"\\}
+            \\}
+            """,
             "/debug/pprof/", "(?s)<html>.*</html>\n",
             "/debug/pprof/cmdline", "etcd");
 
@@ -46,8 +46,10 @@ class HttpAnswersTest {
         for (JsonNode row : SharedFolder.jsonLines("golden/server/http.jsonl")) {
             String path = row.get("path").asText();
             String listener = row.get("listener").asText();
-            boolean needsServices = path.startsWith("/v3") && row.get("method").asText().equals("POST") && !row.has("server_args");
-            boolean answeredElsewhere = listener.equals("peer") && !List.of("/version", "/health", "/metrics", "/").contains(path);
+            boolean needsServices =
+                    path.startsWith("/v3") && row.get("method").asText().equals("POST") && !row.has("server_args");
+            boolean answeredElsewhere = listener.equals("peer")
+                    && !List.of("/version", "/health", "/metrics", "/").contains(path);
             if (needsServices || answeredElsewhere) {
                 passedOver++;
                 continue;
@@ -57,7 +59,8 @@ class HttpAnswersTest {
             check(row, differing);
             compared++;
         }
-        System.out.println("http answers: " + compared + " compared; of services or between members, compared elsewhere: " + passedOver);
+        System.out.println("http answers: " + compared
+                + " compared; of services or between members, compared elsewhere: " + passedOver);
         assertThat(differing).isEmpty();
         assertThat(compared).isGreaterThan(190);
     }
@@ -75,7 +78,9 @@ class HttpAnswersTest {
         for (Map.Entry<String, String> each : locations.entrySet()) {
             FakeExchange exchange = new FakeExchange("GET", each.getKey(), Metadata.EMPTY);
             http.listener("client").handle(exchange);
-            assertThat(exchange.status + " " + exchange.answered.get("location")).as(each.getKey()).isEqualTo("307 " + each.getValue());
+            assertThat(exchange.status + " " + exchange.answered.get("location"))
+                    .as(each.getKey())
+                    .isEqualTo("307 " + each.getValue());
         }
     }
 
@@ -84,7 +89,8 @@ class HttpAnswersTest {
         for (Map.Entry<String, JsonNode> each : row.get("req_headers").properties()) {
             headers.add(each.getKey(), each.getValue().asText());
         }
-        FakeExchange exchange = new FakeExchange(row.get("method").asText(), row.get("path").asText(), headers.build());
+        FakeExchange exchange =
+                new FakeExchange(row.get("method").asText(), row.get("path").asText(), headers.build());
         List<String> flags = new ArrayList<>();
         row.path("server_args").forEach(flag -> flags.add(flag.asText()));
         String name = row.get("listener").asText();
@@ -97,7 +103,9 @@ class HttpAnswersTest {
         for (JsonNode field : row.get("headers")) {
             String text = field.get(0).asText() + ": " + field.get(1).asText();
             streamed |= text.equals("Transfer-Encoding: chunked");
-            if (!text.startsWith("Transfer-Encoding") && (shape == null || !text.startsWith("Content-Length"))) recorded.add(text);
+            if (!text.startsWith("Transfer-Encoding") && (shape == null || !text.startsWith("Content-Length"))) {
+                recorded.add(text);
+            }
         }
         String ours = exchange.status + " " + fields(exchange, streamed || shape != null);
         recorded.sort(null);
@@ -110,9 +118,11 @@ class HttpAnswersTest {
         if (!ours.equals(theirs)) differing.add(row.get("id").asText() + "\n ours " + ours + "\n etcd " + theirs);
         String text = exchange.body.toUtf8();
         String expected = row.get("body").asText().replace("3.7.1", SemVer.SERVER.toString());
-        if (expected.equals("<METRICS>")) metrics(exchange);
-        else if (shape != null && !expected.isEmpty() && exchange.status == 200) assertThat(text).matches(shape);
-        else if (!head && !sorted(text).equals(sorted(expected))) {
+        if (expected.equals("<METRICS>")) {
+            metrics(exchange);
+        } else if (shape != null && !expected.isEmpty() && exchange.status == 200) {
+            assertThat(text).matches(shape);
+        } else if (!head && !sorted(text).equals(sorted(expected))) {
             differing.add(row.get("id").asText() + "\n ours " + text + "\n etcd " + expected);
         }
     }

@@ -40,14 +40,19 @@ final class HttpListeners {
         disk.createDirectories(Path.of("/d"));
         member = sim.start(disk, SimMember.setup(10_000));
         listeners.put("client", client(List.of("--enable-pprof")));
-        listeners.put("metrics", ClientHttp.metricsPort(member, new Metrics(configOf(List.of()), member), Runnable::run));
-        OtherMembers none = new HttpMembers((urls, method, path, headers, body, timeout, then) ->
-                then.accept(new PeerAnswer.Failed("nobody")), member.clusterId());
+        listeners.put(
+                "metrics", ClientHttp.metricsPort(member, new Metrics(configOf(List.of()), member), Runnable::run));
+        OtherMembers none = new HttpMembers(
+                (urls, method, path, headers, body, timeout, then) -> then.accept(new PeerAnswer.Failed("nobody")),
+                member.clusterId());
         Reconfiguration changes = new Reconfiguration(member, new LeaderCalls(member, none), true);
-        listeners.put("peer", new PeerHttp(member, changes, why -> RefusalStatus.of(why).message(), token -> null, Runnable::run)
-                .routes(PlainAnswers::notFound));
+        listeners.put(
+                "peer",
+                new PeerHttp(member, changes, why -> RefusalStatus.of(why).message(), token -> null, Runnable::run)
+                        .routes(PlainAnswers::notFound));
         sim.add(new VersionMonitor(member, none, TimeUnit.SECONDS.toNanos(5)));
-        sim.run(() -> member.membership().clusterVersion() != null && member.storageVersion().minor() == 7);
+        sim.run(() -> member.membership().clusterVersion() != null
+                && member.storageVersion().minor() == 7);
     }
 
     SimMember sim() {
@@ -64,9 +69,16 @@ final class HttpListeners {
     /** A client port with other flags. */
     HttpHandler client(List<String> flags) throws Exception {
         ServerConfig config = configOf(flags);
-        JsonApi gateway = config.http().grpcGateway() ? new JsonApi(JsonMethods.refusing(), RpcObserver.NONE, 1, 1 << 20, 0) : null;
-        return ClientHttp.clientPort(member, new Metrics(config, member), Runnable::run, new AccessControl(config.http(), () -> true),
-                new DebugVars(member, List.of("etcd", "--name=m1")), gateway,
+        JsonApi gateway = config.http().grpcGateway()
+                ? new JsonApi(JsonMethods.refusing(), RpcObserver.NONE, 1, 1 << 20, 0)
+                : null;
+        return ClientHttp.clientPort(
+                member,
+                new Metrics(config, member),
+                Runnable::run,
+                new AccessControl(config.http(), () -> true),
+                new DebugVars(member, List.of("etcd", "--name=m1")),
+                gateway,
                 config.http().pprof() ? new Profiles(List.of("etcd"), Runnable::run) : null);
     }
 
@@ -75,12 +87,18 @@ final class HttpListeners {
     }
 
     void raise(AlarmType type, boolean raised) throws Exception {
-        boolean is = type == AlarmType.NOSPACE ? member.alarms().active().noSpace() : member.alarms().active().corrupt();
+        boolean is = type == AlarmType.NOSPACE
+                ? member.alarms().active().noSpace()
+                : member.alarms().active().corrupt();
         if (is == raised) return;
-        AlarmRequest request = AlarmRequest.newBuilder().setMemberID(member.id()).setAlarm(type)
-                .setAction(raised ? AlarmRequest.AlarmAction.ACTIVATE : AlarmRequest.AlarmAction.DEACTIVATE).build();
+        AlarmRequest request = AlarmRequest.newBuilder()
+                .setMemberID(member.id())
+                .setAlarm(type)
+                .setAction(raised ? AlarmRequest.AlarmAction.ACTIVATE : AlarmRequest.AlarmAction.DEACTIVATE)
+                .build();
         boolean[] done = new boolean[1];
-        member.proposals().propose(Kind.ALARM, Bytes.of(request.toByteArray()), Identity.NONE, outcome -> done[0] = true);
+        member.proposals()
+                .propose(Kind.ALARM, Bytes.of(request.toByteArray()), Identity.NONE, outcome -> done[0] = true);
         sim.run(() -> done[0]);
     }
 }

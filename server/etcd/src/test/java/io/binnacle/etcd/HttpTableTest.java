@@ -45,13 +45,19 @@ class HttpTableTest {
         for (String[] row : SharedFolder.table("conformance/http.tsv")) {
             String shown = row[0] + " " + row[1] + " " + row[2] + " " + row[5];
             if (row[0].equals("listener")) continue;
-            if (row[0].startsWith("grpc-proxy")) refused.add(shown + ": not of this program's server");
-            else if (REFUSED.containsKey(row[2])) refused.add(shown + ": " + REFUSED.get(row[2]));
-            else if (isAnswered(row)) implemented++;
-            else missing.add(shown);
+            if (row[0].startsWith("grpc-proxy")) {
+                refused.add(shown + ": not of this program's server");
+            } else if (REFUSED.containsKey(row[2])) {
+                refused.add(shown + ": " + REFUSED.get(row[2]));
+            } else if (isAnswered(row)) {
+                implemented++;
+            } else {
+                missing.add(shown);
+            }
         }
 
-        System.out.println("http.tsv: " + implemented + " rows implemented, " + refused.size() + " refused, " + missing.size() + " missing");
+        System.out.println("http.tsv: " + implemented + " rows implemented, " + refused.size() + " refused, "
+                + missing.size() + " missing");
         refused.forEach(row -> System.out.println("  refused: " + row));
         assertThat(missing).isEmpty();
         assertThat(implemented).isGreaterThan(110);
@@ -60,11 +66,15 @@ class HttpTableTest {
     private boolean isAnswered(String[] row) throws Exception {
         if (ELSEWHERE.containsKey(row[2]) || ELSEWHERE.containsKey(row[2] + " " + row[5])) return true;
         if (row[0].equals("peer")) return isAnsweredToPeers(row);
-        if (row[0].equals("metrics")) return ask(http.listener("metrics"), "GET", "/version", Metadata.EMPTY, "").status == 404;
+        if (row[0].equals("metrics")) {
+            return ask(http.listener("metrics"), "GET", "/version", Metadata.EMPTY, "").status == 404;
+        }
         FakeExchange answer = askClient(row);
-        boolean expected = List.of(row[5].split("\\D+")).contains(Integer.toString(answer.status)) || row[5].startsWith("as ");
+        boolean expected =
+                List.of(row[5].split("\\D+")).contains(Integer.toString(answer.status)) || row[5].startsWith("as ");
         boolean alike = !row[0].contains("+metrics")
-                || ask(http.listener("metrics"), answer.method(), answer.target(), Metadata.EMPTY, "").status == answer.status;
+                || ask(http.listener("metrics"), answer.method(), answer.target(), Metadata.EMPTY, "").status
+                        == answer.status;
         http.raise(AlarmType.CORRUPT, false);
         return expected && alike;
     }
@@ -79,15 +89,23 @@ class HttpTableTest {
         };
         if (row[5].equals("503")) http.raise(AlarmType.CORRUPT, true);
         return switch (row[2]) {
-            case "*" -> switch (row[5]) {
-                case "421" -> ask(http.client(List.of("--host-whitelist=good")), "GET", "/version", Metadata.of("Host", "evil"), "");
-                case "as handler" -> {
-                    FakeExchange answer = ask(client, "GET", "/version", Metadata.of("Origin", "http://x"), "");
-                    assertThat(answer.answered.get("access-control-allow-origin")).isEqualTo("*");
-                    yield answer;
-                }
-                default -> ask(client, "OPTIONS", "/version", Metadata.EMPTY, "");
-            };
+            case "*" ->
+                switch (row[5]) {
+                    case "421" ->
+                        ask(
+                                http.client(List.of("--host-whitelist=good")),
+                                "GET",
+                                "/version",
+                                Metadata.of("Host", "evil"),
+                                "");
+                    case "as handler" -> {
+                        FakeExchange answer = ask(client, "GET", "/version", Metadata.of("Origin", "http://x"), "");
+                        assertThat(answer.answered.get("access-control-allow-origin"))
+                                .isEqualTo("*");
+                        yield answer;
+                    }
+                    default -> ask(client, "OPTIONS", "/version", Metadata.EMPTY, "");
+                };
             case "/v3beta/*" -> {
                 FakeExchange answer = ask(client, "PUT", "/v3beta/kv/range", Metadata.EMPTY, "");
                 assertThat(answer.status).isEqualTo(501);
@@ -99,14 +117,34 @@ class HttpTableTest {
             case "/v3/* (bad JSON)" -> ask(client, "POST", "/v3/kv/put", Metadata.EMPTY, "x");
             case "/v3/<known route>" -> ask(client, method, "/v3/kv/put", Metadata.EMPTY, "");
             case "/v3/<unknown>" -> ask(client, method, "/v3/nope", Metadata.EMPTY, "");
-            case "/v3/* (websocket upgrade)" -> ask(client, "GET", "/v3/watch", Metadata.of("Connection", "Upgrade", "Upgrade", "websocket",
-                    "Sec-WebSocket-Version", "13", "Sec-WebSocket-Key", "dGhlIHNhbXBsZSBub25jZQ=="), "");
-            case "/v3/*" -> row[5].equals("404")
-                    ? ask(http.client(List.of("--enable-grpc-gateway=false")), "POST", "/v3/kv/put", Metadata.EMPTY, "{}")
-                    : askWithCertificate(client);
+            case "/v3/* (websocket upgrade)" ->
+                ask(
+                        client,
+                        "GET",
+                        "/v3/watch",
+                        Metadata.of(
+                                "Connection",
+                                "Upgrade",
+                                "Upgrade",
+                                "websocket",
+                                "Sec-WebSocket-Version",
+                                "13",
+                                "Sec-WebSocket-Key",
+                                "dGhlIHNhbXBsZSBub25jZQ=="),
+                        "");
+            case "/v3/*" ->
+                row[5].equals("404")
+                        ? ask(
+                                http.client(List.of("--enable-grpc-gateway=false")),
+                                "POST",
+                                "/v3/kv/put",
+                                Metadata.EMPTY,
+                                "{}")
+                        : askWithCertificate(client);
             default -> {
                 FakeExchange answer = ask(client, method, row[2], Metadata.EMPTY, "{}");
-                if (row[2].startsWith("/v3/") && !row[5].equals("404")) { // here all services refuse, which shows that one was asked
+                // here all services refuse, which shows that one was asked
+                if (row[2].startsWith("/v3/") && !row[5].equals("404")) {
                     assertThat(answer.body.toUtf8()).contains("nobody is here");
                     answer.status = 200;
                 }
@@ -118,13 +156,15 @@ class HttpTableTest {
     private FakeExchange askWithCertificate(HttpHandler client) throws Exception {
         FakeExchange exchange = new FakeExchange("POST", "/v3/kv/put", Metadata.EMPTY);
         CertificateMaker.Subject named = new CertificateMaker.Subject("", "somebody", List.of(), false, List.of());
-        exchange.certificates = List.of(CertificateMaker.make(named, "secp256r1", Instant.now(), Instant.now().plusSeconds(60), null,
-                new SecureRandom()).certificate());
+        exchange.certificates = List.of(CertificateMaker.make(
+                        named, "secp256r1", Instant.now(), Instant.now().plusSeconds(60), null, new SecureRandom())
+                .certificate());
         client.handle(exchange);
         return exchange;
     }
 
-    private FakeExchange ask(HttpHandler listener, String method, String target, Metadata headers, String body) throws Exception {
+    private FakeExchange ask(HttpHandler listener, String method, String target, Metadata headers, String body)
+            throws Exception {
         FakeExchange exchange = new FakeExchange(method, target, headers, Bytes.utf8(body));
         listener.handle(exchange);
         http.sim().run(() -> exchange.status != 0);
@@ -136,7 +176,8 @@ class HttpTableTest {
         if (row[2].startsWith("/raft")) return true;
         String path = row[2].split(",", -1)[0].replaceFirst("<.*>", "1").replace("(unknown path)", "/nope");
         String method = row[1].equals("other") ? "PUT" : row[1].equals("any") ? "GET" : row[1];
-        FakeExchange answer = ask(http.listener("peer"), method, path, Metadata.EMPTY, row[4].equals("-") ? "" : "{\"revision\":1}");
+        FakeExchange answer =
+                ask(http.listener("peer"), method, path, Metadata.EMPTY, row[4].equals("-") ? "" : "{\"revision\":1}");
         boolean served = !answer.body.toUtf8().equals("404 page not found\n");
         return row[2].equals("(unknown path)") != served;
     }

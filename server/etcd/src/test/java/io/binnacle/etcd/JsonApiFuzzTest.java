@@ -36,21 +36,26 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Whatever is sent to the HTTP side of a client port is answered, with a body where it is refused, and the member goes on. */
+/**
+ * Whatever is sent to the HTTP side of a client port is answered, with a body where it is refused, and the member goes
+ * on.
+ */
 class JsonApiFuzzTest {
 
     private static final long SEED = Long.getLong("test.seed", System.nanoTime());
     private static final int REQUESTS = Integer.getInteger("test.count", 4_000);
     private static final int TURNS_MAX = 4_000;
     /** These may wait for what does not come. */
-    private static final Set<String> PATIENT = Set.of("/v3/watch", "/v3/lease/keepalive", "/v3/election/observe", "/v3/lock/lock",
-            "/v3/election/campaign");
+    private static final Set<String> PATIENT = Set.of(
+            "/v3/watch", "/v3/lease/keepalive", "/v3/election/observe", "/v3/lock/lock", "/v3/election/campaign");
+
     private static final List<String> BODIES = List.of(
             "{\"key\":\"Zm9v\",\"value\":\"YmFy\",\"lease\":\"7\",\"prev_kv\":true}",
             "{\"key\":\"AA==\",\"range_end\":\"AA==\",\"limit\":2,\"sort_order\":\"DESCEND\",\"sortTarget\":\"MOD\"}",
             "{\"compare\":[{\"result\":\"EQUAL\",\"target\":\"VERSION\",\"key\":\"Zm9v\",\"version\":\"0\"}],\"success\":[{\"request_put\":"
-                    + "{\"key\":\"Zm9v\",\"value\":\"YQ==\"}}],\"failure\":[{\"requestTxn\":{\"success\":[{\"request_range\":{\"key\":\"Zm9v\"}}]}}]}",
-            "{\"create_request\":{\"key\":\"Zm9v\",\"start_revision\":\"1\",\"filters\":[\"NOPUT\"]}}{\"progress_request\":{}}\n{\"cancel_request\":{}}",
+                + "{\"key\":\"Zm9v\",\"value\":\"YQ==\"}}],\"failure\":[{\"requestTxn\":{\"success\":[{\"request_range\":{\"key\":\"Zm9v\"}}]}}]}",
+            "{\"create_request\":{\"key\":\"Zm9v\",\"start_revision\":\"1\",\"filters\":[\"NOPUT\"]}}{\"progress_request\":{}}\n"
+                + "{\"cancel_request\":{}}",
             "{\"ID\":\"7\",\"TTL\":\"100\",\"keys\":true}{\"ID\":\"8\"}",
             "{\"revision\":\"3\",\"physical\":true}",
             "{\"name\":\"bGs=\",\"lease\":\"7\",\"value\":\"eA==\"}",
@@ -58,12 +63,42 @@ class JsonApiFuzzTest {
             "{\"name\":\"u\",\"password\":\"p\",\"options\":{\"no_password\":true},\"role\":\"r\",\"user\":\"u\",\"perm\":{\"permType\":\"READ\",\"key\":\"YQ==\"}}",
             "{\"peerURLs\":[\"x\"],\"isLearner\":true,\"ID\":\"5\"}",
             "{\"action\":\"GET\",\"memberID\":\"5\",\"alarm\":\"NONE\",\"version\":\"3.6\",\"targetID\":\"1\"}",
-            "{}", "", "null", "[[[[", "\"\\ud800\"", "{\"key\":\"" + "A".repeat(3_000) + "\"}");
-    private static final List<String> OTHER_PATHS = List.of("/v3/", "/v3", "/v3/kv/rangestream", "/v3beta/kv/range", "/health", "/readyz?verbose",
-            "/livez/serializable_read", "/version", "/debug/vars", "/metrics", "/%zz", "//x/../v3/kv/put", "/v3/kv/p%75t", "*", "");
-    private static final List<String> FIELDS = List.of("Grpc-Timeout: 1n", "Grpc-Timeout: -5S", "Grpc-Timeout: x", "Grpc-Timeout: 99999999999999999999H",
-            "Grpc-Metadata-X-Bin: !!", "Grpc-Metadata-Hasleader: true", "Grpc-Metadata-Token: t", "Authorization: Bearer x", "Accept: */*",
-            "Grpc-Metadata-: x", "Origin: http://x", "Content-Type: application/x-www-form-urlencoded", "X-HTTP-Method-Override: GET");
+            "{}",
+            "",
+            "null",
+            "[[[[",
+            "\"\\ud800\"",
+            "{\"key\":\"" + "A".repeat(3_000) + "\"}");
+    private static final List<String> OTHER_PATHS = List.of(
+            "/v3/",
+            "/v3",
+            "/v3/kv/rangestream",
+            "/v3beta/kv/range",
+            "/health",
+            "/readyz?verbose",
+            "/livez/serializable_read",
+            "/version",
+            "/debug/vars",
+            "/metrics",
+            "/%zz",
+            "//x/../v3/kv/put",
+            "/v3/kv/p%75t",
+            "*",
+            "");
+    private static final List<String> FIELDS = List.of(
+            "Grpc-Timeout: 1n",
+            "Grpc-Timeout: -5S",
+            "Grpc-Timeout: x",
+            "Grpc-Timeout: 99999999999999999999H",
+            "Grpc-Metadata-X-Bin: !!",
+            "Grpc-Metadata-Hasleader: true",
+            "Grpc-Metadata-Token: t",
+            "Authorization: Bearer x",
+            "Accept: */*",
+            "Grpc-Metadata-: x",
+            "Origin: http://x",
+            "Content-Type: application/x-www-form-urlencoded",
+            "X-HTTP-Method-Override: GET");
 
     private static final String INSERTED = "{}[]\",:0-e\\u\n\u00ff/";
 
@@ -77,20 +112,35 @@ class JsonApiFuzzTest {
         SimDisk disk = new SimDisk(new Random(SEED));
         disk.createDirectories(Path.of("/d"));
         member = sim.start(disk, SimMember.setup(10_000));
-        OtherMembers none = new HttpMembers((urls, method, path, headers, body, timeout, then) ->
-                then.accept(new PeerAnswer.Failed("nobody")), member.clusterId());
+        OtherMembers none = new HttpMembers(
+                (urls, method, path, headers, body, timeout, then) -> then.accept(new PeerAnswer.Failed("nobody")),
+                member.clusterId());
         LeaderCalls leader = new LeaderCalls(member, none);
         SecureRandom secrets = new SecureRandom();
-        Services services = new Services(member, new Identities(member, new TokenScheme.Simple(secrets), false), 1 << 16, 128);
-        WatchService watches = new WatchService(services, List.of(FakeExchange.INLINE), 1_000_000_000, () -> {}, new SplittableRandom(SEED));
+        Services services =
+                new Services(member, new Identities(member, new TokenScheme.Simple(secrets), false), 1 << 16, 128);
+        WatchService watches = new WatchService(
+                services, List.of(FakeExchange.INLINE), 1_000_000_000, () -> {}, new SplittableRandom(SEED));
         member.changeListener(watches);
         sim.add(watches.catchUp());
         ServerConfig config = ServerConfig.of(Flags.parse(EtcdFlags.all(), List.of()));
-        List<RpcMethod> methods = Server.methods(config, services, watches, Runnable::run, new Passwords(Runnable::run, secrets, 4, 2),
-                new Reconfiguration(member, leader, true), new LeaderLeases(member, leader));
+        List<RpcMethod> methods = Server.methods(
+                config,
+                services,
+                watches,
+                Runnable::run,
+                new Passwords(Runnable::run, secrets, 4, 2),
+                new Reconfiguration(member, leader, true),
+                new LeaderLeases(member, leader));
         JsonApi gateway = new JsonApi(methods, RpcObserver.NONE, 1, 1 << 17, 0);
-        http = ClientHttp.clientPort(member, new Metrics(config, member), Runnable::run, new AccessControl(config.http(), () -> false),
-                new DebugVars(member, List.of("etcd")), gateway, null);
+        http = ClientHttp.clientPort(
+                member,
+                new Metrics(config, member),
+                Runnable::run,
+                new AccessControl(config.http(), () -> false),
+                new DebugVars(member, List.of("etcd")),
+                gateway,
+                null);
         paths = gateway.paths();
     }
 
@@ -100,7 +150,8 @@ class JsonApiFuzzTest {
         int waiting = 0;
         for (int request = 0; request < REQUESTS; request++) {
             FakeExchange exchange = request();
-            String shown = "seed " + SEED + ", request " + request + ": " + exchange.method() + " " + exchange.target() + " " + exchange.sent();
+            String shown = "seed " + SEED + ", request " + request + ": " + exchange.method() + " " + exchange.target()
+                    + " " + exchange.sent();
             try {
                 waiting += serve(exchange) ? 0 : 1;
             } catch (RuntimeException | AssertionError failed) {
@@ -111,16 +162,20 @@ class JsonApiFuzzTest {
         }
         StringBuilder seen = new StringBuilder();
         for (int status = 1; status < statuses.length; status++) {
-            if (statuses[status] > 0) seen.append(' ').append(status).append(": ").append(statuses[status]);
+            if (statuses[status] > 0) {
+                seen.append(' ').append(status).append(": ").append(statuses[status]);
+            }
         }
-        System.out.println("gateway: test.seed=" + SEED + ", " + REQUESTS + " requests, waited until the client left: " + waiting + "," + seen);
+        System.out.println("gateway: test.seed=" + SEED + ", " + REQUESTS + " requests, waited until the client left: "
+                + waiting + "," + seen);
         assertThat(statuses[200]).isGreaterThan(REQUESTS / 20);
     }
 
     private FakeExchange request() {
         String path = switch (random.nextInt(20)) {
             case 0, 1, 2 -> OTHER_PATHS.get(random.nextInt(OTHER_PATHS.size()));
-            case 3 -> new String(mutated(any(paths).getBytes(StandardCharsets.ISO_8859_1)), StandardCharsets.ISO_8859_1);
+            case 3 ->
+                new String(mutated(any(paths).getBytes(StandardCharsets.ISO_8859_1)), StandardCharsets.ISO_8859_1);
             default -> any(paths);
         };
         String method = random.nextInt(15) == 0 ? any(List.of("GET", "HEAD", "OPTIONS", "PUT", "post")) : "POST";
@@ -130,7 +185,10 @@ class JsonApiFuzzTest {
             headers.add(field[0], field[1]);
         }
         if (random.nextInt(30) == 0) {
-            headers.add("Connection", "Upgrade").add("Upgrade", "websocket").add("Sec-WebSocket-Version", "13").add("Sec-WebSocket-Key", "x");
+            headers.add("Connection", "Upgrade")
+                    .add("Upgrade", "websocket")
+                    .add("Sec-WebSocket-Version", "13")
+                    .add("Sec-WebSocket-Key", "x");
             method = "GET";
         }
         byte[] body = any(BODIES).getBytes(StandardCharsets.UTF_8);
@@ -146,9 +204,13 @@ class JsonApiFuzzTest {
         for (byte each : given) bytes.add(each);
         for (int change = random.nextInt(4); change >= 0; change--) {
             int at = random.nextInt(bytes.size() + 1);
-            if (at == bytes.size() || random.nextInt(3) == 0) bytes.add(at, (byte) INSERTED.charAt(random.nextInt(INSERTED.length())));
-            else if (random.nextBoolean()) bytes.remove(at);
-            else bytes.set(at, (byte) random.nextInt(256));
+            if (at == bytes.size() || random.nextInt(3) == 0) {
+                bytes.add(at, (byte) INSERTED.charAt(random.nextInt(INSERTED.length())));
+            } else if (random.nextBoolean()) {
+                bytes.remove(at);
+            } else {
+                bytes.set(at, (byte) random.nextInt(256));
+            }
         }
         byte[] mutated = new byte[bytes.size()];
         for (int at = 0; at < mutated.length; at++) mutated[at] = bytes.get(at);
@@ -162,7 +224,14 @@ class JsonApiFuzzTest {
         if (socket != null) {
             byte[] frames = new byte[random.nextInt(200)];
             random.nextBytes(frames);
-            if (random.nextBoolean()) System.arraycopy(new byte[] {(byte) 0x81, (byte) 0x82, 1, 2, 3, 4, '{' ^ 1, '}' ^ 2}, 0, frames, 0, Math.min(8, frames.length));
+            if (random.nextBoolean()) {
+                System.arraycopy(
+                        new byte[] {(byte) 0x81, (byte) 0x82, 1, 2, 3, 4, '{' ^ 1, '}' ^ 2},
+                        0,
+                        frames,
+                        0,
+                        Math.min(8, frames.length));
+            }
             for (byte each : frames) {
                 if (!exchange.ended()) socket.chunk(Bytes.of(new byte[] {each}));
             }

@@ -30,11 +30,16 @@ public final class MemberUnderTest {
     }
 
     /** Begins to start one alone in its cluster; port 0 is any. */
-    static EmbeddedMember begin(Path directory, int peerPort, int clientPort, String... more) throws IOException, InterruptedException {
+    static EmbeddedMember begin(Path directory, int peerPort, int clientPort, String... more)
+            throws IOException, InterruptedException {
         String peer = "http://127.0.0.1:" + peerPort;
         String client = "http://127.0.0.1:" + clientPort;
-        List<String> flags = new ArrayList<>(List.of("--data-dir=" + directory, "--listen-peer-urls=" + peer,
-                "--initial-advertise-peer-urls=" + peer, "--initial-cluster=default=" + peer, "--listen-client-urls=" + client,
+        List<String> flags = new ArrayList<>(List.of(
+                "--data-dir=" + directory,
+                "--listen-peer-urls=" + peer,
+                "--initial-advertise-peer-urls=" + peer,
+                "--initial-cluster=default=" + peer,
+                "--listen-client-urls=" + client,
                 "--advertise-client-urls=" + client));
         flags.addAll(List.of(more));
         return EmbeddedMember.start(flags);
@@ -49,7 +54,11 @@ public final class MemberUnderTest {
 
     static JsonNode ask(int clientPort, String path, String body) throws Exception {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + clientPort + "/v3/" + path))
-                .POST(HttpRequest.BodyPublishers.ofString(body)).build();
-        return JsonMapper.builder().build().readTree(HTTP.send(request, HttpResponse.BodyHandlers.ofString()).body());
+                .POST(HttpRequest.BodyPublishers.ofString(body))
+                .build();
+        return JsonMapper.builder()
+                .build()
+                .readTree(
+                        HTTP.send(request, HttpResponse.BodyHandlers.ofString()).body());
     }
 }

@@ -13,25 +13,25 @@ import org.junit.jupiter.api.Test;
 class MetricMessagesTest {
 
     private static final String PAGE = """
-            # HELP a_total Some help, with blanks.
-            # TYPE a_total counter
-            a_total{code="OK",method="Put"} 3
-            a_total{code="Unknown",method="Put"} 1.5e+06
-            # HELP b b
-            # TYPE b gauge
-            b -1
-            # HELP c c
-            # TYPE c histogram
-            c_bucket{kind="x",le="0.5"} 2
-            c_bucket{kind="x",le="+Inf"} 5
-            c_sum{kind="x"} 7.25
-            c_count{kind="x"} 5
-            # HELP d A help \\\\ with\\na line.
-            # TYPE d summary
-            d{name="a \\"b\\", \\\\c",quantile="0.5"} 0.25
-            d_sum{name="a \\"b\\", \\\\c"} 1.5
-            d_count{name="a \\"b\\", \\\\c"} 4
-            """;
+        # HELP a_total Some help, with blanks.
+        # TYPE a_total counter
+        a_total{code="OK",method="Put"} 3
+        a_total{code="Unknown",method="Put"} 1.5e+06
+        # HELP b b
+        # TYPE b gauge
+        b -1
+        # HELP c c
+        # TYPE c histogram
+        c_bucket{kind="x",le="0.5"} 2
+        c_bucket{kind="x",le="+Inf"} 5
+        c_sum{kind="x"} 7.25
+        c_count{kind="x"} 5
+        # HELP d A help \\\\ with\\na line.
+        # TYPE d summary
+        d{name="a \\"b\\", \\\\c",quantile="0.5"} 0.25
+        d_sum{name="a \\"b\\", \\\\c"} 1.5
+        d_count{name="a \\"b\\", \\\\c"} 4
+        """;
 
     @Test
     void everyTypeIsToldWithItsLabelsAndWithoutEscapes() throws Exception {
@@ -44,11 +44,15 @@ class MetricMessagesTest {
         }
 
         assertThat(families).extracting(family -> text(family, 1)).containsExactly("a_total", "b", "c", "d");
-        assertThat(families).extracting(family -> family.getField(3).getVarintList().getFirst()).containsExactly(0L, 1L, 4L, 2L);
+        assertThat(families)
+                .extracting(family -> family.getField(3).getVarintList().getFirst())
+                .containsExactly(0L, 1L, 4L, 2L);
         assertThat(text(families.getFirst(), 2)).isEqualTo("Some help, with blanks.");
         UnknownFieldSet second = inner(families.getFirst(), 4, 1);
-        assertThat(text(inner(second, 1, 0), 1) + "=" + text(inner(second, 1, 0), 2)).isEqualTo("code=Unknown");
-        assertThat(text(inner(second, 1, 1), 1) + "=" + text(inner(second, 1, 1), 2)).isEqualTo("method=Put");
+        assertThat(text(inner(second, 1, 0), 1) + "=" + text(inner(second, 1, 0), 2))
+                .isEqualTo("code=Unknown");
+        assertThat(text(inner(second, 1, 1), 1) + "=" + text(inner(second, 1, 1), 2))
+                .isEqualTo("method=Put");
         assertThat(real(inner(second, 3, 0), 1)).isEqualTo(1_500_000);
         assertThat(real(inner(inner(families.get(1), 4, 0), 2, 0), 1)).isEqualTo(-1);
         UnknownFieldSet histogram = inner(inner(families.get(2), 4, 0), 7, 0);
@@ -67,7 +71,8 @@ class MetricMessagesTest {
     }
 
     private static UnknownFieldSet inner(UnknownFieldSet message, int field, int index) throws Exception {
-        return UnknownFieldSet.parseFrom(message.getField(field).getLengthDelimitedList().get(index));
+        return UnknownFieldSet.parseFrom(
+                message.getField(field).getLengthDelimitedList().get(index));
     }
 
     private static String text(UnknownFieldSet message, int field) {

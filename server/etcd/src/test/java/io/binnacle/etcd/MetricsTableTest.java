@@ -40,11 +40,15 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** What is scraped has the names, types, labels and buckets of etcd's, row by row of the table and of the recorded scrapes. */
+/**
+ * What is scraped has the names, types, labels and buckets of etcd's, row by row of the table and of the recorded
+ * scrapes.
+ */
 class MetricsTableTest {
 
     /** Names of ours and of the JVM, which no table of etcd's holds. */
     private static final List<String> OURS = List.of("binnacle_", "jvm_");
+
     private static final Path REFUSED = Path.of("../../docs/compat.md");
 
     /** Names that compat.md refuses with a reason. */
@@ -52,13 +56,16 @@ class MetricsTableTest {
         String text = Files.readString(REFUSED);
         int from = text.indexOf("## Metrics");
         assertThat(from).isPositive();
-        return Arrays.stream(text.substring(from, text.indexOf("\n## ", from + 1)).split("[^a-z0-9_]+", -1))
-                .filter(word -> word.contains("_")).toList();
+        return Arrays.stream(
+                        text.substring(from, text.indexOf("\n## ", from + 1)).split("[^a-z0-9_]+", -1))
+                .filter(word -> word.contains("_"))
+                .toList();
     }
 
     @Test
     void everyRowOfTheTableIsImplementedOrRefusedWithAReason() throws Exception {
-        Map<String, Scrape.Family> ours = Scrape.of(List.of(scrape("extensive").split("\n", -1))).families();
+        Map<String, Scrape.Family> ours =
+                Scrape.of(List.of(scrape("extensive").split("\n", -1))).families();
         List<String> refused = refused();
         List<String> missing = new ArrayList<>();
         List<String> differing = new ArrayList<>();
@@ -69,21 +76,25 @@ class MetricsTableTest {
             if (cells[0].equals("name")) continue;
             Scrape.Family family = ours.remove(cells[0]);
             if (family == null) {
-                if (refused.contains(cells[0])) refusals++;
-                else missing.add(cells[0]);
+                if (refused.contains(cells[0])) {
+                    refusals++;
+                } else {
+                    missing.add(cells[0]);
+                }
                 continue;
             }
             implemented++;
             List<String> bounds = cells[4].equals("-") ? List.of() : List.of(cells[4].split(",", -1));
             boolean summary = family.type().equals("summary"); // its quantiles are refused
-            if (!family.type().equals(cells[1]) || !(summary || family.labels().equals(Scrape.labels(cells[2])))
+            if (!family.type().equals(cells[1])
+                    || !(summary || family.labels().equals(Scrape.labels(cells[2])))
                     || !family.bounds().equals(bounds)) {
                 differing.add(family + "\n  etcd: " + row);
             }
         }
 
-        System.out.println("metrics.tsv: " + implemented + " implemented, " + refusals + " refused with a reason, " + missing.size()
-                + " missing");
+        System.out.println("metrics.tsv: " + implemented + " implemented, " + refusals + " refused with a reason, "
+                + missing.size() + " missing");
         assertThat(differing).isEmpty();
         assertThat(missing).isEmpty();
         ours.keySet().removeIf(name -> OURS.stream().anyMatch(name::startsWith));
@@ -92,12 +103,14 @@ class MetricsTableTest {
 
     @Test
     void everyFamilyOfTheRecordedScrapesHasTheSameTypeLabelsAndBuckets() throws Exception {
-        Map<String, Scrape.Family> ours = Scrape.of(List.of(scrape("extensive").split("\n", -1))).families();
+        Map<String, Scrape.Family> ours =
+                Scrape.of(List.of(scrape("extensive").split("\n", -1))).families();
         List<String> refused = refused();
         List<String> differing = new ArrayList<>();
         int compared = 0;
         for (String file : List.of("idle", "used", "cluster-leader", "cluster-follower")) {
-            Scrape recorded = Scrape.of(Files.readAllLines(SharedFolder.file("golden/server/metrics-" + file + ".txt")));
+            Scrape recorded =
+                    Scrape.of(Files.readAllLines(SharedFolder.file("golden/server/metrics-" + file + ".txt")));
             for (Scrape.Family theirs : recorded.families().values()) {
                 Scrape.Family family = ours.get(theirs.name());
                 if (family == null && refused.contains(theirs.name())) continue;
@@ -116,7 +129,8 @@ class MetricsTableTest {
         List<String> ours = List.of(scrape("basic").split("\n", -1));
 
         assertThat(Files.readAllLines(SharedFolder.file("golden/server/metrics-idle.txt")).stream()
-                .filter(line -> line.startsWith("etcd_server_feature_enabled{")).toList())
+                        .filter(line -> line.startsWith("etcd_server_feature_enabled{"))
+                        .toList())
                 .hasSizeGreaterThan(10)
                 .allSatisfy(line -> assertThat(ours).contains(line));
     }
@@ -125,12 +139,13 @@ class MetricsTableTest {
     void durationsOfCallsAreThereWhereExtensiveMetricsAreAskedFor() throws Exception {
         assertThat(scrape("basic")).doesNotContain("grpc_server_handling_seconds");
         String labels = "grpc_method=\"Put\",grpc_service=\"etcdserverpb.KV\",grpc_type=\"unary\"";
-        assertThat(scrape("extensive")).contains(
-                "grpc_server_handling_seconds_bucket{" + labels + ",le=\"0.005\"} 0\n",
-                "grpc_server_handling_seconds_bucket{" + labels + ",le=\"0.01\"} 1\n",
-                "grpc_server_handling_seconds_bucket{" + labels + ",le=\"+Inf\"} 2\n",
-                "grpc_server_handling_seconds_sum{" + labels + "} 20.006\n",
-                "grpc_server_handling_seconds_count{" + labels + "} 2\n");
+        assertThat(scrape("extensive"))
+                .contains(
+                        "grpc_server_handling_seconds_bucket{" + labels + ",le=\"0.005\"} 0\n",
+                        "grpc_server_handling_seconds_bucket{" + labels + ",le=\"0.01\"} 1\n",
+                        "grpc_server_handling_seconds_bucket{" + labels + ",le=\"+Inf\"} 2\n",
+                        "grpc_server_handling_seconds_sum{" + labels + "} 20.006\n",
+                        "grpc_server_handling_seconds_count{" + labels + "} 2\n");
     }
 
     /** Of a member that runs, with one event at least of each kind, and two calls reported: of 6 ms and of 20 s. */
@@ -140,8 +155,9 @@ class MetricsTableTest {
         SimMember life = new SimMember(new Random(2), new SimTime());
         ServerConfig config = ServerConfig.of(Flags.parse(EtcdFlags.all(), List.of("--metrics=" + kind)));
         LocalMember member = life.start(disk, SimMember.setup(10_000));
-        HttpMembers none = new HttpMembers((urls, method, path, headers, body, timeout, then) ->
-                then.accept(new PeerAnswer.Failed("nobody")), member.clusterId());
+        HttpMembers none = new HttpMembers(
+                (urls, method, path, headers, body, timeout, then) -> then.accept(new PeerAnswer.Failed("nobody")),
+                member.clusterId());
         life.add(new VersionMonitor(member, none, TimeUnit.SECONDS.toNanos(5)));
         life.run(() -> member.membership().clusterVersion() != null);
         assertThat(member.membership().clusterVersion()).isEqualTo(new SemVer(3, 7, 0));
@@ -174,8 +190,17 @@ class MetricsTableTest {
 
     private static void happen(SimMember life, LocalMember member) throws Exception {
         boolean[] done = new boolean[1];
-        member.proposals().propose(Kind.ALARM, Bytes.of(io.binnacle.api.etcdserverpb.AlarmRequest.newBuilder().setMemberID(1)
-                .setAlarm(AlarmType.NOSPACE).setAction(AlarmRequest.AlarmAction.ACTIVATE).build().toByteArray()), Identity.NONE, outcome -> done[0] = true);
+        member.proposals()
+                .propose(
+                        Kind.ALARM,
+                        Bytes.of(io.binnacle.api.etcdserverpb.AlarmRequest.newBuilder()
+                                .setMemberID(1)
+                                .setAlarm(AlarmType.NOSPACE)
+                                .setAction(AlarmRequest.AlarmAction.ACTIVATE)
+                                .build()
+                                .toByteArray()),
+                        Identity.NONE,
+                        outcome -> done[0] = true);
         life.run(() -> done[0]);
         member.counts().storeRanges[1].observeNanos(1);
         member.counts().watchReceiveFailures.increment();

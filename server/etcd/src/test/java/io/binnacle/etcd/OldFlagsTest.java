@@ -15,14 +15,25 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What manifests, files and environments written for etcd 3.5 and 3.6 say is obeyed. */
 class OldFlagsTest {
 
-    private static final String[] KUBEADM = {"--advertise-client-urls=https://10.0.0.5:2379", "--cert-file=/etc/kubernetes/pki/etcd/server.crt",
-        "--client-cert-auth=true", "--data-dir=/var/lib/etcd", "--initial-advertise-peer-urls=https://10.0.0.5:2380",
-        "--initial-cluster=cp1=https://10.0.0.5:2380", "--key-file=/etc/kubernetes/pki/etcd/server.key",
-        "--listen-client-urls=https://127.0.0.1:2379,https://10.0.0.5:2379", "--listen-metrics-urls=http://127.0.0.1:2381",
-        "--listen-peer-urls=https://10.0.0.5:2380", "--name=cp1", "--peer-cert-file=/etc/kubernetes/pki/etcd/peer.crt",
-        "--peer-client-cert-auth=true", "--peer-key-file=/etc/kubernetes/pki/etcd/peer.key",
-        "--peer-trusted-ca-file=/etc/kubernetes/pki/etcd/ca.crt", "--snapshot-count=10000",
-        "--trusted-ca-file=/etc/kubernetes/pki/etcd/ca.crt"};
+    private static final String[] KUBEADM = {
+        "--advertise-client-urls=https://10.0.0.5:2379",
+        "--cert-file=/etc/kubernetes/pki/etcd/server.crt",
+        "--client-cert-auth=true",
+        "--data-dir=/var/lib/etcd",
+        "--initial-advertise-peer-urls=https://10.0.0.5:2380",
+        "--initial-cluster=cp1=https://10.0.0.5:2380",
+        "--key-file=/etc/kubernetes/pki/etcd/server.key",
+        "--listen-client-urls=https://127.0.0.1:2379,https://10.0.0.5:2379",
+        "--listen-metrics-urls=http://127.0.0.1:2381",
+        "--listen-peer-urls=https://10.0.0.5:2380",
+        "--name=cp1",
+        "--peer-cert-file=/etc/kubernetes/pki/etcd/peer.crt",
+        "--peer-client-cert-auth=true",
+        "--peer-key-file=/etc/kubernetes/pki/etcd/peer.key",
+        "--peer-trusted-ca-file=/etc/kubernetes/pki/etcd/ca.crt",
+        "--snapshot-count=10000",
+        "--trusted-ca-file=/etc/kubernetes/pki/etcd/ca.crt"
+    };
 
     private static ServerConfig configured(List<String> arguments, Map<String, String> environment) throws Exception {
         return Etcd.configure(Flags.parse(EtcdFlags.all(), arguments), environment, _ -> {});
@@ -32,16 +43,24 @@ class OldFlagsTest {
         return configured(List.of(arguments), Map.of());
     }
 
-    /** The release of Kubernetes, and what its kubeadm adds to the flags that all of them write; from 1.34 on that depends on the image's tag. */
+    /**
+     * The release of Kubernetes, and what its kubeadm adds to the flags that all of them write; from 1.34 on that
+     * depends on the image's tag.
+     */
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "1.29 | --experimental-initial-corrupt-check=true | --experimental-watch-progress-notify-interval=5s",
-        "1.31 | --experimental-initial-corrupt-check=true | --experimental-watch-progress-notify-interval=5s",
-        "1.33 | --experimental-initial-corrupt-check=true | --experimental-watch-progress-notify-interval=5s",
-        "1.34, another tag | --experimental-initial-corrupt-check=true | --experimental-watch-progress-notify-interval=5s",
-        "1.34 | --feature-gates=InitialCorruptCheck=true | --watch-progress-notify-interval=5s",
-        "1.35, another tag | --experimental-initial-corrupt-check=true | --experimental-watch-progress-notify-interval=5s",
-        "1.35 | --feature-gates=InitialCorruptCheck=true | --watch-progress-notify-interval=5s"})
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "1.29 | --experimental-initial-corrupt-check=true | --experimental-watch-progress-notify-interval=5s",
+                "1.31 | --experimental-initial-corrupt-check=true | --experimental-watch-progress-notify-interval=5s",
+                "1.33 | --experimental-initial-corrupt-check=true | --experimental-watch-progress-notify-interval=5s",
+                "1.34, another tag | --experimental-initial-corrupt-check=true |"
+                        + " --experimental-watch-progress-notify-interval=5s",
+                "1.34 | --feature-gates=InitialCorruptCheck=true | --watch-progress-notify-interval=5s",
+                "1.35, another tag | --experimental-initial-corrupt-check=true |"
+                        + " --experimental-watch-progress-notify-interval=5s",
+                "1.35 | --feature-gates=InitialCorruptCheck=true | --watch-progress-notify-interval=5s"
+            })
     void theManifestOfEachKubeadmMeansTheSame(String release, String check, String interval) throws Exception {
         List<String> arguments = new ArrayList<>(List.of(KUBEADM));
         arguments.add(check);
@@ -55,13 +74,20 @@ class OldFlagsTest {
 
     @Test
     void variablesAndFilesMayHaveTheOldNamesToo() throws Exception {
-        ServerConfig variables = configured(List.of(), Map.of("ETCD_EXPERIMENTAL_INITIAL_CORRUPT_CHECK", "true",
-                "ETCD_EXPERIMENTAL_WATCH_PROGRESS_NOTIFY_INTERVAL", "5s", "ETCD_ENABLE_V2", "true"));
+        ServerConfig variables = configured(
+                List.of(),
+                Map.of(
+                        "ETCD_EXPERIMENTAL_INITIAL_CORRUPT_CHECK",
+                        "true",
+                        "ETCD_EXPERIMENTAL_WATCH_PROGRESS_NOTIFY_INTERVAL",
+                        "5s",
+                        "ETCD_ENABLE_V2",
+                        "true"));
         Flags file = ConfigFile.parse(EtcdFlags.all(), """
-                experimental-initial-corrupt-check: true
-                experimental-watch-progress-notify-interval: 5000000000
-                experimental-snapshot-catch-up-entries: 77
-                """);
+            experimental-initial-corrupt-check: true
+            experimental-watch-progress-notify-interval: 5000000000
+            experimental-snapshot-catch-up-entries: 77
+            """);
         file.takeOldNames((_, _) -> {});
         ServerConfig filed = ServerConfig.of(file);
 
@@ -75,22 +101,33 @@ class OldFlagsTest {
 
     @Test
     void eachIsToldOfWithWhatToWriteNow() throws Exception {
-        Flags flags = Flags.parse(EtcdFlags.all(), List.of("--experimental-compact-hash-check-enabled", "--experimental-compact-hash-check-time=2m",
-                "--feature-gates=InitialCorruptCheck=true", "--enable-v2=false", "--proxy=off"));
+        Flags flags = Flags.parse(
+                EtcdFlags.all(),
+                List.of(
+                        "--experimental-compact-hash-check-enabled",
+                        "--experimental-compact-hash-check-time=2m",
+                        "--feature-gates=InitialCorruptCheck=true",
+                        "--enable-v2=false",
+                        "--proxy=off"));
         List<String> told = new ArrayList<>();
         flags.takeOldNames((old, now) -> told.add(old + " " + now));
 
-        assertThat(told).containsExactly("experimental-compact-hash-check-enabled --feature-gates=CompactHashCheck=true",
-                "experimental-compact-hash-check-time --compact-hash-check-time");
+        assertThat(told)
+                .containsExactly(
+                        "experimental-compact-hash-check-enabled --feature-gates=CompactHashCheck=true",
+                        "experimental-compact-hash-check-time --compact-hash-check-time");
         assertThat(flags.text("feature-gates", "")).isEqualTo("InitialCorruptCheck=true,CompactHashCheck=true");
         assertThat(flags.harmless()).containsExactly("enable-v2", "proxy");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"--proxy=on",
-        "--experimental-corrupt-check-time=1m --corrupt-check-time=2m",
-        "--experimental-initial-corrupt-check=true --feature-gates=InitialCorruptCheck=false",
-        "--experimental-enable-lease-checkpoint-persist=true"})
+    @ValueSource(
+            strings = {
+                "--proxy=on",
+                "--experimental-corrupt-check-time=1m --corrupt-check-time=2m",
+                "--experimental-initial-corrupt-check=true --feature-gates=InitialCorruptCheck=false",
+                "--experimental-enable-lease-checkpoint-persist=true"
+            })
     void whatWouldMeanSomethingElseIsRefused(String arguments) {
         assertThatThrownBy(() -> configured(arguments.split(" "))).isInstanceOf(ConfigError.class);
     }

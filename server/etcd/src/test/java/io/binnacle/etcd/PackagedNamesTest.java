@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Test;
 class PackagedNamesTest {
 
     private static final Path PACKAGES = Path.of("../../packages");
-    private static final Pattern NAME = Pattern.compile("\\b(?:etcd|grpc|process|go|jvm|binnacle|os|promhttp)_[a-z0-9_]+\\b");
+    private static final Pattern NAME =
+            Pattern.compile("\\b(?:etcd|grpc|process|go|jvm|binnacle|os|promhttp)_[a-z0-9_]+\\b");
 
     /** Names of the table, less those that compat.md refuses, and ours; with the suffixes that histograms have. */
     private static Set<String> known() throws Exception {
@@ -31,14 +32,23 @@ class PackagedNamesTest {
             if (!cells[0].equals("name")) types.put(cells[0], cells[1]);
         }
         String compat = Files.readString(Path.of("../../docs/compat.md"));
-        Matcher refused = Pattern.compile("(?m)^\\| (`(?:go_|etcd_debugging_store_).*?) \\|").matcher(compat);
-        while (refused.find()) for (String name : refused.group(1).split("[`, ]+", -1)) types.remove(name);
+        Matcher refused = Pattern.compile("(?m)^\\| (`(?:go_|etcd_debugging_store_).*?) \\|")
+                .matcher(compat);
+        while (refused.find()) {
+            for (String name : refused.group(1).split("[`, ]+", -1)) types.remove(name);
+        }
         Matcher ours = NAME.matcher(Files.readString(Path.of("../../docs/operations/metrics.md")));
-        while (ours.find()) if (ours.group().startsWith("binnacle_") || ours.group().startsWith("jvm_")) types.put(ours.group(), "gauge");
+        while (ours.find()) {
+            if (ours.group().startsWith("binnacle_") || ours.group().startsWith("jvm_")) {
+                types.put(ours.group(), "gauge");
+            }
+        }
         TreeSet<String> known = new TreeSet<>();
         types.forEach((name, type) -> {
             known.add(name);
-            if (type.equals("histogram")) for (String suffix : new String[] {"_bucket", "_sum", "_count"}) known.add(name + suffix);
+            if (type.equals("histogram")) {
+                for (String suffix : new String[] {"_bucket", "_sum", "_count"}) known.add(name + suffix);
+            }
         });
         return known;
     }
@@ -57,19 +67,26 @@ class PackagedNamesTest {
         List<String> alerts = List.of(rules.split("- alert: ", -1));
 
         assertThat(alerts).hasSizeGreaterThan(15);
-        assertThat(alerts.subList(1, alerts.size())).allSatisfy(alert ->
-                assertThat(alert).contains("expr: ", "for: ", "severity: ", "summary: "));
+        assertThat(alerts.subList(1, alerts.size()))
+                .allSatisfy(alert -> assertThat(alert).contains("expr: ", "for: ", "severity: ", "summary: "));
         assertThat(namesIn(rules)).isSubsetOf(known());
     }
 
     @Test
     void everyPanelNamesMetricsThatThereAre() throws Exception {
-        JsonNode dashboard = JsonMapper.builder().build().readTree(PACKAGES.resolve("grafana/etcd.json").toFile());
+        JsonNode dashboard = JsonMapper.builder()
+                .build()
+                .readTree(PACKAGES.resolve("grafana/etcd.json").toFile());
         Set<String> known = known();
         List<String> expressions = new ArrayList<>();
-        dashboard.get("panels").forEach(panel -> panel.get("targets").forEach(target -> expressions.add(target.get("expr").asText())));
+        dashboard
+                .get("panels")
+                .forEach(panel -> panel.get("targets")
+                        .forEach(target -> expressions.add(target.get("expr").asText())));
 
-        assertThat(expressions).hasSizeGreaterThan(30).allSatisfy(expression ->
-                assertThat(namesIn(expression)).isNotEmpty().isSubsetOf(known));
+        assertThat(expressions)
+                .hasSizeGreaterThan(30)
+                .allSatisfy(expression ->
+                        assertThat(namesIn(expression)).isNotEmpty().isSubsetOf(known));
     }
 }

@@ -28,29 +28,44 @@ import org.junit.jupiter.api.io.TempDir;
 class ProfilesTest {
 
     @Test
-    void aRecordingHoldsNoEnvironmentAndNoCommandLineEvenBesideAnotherOneThatDoes(@TempDir Path directory) throws Exception {
+    void aRecordingHoldsNoEnvironmentAndNoCommandLineEvenBesideAnotherOneThatDoes(@TempDir Path directory)
+            throws Exception {
         String variable = System.getenv("PATH");
-        String argument = Stream.of(ProcessHandle.current().info().arguments().orElseThrow()).filter(word -> word.endsWith(".jar")).findFirst().orElseThrow();
+        String argument = Stream.of(ProcessHandle.current().info().arguments().orElseThrow())
+                .filter(word -> word.endsWith(".jar"))
+                .findFirst()
+                .orElseThrow();
         RpcLoops loops = RpcLoops.start(1, "client", thrown -> {
             throw new AssertionError(thrown);
         });
-        Profiles profiles = new Profiles(List.of("etcd"), task -> Thread.ofVirtual().start(task));
+        Profiles profiles =
+                new Profiles(List.of("etcd"), task -> Thread.ofVirtual().start(task));
         try (Recording other = new Recording(Configuration.getConfiguration("default"));
-                RpcServer server = RpcServer.builder(loops).http(exchange -> profiles.handle(exchange, exchange.path().substring(1)))
+                RpcServer server = RpcServer.builder(loops)
+                        .http(exchange ->
+                                profiles.handle(exchange, exchange.path().substring(1)))
                         .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
                 HttpClient client = HttpClient.newHttpClient()) {
             other.start();
             server.serve();
             Path file = directory.resolve("trace.jfr");
-            HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port() + "/trace?seconds=1")).build();
-            assertThat(client.send(request, HttpResponse.BodyHandlers.ofFile(file)).statusCode()).isEqualTo(200);
+            HttpRequest request = HttpRequest.newBuilder(
+                            URI.create("http://127.0.0.1:" + server.port() + "/trace?seconds=1"))
+                    .build();
+            assertThat(client.send(request, HttpResponse.BodyHandlers.ofFile(file))
+                            .statusCode())
+                    .isEqualTo(200);
             Path whole = directory.resolve("other.jfr");
             other.dump(whole);
 
             assertThat(text(whole)).as("what another recording holds").contains(variable, argument);
             assertThat(text(file)).doesNotContain(variable, argument);
-            Set<String> events = RecordingFile.readAllEvents(file).stream().map(ProfilesTest::name).collect(Collectors.toSet());
-            assertThat(events).contains("jdk.CPULoad").doesNotContain("jdk.InitialEnvironmentVariable", "jdk.SystemProcess", "jdk.JVMInformation");
+            Set<String> events = RecordingFile.readAllEvents(file).stream()
+                    .map(ProfilesTest::name)
+                    .collect(Collectors.toSet());
+            assertThat(events)
+                    .contains("jdk.CPULoad")
+                    .doesNotContain("jdk.InitialEnvironmentVariable", "jdk.SystemProcess", "jdk.JVMInformation");
         } finally {
             loops.close();
         }

@@ -18,8 +18,9 @@ class ProxyCommandTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         int exit = new ProxyCommand(out, new PrintStream(err, true, StandardCharsets.UTF_8), () -> {
-            throw new AssertionError("it begins to serve: " + line);
-        }).run(line);
+                    throw new AssertionError("it begins to serve: " + line);
+                })
+                .run(line);
         return exit + "\n" + out.toString(StandardCharsets.UTF_8) + "\n" + err.toString(StandardCharsets.UTF_8);
     }
 
@@ -31,8 +32,11 @@ class ProxyCommandTest {
             row.get("argv").forEach(word -> line.add(word.asText()));
             if (!line.getFirst().equals("grpc-proxy") || row.get("exit").isNull()) continue;
 
-            assertThat(run(line)).as("%s", line)
-                    .isEqualTo(row.get("exit").asInt() + "\n" + row.get("stdout").asText() + "\n" + row.get("stderr").asText());
+            assertThat(run(line))
+                    .as("%s", line)
+                    .isEqualTo(
+                            row.get("exit").asInt() + "\n" + row.get("stdout").asText() + "\n"
+                                    + row.get("stderr").asText());
             compared++;
         }
         assertThat(compared).isGreaterThanOrEqualTo(6);
@@ -40,9 +44,12 @@ class ProxyCommandTest {
 
     @Test
     void whatIsWrongBetweenFlagsIsSaidAsByEtcd() {
-        assertThat(run(List.of("grpc-proxy", "start", "--resolver-prefix=x"))).isEqualTo("1\n\ninvalid resolver-ttl 0\n");
-        assertThat(run(List.of("grpc-proxy", "start", "--resolver-ttl=5"))).isEqualTo("1\n\ninvalid resolver-prefix \"\"\n");
-        assertThat(run(List.of("grpc-proxy", "start", "--resolver-prefix=x", "--resolver-ttl=5", "--advertise-client-url=")))
+        assertThat(run(List.of("grpc-proxy", "start", "--resolver-prefix=x")))
+                .isEqualTo("1\n\ninvalid resolver-ttl 0\n");
+        assertThat(run(List.of("grpc-proxy", "start", "--resolver-ttl=5")))
+                .isEqualTo("1\n\ninvalid resolver-prefix \"\"\n");
+        assertThat(run(List.of(
+                        "grpc-proxy", "start", "--resolver-prefix=x", "--resolver-ttl=5", "--advertise-client-url=")))
                 .isEqualTo("1\n\ninvalid advertise-client-url \"\"\n");
         assertThat(run(List.of("grpc-proxy", "start", "--tls-min-version=TLS1.3", "--tls-max-version=TLS1.2")))
                 .isEqualTo("1\n\nmin version (TLS1.3) is greater than max version (TLS1.2)\n");

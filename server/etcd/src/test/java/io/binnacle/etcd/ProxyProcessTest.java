@@ -26,14 +26,22 @@ class ProxyProcessTest {
         CompletableFuture<Boolean> serving = new CompletableFuture<>();
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         Thread proxy = Thread.ofPlatform().daemon().name("proxy").start(() -> {
-            int exit = new ProxyCommand(said, new PrintStream(said, true), () -> serving.complete(true)).run(List.of("grpc-proxy", "start",
-                    "--listen-addr=127.0.0.1:" + port, "--endpoints=" + endpoint, "--insecure-skip-tls-verify"));
+            int exit = new ProxyCommand(said, new PrintStream(said, true), () -> serving.complete(true))
+                    .run(List.of(
+                            "grpc-proxy",
+                            "start",
+                            "--listen-addr=127.0.0.1:" + port,
+                            "--endpoints=" + endpoint,
+                            "--insecure-skip-tls-verify"));
             serving.completeExceptionally(new AssertionError(exit + ": " + said));
         });
         try {
             serving.get(60, TimeUnit.SECONDS);
-            return HttpClient.newHttpClient().send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/health")).build(),
-                    HttpResponse.BodyHandlers.ofString());
+            return HttpClient.newHttpClient()
+                    .send(
+                            HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/health"))
+                                    .build(),
+                            HttpResponse.BodyHandlers.ofString());
         } finally {
             proxy.interrupt();
         }
@@ -42,8 +50,12 @@ class ProxyProcessTest {
     @Test
     void theFirstQuestionAboutHealthFindsTheWayToASecuredMemberOpen(@TempDir Path directory) throws Exception {
         int client = MemberUnderTest.freePort();
-        try (EmbeddedMember member = MemberUnderTest.start(directory, MemberUnderTest.freePort(), MemberUnderTest.freePort(),
-                        "--listen-client-urls=https://127.0.0.1:" + client, "--auto-tls",
+        try (EmbeddedMember member = MemberUnderTest.start(
+                        directory,
+                        MemberUnderTest.freePort(),
+                        MemberUnderTest.freePort(),
+                        "--listen-client-urls=https://127.0.0.1:" + client,
+                        "--auto-tls",
                         "--advertise-client-urls=https://127.0.0.1:" + client);
                 SlowStart way = new SlowStart(client, SLOWNESS_MILLIS)) {
             assertThat(member.ready()).isCompleted();
@@ -57,6 +69,7 @@ class ProxyProcessTest {
 
     @Test
     void aProxyWithoutMembersStartsAsWell() throws Exception {
-        assertThat(firstHealth("127.0.0.1:" + MemberUnderTest.freePort()).statusCode()).isEqualTo(503);
+        assertThat(firstHealth("127.0.0.1:" + MemberUnderTest.freePort()).statusCode())
+                .isEqualTo(503);
     }
 }

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A start that a port does not allow leaves nothing behind: no file where there was none, and nothing that the next start waits for. */
+/**
+ * A start that a port does not allow leaves nothing behind: no file where there was none, and nothing that the next
+ * start waits for.
+ */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 class RefusedStartTest {
 
@@ -37,10 +40,13 @@ class RefusedStartTest {
     void aTakenPortLeavesAnEmptyDirectoryEmpty() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             int port = taken.getLocalPort();
-            assertThatThrownBy(() -> start(port, 0)).isInstanceOf(IOException.class)
+            assertThatThrownBy(() -> start(port, 0))
+                    .isInstanceOf(IOException.class)
                     .hasMessage("listen tcp 127.0.0.1:" + port + ": bind: address already in use");
             assertThat(data()).doesNotExist();
-            assertThatThrownBy(() -> start(0, port)).isInstanceOf(IOException.class).hasMessageContaining("address already in use");
+            assertThatThrownBy(() -> start(0, port))
+                    .isInstanceOf(IOException.class)
+                    .hasMessageContaining("address already in use");
             assertThat(data()).doesNotExist();
         }
 
@@ -61,7 +67,8 @@ class RefusedStartTest {
 
     @Test
     void aMemberThatIsRefusedOnceItsFilesAreOpenLetsGoOfThem() throws Exception {
-        assertThatThrownBy(() -> start(0, 0, "--listen-client-http-urls=http://127.0.0.1:0")).isInstanceOf(IOException.class)
+        assertThatThrownBy(() -> start(0, 0, "--listen-client-http-urls=http://127.0.0.1:0"))
+                .isInstanceOf(IOException.class)
                 .hasMessageContaining("on the same url");
 
         starts();
@@ -72,8 +79,11 @@ class RefusedStartTest {
         InetAddress self = InetAddress.getLocalHost(); // its name stands in the machine's own table
         String advertised = "--initial-advertise-peer-urls=http://" + self.getHostAddress() + ":2380";
 
-        assertThatThrownBy(() -> start(0, 0, advertised, "--initial-cluster=default=http://" + self.getHostName() + ":2381"))
-                .isInstanceOf(IOException.class).hasMessageContaining("resolved urls");
-        start(0, 0, advertised, "--initial-cluster=default=http://" + self.getHostName() + ":2380").close();
+        assertThatThrownBy(() ->
+                        start(0, 0, advertised, "--initial-cluster=default=http://" + self.getHostName() + ":2381"))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("resolved urls");
+        start(0, 0, advertised, "--initial-cluster=default=http://" + self.getHostName() + ":2380")
+                .close();
     }
 }

@@ -31,11 +31,17 @@ record Scrape(Map<String, Family> families) {
             if (line.isEmpty() || line.startsWith("#") || family == null) continue;
             if (!line.startsWith(family.name())) throw new AssertionError(line + " in the family " + family.name());
             if (line.indexOf('{') < 0) continue;
-            for (String label : line.substring(line.indexOf('{') + 1, line.lastIndexOf('}')).split("(?<=\"),", -1)) {
+            for (String label :
+                    line.substring(line.indexOf('{') + 1, line.lastIndexOf('}')).split("(?<=\"),", -1)) {
                 String name = label.substring(0, label.indexOf('='));
                 String value = label.substring(label.indexOf('"') + 1, label.length() - 1);
-                if (!name.equals("le") && !name.equals("quantile")) family.labels().add(name);
-                else if (name.equals("le") && !value.equals("+Inf") && !family.bounds().contains(value)) family.bounds().add(value);
+                if (!name.equals("le") && !name.equals("quantile")) {
+                    family.labels().add(name);
+                } else if (name.equals("le")
+                        && !value.equals("+Inf")
+                        && !family.bounds().contains(value)) {
+                    family.bounds().add(value);
+                }
             }
         }
         return new Scrape(families);
@@ -43,6 +49,8 @@ record Scrape(Map<String, Family> families) {
 
     /** The labels of a row of the table. */
     static TreeSet<String> labels(String cell) {
-        return Arrays.stream(cell.split(",", -1)).filter(name -> !name.equals("-")).collect(Collectors.toCollection(TreeSet::new));
+        return Arrays.stream(cell.split(",", -1))
+                .filter(name -> !name.equals("-"))
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 }

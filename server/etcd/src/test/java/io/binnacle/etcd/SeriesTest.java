@@ -51,7 +51,9 @@ class SeriesTest {
             };
             if (Double.isNaN(value) || Double.isInfinite(value)) continue;
             String text = Series.number(value);
-            assertThat(Double.parseDouble(text)).as("-Dtest.seed=%d: %s", seed, text).isEqualTo(value);
+            assertThat(Double.parseDouble(text))
+                    .as("-Dtest.seed=%d: %s", seed, text)
+                    .isEqualTo(value);
             if (text.contains("e")) assertThat(text).matches("-?\\d(\\.\\d*[1-9])?e[+-]\\d\\d+");
         }
     }
@@ -66,13 +68,13 @@ class SeriesTest {
         histogram.observeNanos(2_000_000_000);
 
         assertThat(series.text()).isEqualTo("""
-                # HELP h_seconds Help.
-                # TYPE h_seconds histogram
-                h_seconds_bucket{le="0.001"} 2
-                h_seconds_bucket{le="1"} 2
-                h_seconds_bucket{le="+Inf"} 3
-                h_seconds_sum 2.0015
-                h_seconds_count 3
-                """);
+            # HELP h_seconds Help.
+            # TYPE h_seconds histogram
+            h_seconds_bucket{le="0.001"} 2
+            h_seconds_bucket{le="1"} 2
+            h_seconds_bucket{le="+Inf"} 3
+            h_seconds_sum 2.0015
+            h_seconds_count 3
+            """);
     }
 }

@@ -8,7 +8,10 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.concurrent.TimeUnit;
 
-/** A way to a port of this machine on which every new connection is silent for a time, like one to a server that is busy or far. */
+/**
+ * A way to a port of this machine on which every new connection is silent for a time, like one to a server that is busy
+ * or far.
+ */
 final class SlowStart implements AutoCloseable {
 
     private final ServerSocket socket = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
@@ -37,7 +40,8 @@ final class SlowStart implements AutoCloseable {
     }
 
     private void join(Socket near) {
-        try (near; Socket far = new Socket(InetAddress.getLoopbackAddress(), target)) {
+        try (near;
+                Socket far = new Socket(InetAddress.getLoopbackAddress(), target)) {
             TimeUnit.MILLISECONDS.sleep(silenceMillis);
             Thread back = Thread.ofVirtual().start(() -> copy(far, near));
             copy(near, far);
@@ -50,7 +54,8 @@ final class SlowStart implements AutoCloseable {
     }
 
     private static void copy(Socket from, Socket to) {
-        try (InputStream in = from.getInputStream(); OutputStream out = to.getOutputStream()) {
+        try (InputStream in = from.getInputStream();
+                OutputStream out = to.getOutputStream()) {
             in.transferTo(out);
         } catch (IOException _) {
             // as above

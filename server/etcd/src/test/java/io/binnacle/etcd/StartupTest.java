@@ -74,8 +74,15 @@ class StartupTest {
 
     private void check(JsonNode row) throws IOException {
         Files.writeString(directory.resolve("x"), "junk");
-        for (Map.Entry<String, JsonNode> file : row.path("files").properties()) write(file.getKey(), file.getValue().asText());
-        if (row.path("yaml").isTextual()) write("c.yaml", (row.path("yaml_base").asBoolean() ? baseFile() : "") + row.get("yaml").asText());
+        for (Map.Entry<String, JsonNode> file : row.path("files").properties()) {
+            write(file.getKey(), file.getValue().asText());
+        }
+        if (row.path("yaml").isTextual()) {
+            write(
+                    "c.yaml",
+                    (row.path("yaml_base").asBoolean() ? baseFile() : "")
+                            + row.get("yaml").asText());
+        }
         String recorded = TAKEN_HERE.contains(row.get("id").asText()) ? "started" : recordedOutcome(row);
         if (recorded == null || NOT_OF_FLAGS.contains(row.get("id").asText())) {
             later++;
@@ -84,7 +91,8 @@ class StartupTest {
         compared++;
         Configured configured = configure(arguments(row), environment(row));
         if (!configured.outcome().equals(recorded)) {
-            differing.add(row.get("id").asText() + " " + arguments(row) + environment(row) + ": " + configured.outcome() + "\n  etcd: " + recorded);
+            differing.add(row.get("id").asText() + " " + arguments(row) + environment(row) + ": " + configured.outcome()
+                    + "\n  etcd: " + recorded);
         } else if (configured.config() != null && row.has("start_line_diff")) {
             compareStartLine(row, configured.config());
         }
@@ -96,7 +104,9 @@ class StartupTest {
 
     private static String baseFile() {
         StringBuilder yaml = new StringBuilder();
-        for (String[] flag : base()) yaml.append(flag[0]).append(": ").append(flag[1]).append('\n');
+        for (String[] flag : base()) {
+            yaml.append(flag[0]).append(": ").append(flag[1]).append('\n');
+        }
         return yaml.toString();
     }
 
@@ -107,13 +117,15 @@ class StartupTest {
             Flags flags = Flags.parse(EtcdFlags.all(), arguments);
             if (flags.helpAsked()) return new Configured("help", null);
             if (flags.strays().isEmpty() && flags.bool("version", false)) return new Configured("version", null);
-            ServerConfig config = Etcd.configure(flags, environment, settings -> Logs.setUp(settings, JournalSocket.SYSTEM));
+            ServerConfig config =
+                    Etcd.configure(flags, environment, settings -> Logs.setUp(settings, JournalSocket.SYSTEM));
             return new Configured("started", config);
         } catch (FlagError wrong) {
             return new Configured("2 " + wrong.getMessage(), null);
         } catch (ConfigError wrong) {
             String why = String.valueOf(wrong.getMessage());
-            return new Configured(wrong.exitCode() + " " + (wrong.kind() == ConfigError.Kind.PANIC ? "panic: " : "") + why, null);
+            return new Configured(
+                    wrong.exitCode() + " " + (wrong.kind() == ConfigError.Kind.PANIC ? "panic: " : "") + why, null);
         }
     }
 
@@ -133,9 +145,15 @@ class StartupTest {
     private static String[][] base() {
         String client = "http://127.0.0.1:<CLIENT_PORT>";
         String peer = "http://127.0.0.1:<PEER_PORT>";
-        return new String[][] {{"name", "m1"}, {"data-dir", "<DIR>/data"}, {"listen-client-urls", client},
-            {"advertise-client-urls", client}, {"listen-peer-urls", peer}, {"initial-advertise-peer-urls", peer},
-            {"initial-cluster", "m1=" + peer}};
+        return new String[][] {
+            {"name", "m1"},
+            {"data-dir", "<DIR>/data"},
+            {"listen-client-urls", client},
+            {"advertise-client-urls", client},
+            {"listen-peer-urls", peer},
+            {"initial-advertise-peer-urls", peer},
+            {"initial-cluster", "m1=" + peer}
+        };
     }
 
     private Map<String, String> environment(JsonNode row) {
@@ -147,11 +165,27 @@ class StartupTest {
     }
 
     private String filled(String text) {
-        Map<String, String> places = Map.of("<CLIENT_PORT>", "20001", "<PEER_PORT>", "20002", "<METRICS_PORT>", "16102",
-                "<HTTP_PORT>", "16103", "<OTHER_PORT>", "20005", "<DEAD_PORT>", "20006", "<DIR>", directory.toString(),
-                "<PKI>", directory.resolve("pki").toString());
+        Map<String, String> places = Map.of(
+                "<CLIENT_PORT>",
+                "20001",
+                "<PEER_PORT>",
+                "20002",
+                "<METRICS_PORT>",
+                "16102",
+                "<HTTP_PORT>",
+                "16103",
+                "<OTHER_PORT>",
+                "20005",
+                "<DEAD_PORT>",
+                "20006",
+                "<DIR>",
+                directory.toString(),
+                "<PKI>",
+                directory.resolve("pki").toString());
         String filled = text;
-        for (Map.Entry<String, String> place : places.entrySet()) filled = filled.replace(place.getKey(), place.getValue());
+        for (Map.Entry<String, String> place : places.entrySet()) {
+            filled = filled.replace(place.getKey(), place.getValue());
+        }
         return filled;
     }
 
@@ -166,9 +200,14 @@ class StartupTest {
         for (JsonNode line : row.path("stderr")) {
             String message = line.path("msg").asText();
             if (exit == 2 && line.isTextual()) return "2 " + filled(line.asText());
-            if (message.equals("failed to verify flags")) return "1 " + filled(line.get("error").asText());
+            if (message.equals("failed to verify flags")) {
+                return "1 " + filled(line.get("error").asText());
+            }
             if (message.startsWith("conflicting environment variable")) return "1 " + message;
-            if (message.equals("Initialize and start etcd server") || message.equals("server has already been initialized")) return null;
+            if (message.equals("Initialize and start etcd server")
+                    || message.equals("server has already been initialized")) {
+                return null;
+            }
         }
         return null;
     }
@@ -180,7 +219,8 @@ class StartupTest {
             String theirs = filled(field.getValue().toString());
             if (ours.toString().equals(theirs)) continue;
             // Whatever the shape, we name directories with their whole path.
-            boolean relative = field.getKey().endsWith("-dir") && ours.asText().endsWith(field.getValue().asText());
+            boolean relative = field.getKey().endsWith("-dir")
+                    && ours.asText().endsWith(field.getValue().asText());
             boolean awaitedField = ours.isMissingNode() && field.getKey().startsWith("auto-compaction");
             if (!relative && !awaitedField) {
                 differing.add(row.get("id").asText() + " " + field.getKey() + ": " + ours + "\n  etcd: " + theirs);
@@ -195,7 +235,11 @@ class StartupTest {
         logger.setLevel(Level.INFO);
         logger.addAppender(appender);
         try {
-            StartLine.log(config, false, config.discovery().byRecords() ? Founders.ofOld(config) : Founders.of(config), "",
+            StartLine.log(
+                    config,
+                    false,
+                    config.discovery().byRecords() ? Founders.ofOld(config) : Founders.of(config),
+                    "",
                     config.ops().autoCompaction());
             byte[] line = new JsonLines().encode(appender.list.getFirst());
             return JsonMapper.builder().build().readTree(new String(line, StandardCharsets.UTF_8));
@@ -212,6 +256,8 @@ class StartupTest {
         Flags flags = Flags.parse(EtcdFlags.all(), List.of("--memory-mlock", "--v=3", "--max-wals=2"));
 
         assertThat(flags.harmless()).containsExactly("memory-mlock");
-        assertThat(EtcdFlags.all().values()).extracting(Flags.Definition::support).contains(Support.HARMLESS);
+        assertThat(EtcdFlags.all().values())
+                .extracting(Flags.Definition::support)
+                .contains(Support.HARMLESS);
     }
 }

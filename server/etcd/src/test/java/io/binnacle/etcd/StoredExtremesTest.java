@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Whatever a client may store, the member serves and starts again with it. The URLs of other members here have ports that there are not,
- * so nobody is dialled.
+ * Whatever a client may store, the member serves and starts again with it. The URLs of other members here have ports
+ * that there are not, so nobody is dialled.
  */
 @Timeout(180)
 class StoredExtremesTest {
@@ -44,7 +44,9 @@ class StoredExtremesTest {
     }
 
     private void done(String path, String body) throws Exception {
-        assertThat(ask(path, body).has("header")).as(path + " " + body.substring(0, Math.min(200, body.length()))).isTrue();
+        assertThat(ask(path, body).has("header"))
+                .as(path + " " + body.substring(0, Math.min(200, body.length())))
+                .isTrue();
     }
 
     private void refused(String path, String body, String message) throws Exception {
@@ -56,9 +58,14 @@ class StoredExtremesTest {
         String learner;
         try (EmbeddedMember _ = start()) {
             refused("auth/role/add", "{\"name\":\"" + LONGEST + "k\"}", "etcdserver: request is too large");
-            refused("auth/user/add", "{\"name\":\"" + LONGEST + "k\",\"options\":{\"no_password\":true}}", "etcdserver: request is too large");
+            refused(
+                    "auth/user/add",
+                    "{\"name\":\"" + LONGEST + "k\",\"options\":{\"no_password\":true}}",
+                    "etcdserver: request is too large");
             done("auth/role/add", "{\"name\":\"" + LONGEST + "\"}");
-            done("auth/role/grant", "{\"name\":\"" + LONGEST + "\",\"perm\":{\"permType\":9,\"key\":\"AA==\",\"range_end\":\"AA==\"}}");
+            done(
+                    "auth/role/grant",
+                    "{\"name\":\"" + LONGEST + "\",\"perm\":{\"permType\":9,\"key\":\"AA==\",\"range_end\":\"AA==\"}}");
             done("auth/user/add", "{\"name\":\"\\u0000\\n\\ud83d\\ude00 /\",\"options\":{\"no_password\":true}}");
             done("auth/user/add", "{\"name\":\"u\",\"password\":\"p\"}");
             done("auth/user/changepw", "{\"name\":\"u\",\"hashedPassword\":\"/w==\"}");
@@ -66,11 +73,24 @@ class StoredExtremesTest {
             done("lease/grant", "{\"ID\":\"9223372036854775807\",\"TTL\":\"-9223372036854775808\"}");
             done("kv/put", "{\"key\":\"/w==\",\"value\":\"\",\"lease\":\"-9223372036854775808\"}");
             done("maintenance/alarm", "{\"action\":\"ACTIVATE\",\"memberID\":\"18446744073709551615\",\"alarm\":77}");
-            String self = ask("cluster/member/list", "{}").get("members").get(0).get("ID").asText();
-            done("cluster/member/update", "{\"ID\":\"" + self + "\",\"peerURLs\":[\"\",\"\\u0000\",\"http://:1/%zz\"]}");
-            refused("cluster/member/add", "{\"peerURLs\":[\"http://:1/%zz\"]}", "etcdserver: given member URLs are invalid");
-            learner = ask("cluster/member/add", "{\"isLearner\":true,\"peerURLs\":[\"http://127.0.0.1:66000\",\"https://\\u00e9:65536\","
-                    + "\"http://u:p@[::1%25x]:99999999999999999999\",\"unix:///%00\"]}").at("/member/ID").asText();
+            String self = ask("cluster/member/list", "{}")
+                    .get("members")
+                    .get(0)
+                    .get("ID")
+                    .asText();
+            done(
+                    "cluster/member/update",
+                    "{\"ID\":\"" + self + "\",\"peerURLs\":[\"\",\"\\u0000\",\"http://:1/%zz\"]}");
+            refused(
+                    "cluster/member/add",
+                    "{\"peerURLs\":[\"http://:1/%zz\"]}",
+                    "etcdserver: given member URLs are invalid");
+            learner = ask(
+                            "cluster/member/add",
+                            "{\"isLearner\":true,\"peerURLs\":[\"http://127.0.0.1:66000\",\"https://\\u00e9:65536\","
+                                    + "\"http://u:p@[::1%25x]:99999999999999999999\",\"unix:///%00\"]}")
+                    .at("/member/ID")
+                    .asText();
             done("kv/put", "{\"key\":\"YQ==\"}");
         }
         try (EmbeddedMember _ = start()) {
@@ -85,17 +105,26 @@ class StoredExtremesTest {
     @Test
     void recordsOfOtherReleasesAreLivedWith() throws Exception {
         start().close();
-        write(Bucket.AUTH_USERS, new byte[] {'u', -2}, new byte[] {10, 2, 'u', -2, 26, 2, 'r', -1}); // etcd 3.6 takes what is no UTF-8
+        // etcd 3.6 takes what is no UTF-8
+        write(Bucket.AUTH_USERS, new byte[] {'u', -2}, new byte[] {10, 2, 'u', -2, 26, 2, 'r', -1});
         write(Bucket.ALARM, new byte[] {8, 5, 16, 77, 32, 1}, new byte[0]);
-        write(Bucket.LEASE, new byte[] {0, 0, 0, 0, 0, 0, 0, 7}, new byte[] {8, 7, 16, -1, -1, -1, -1, -1, -1, -1, -1, 127, 24, 1, 80, 1});
+        write(Bucket.LEASE, new byte[] {0, 0, 0, 0, 0, 0, 0, 7}, new byte[] {
+            8, 7, 16, -1, -1, -1, -1, -1, -1, -1, -1, 127, 24, 1, 80, 1
+        });
         write(Bucket.META, new byte[] {-1}, new byte[] {-1});
-        write(Bucket.MEMBERS, new byte[] {'5'}, text("{\"id\":5,\"peerURLs\":[\"::\",\"\"],\"isLearner\":true,\"x\":[{}]}"));
+        write(
+                Bucket.MEMBERS,
+                new byte[] {'5'},
+                text("{\"id\":5,\"peerURLs\":[\"::\",\"\"],\"isLearner\":true,\"x\":[{}]}"));
         write(Bucket.CLUSTER, text("downgrade"), text("{\"target-version\":\"x\",\"y\":1}"));
 
         try (EmbeddedMember _ = start()) {
             assertThat(ask("auth/user/list", "{}").get("users")).hasSize(1);
             assertThat(ask("cluster/member/list", "{}").get("members")).hasSize(2);
-            assertThat(ask("lease/timetolive", "{\"ID\":\"7\"}").get("grantedTTL").asText()).isEqualTo(Long.toString(Long.MAX_VALUE));
+            assertThat(ask("lease/timetolive", "{\"ID\":\"7\"}")
+                            .get("grantedTTL")
+                            .asText())
+                    .isEqualTo(Long.toString(Long.MAX_VALUE));
             done("kv/put", "{\"key\":\"YQ==\"}");
         }
     }
@@ -108,7 +137,8 @@ class StoredExtremesTest {
         BackendConfig config = BackendConfig.defaults(() -> {}, () -> {}, why -> {
             throw new AssertionError(why);
         });
-        try (BoltBackend database = BoltBackend.open(new SystemDisk(), directory.resolve("member/snap/db"), config, new SystemClock(), () -> {})) {
+        try (BoltBackend database = BoltBackend.open(
+                new SystemDisk(), directory.resolve("member/snap/db"), config, new SystemClock(), () -> {})) {
             database.put(bucket, Bytes.of(key), Bytes.of(value));
             database.maintained();
             database.committer().onClose();

@@ -63,7 +63,8 @@ class UnexpectedErrorsTest {
 
         assertThat(lines.list).hasSize(1);
         ILoggingEvent line = lines.list.getFirst();
-        assertThat(line.getKeyValuePairs()).extracting(pair -> pair.key + "=" + pair.value)
+        assertThat(line.getKeyValuePairs())
+                .extracting(pair -> pair.key + "=" + pair.value)
                 .containsExactly("path=/etcdserverpb.KV/Txn", "error=java.lang.StackOverflowError");
         assertThat(line.getThrowableProxy().getStackTraceElementProxyArray()).hasSizeLessThanOrEqualTo(30);
         assertThat(series()).contains("binnacle_unexpected_errors_total 1\n");
@@ -77,7 +78,9 @@ class UnexpectedErrorsTest {
         nowNanos += TimeUnit.MINUTES.toNanos(1);
         errors.accept(new IllegalStateException("broken"));
         assertThat(lines.list).hasSize(11);
-        assertThat(lines.list.getLast().getKeyValuePairs()).extracting(pair -> pair.key + "=" + pair.value).contains("left-out=990");
+        assertThat(lines.list.getLast().getKeyValuePairs())
+                .extracting(pair -> pair.key + "=" + pair.value)
+                .contains("left-out=990");
         assertThat(series()).contains("binnacle_unexpected_errors_total 1001\n");
     }
 }

@@ -13,11 +13,17 @@ final class AnswerShape {
 
     /** How a value is written. */
     enum Kind {
-        MESSAGE, BASE64, TEXT, BOOL, ENUM,
+        MESSAGE,
+        BASE64,
+        TEXT,
+        BOOL,
+        ENUM,
         /** In quotes. */
-        SIGNED_64, UNSIGNED_64,
+        SIGNED_64,
+        UNSIGNED_64,
         /** As a number. */
-        SIGNED_32, UNSIGNED_32
+        SIGNED_32,
+        UNSIGNED_32
     }
 
     private final @Nullable Field[] fields;
@@ -44,8 +50,13 @@ final class AnswerShape {
         known.put(type.getFullName(), shape);
         for (FieldDescriptor each : type.getFields()) {
             boolean message = each.getJavaType() == FieldDescriptor.JavaType.MESSAGE;
-            shape.fields[each.getNumber()] = new Field("\"" + each.getName() + "\":", kindOf(each), each.isRepeated(),
-                    each.isRepeated() || each.hasPresence(), message ? of(each.getMessageType(), known) : null, names(each));
+            shape.fields[each.getNumber()] = new Field(
+                    "\"" + each.getName() + "\":",
+                    kindOf(each),
+                    each.isRepeated(),
+                    each.isRepeated() || each.hasPresence(),
+                    message ? of(each.getMessageType(), known) : null,
+                    names(each));
         }
         return shape;
     }
@@ -68,12 +79,15 @@ final class AnswerShape {
     private static Map<Integer, String> names(FieldDescriptor field) {
         if (field.getType() != FieldDescriptor.Type.ENUM) return Map.of();
         Map<Integer, String> names = new HashMap<>();
-        for (EnumValueDescriptor value : field.getEnumType().getValues()) names.putIfAbsent(value.getNumber(), value.getName());
+        for (EnumValueDescriptor value : field.getEnumType().getValues()) {
+            names.putIfAbsent(value.getNumber(), value.getName());
+        }
         return names;
     }
 
     /** The field of a number; null for one that is not known. */
-    @Nullable Field field(int number) {
+    @Nullable
+    Field field(int number) {
         return number < fields.length ? fields[number] : null;
     }
 
@@ -84,6 +98,11 @@ final class AnswerShape {
      * @param showsZero whether zero is a value like others
      * @param names of an enumeration's values
      */
-    record Field(String label, Kind kind, boolean repeated, boolean showsZero, @Nullable AnswerShape message,
+    record Field(
+            String label,
+            Kind kind,
+            boolean repeated,
+            boolean showsZero,
+            @Nullable AnswerShape message,
             Map<Integer, String> names) {}
 }

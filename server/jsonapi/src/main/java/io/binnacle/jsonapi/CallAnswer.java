@@ -9,14 +9,15 @@ import io.binnacle.rpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer of one call as it goes to the client: whole, or a line a message. A long one is turned into JSON piece by piece as the
- * client takes it. Owned by the exchange's loop.
+ * The answer of one call as it goes to the client: whole, or a line a message. A long one is turned into JSON piece by
+ * piece as the client takes it. Owned by the exchange's loop.
  */
 final class CallAnswer {
 
     private static final String JSON = "application/json";
     private static final Metadata PLAIN = Metadata.of("Content-Type", JSON);
-    private static final Metadata GOOD = Metadata.of("Content-Type", JSON, "Grpc-Metadata-Content-Type", "application/grpc");
+    private static final Metadata GOOD =
+            Metadata.of("Content-Type", JSON, "Grpc-Metadata-Content-Type", "application/grpc");
     private static final int PIECE_BYTES = 48 * 1024; // three quarters of what it is in base64
 
     private final HttpExchange exchange;
@@ -46,8 +47,11 @@ final class CallAnswer {
     }
 
     private void goOn() {
-        if (body != null) pump();
-        else resumed.run();
+        if (body != null) {
+            pump();
+        } else {
+            resumed.run();
+        }
     }
 
     void message(Bytes message) {
@@ -55,8 +59,11 @@ final class CallAnswer {
         JsonAnswer json = new JsonAnswer(route.answer(), out);
         json.add(message);
         json.end();
-        if (lines) line();
-        else only = out.take();
+        if (lines) {
+            line();
+        } else {
+            only = out.take();
+        }
     }
 
     private void line() {
@@ -89,7 +96,8 @@ final class CallAnswer {
             Bytes piece;
             try {
                 piece = source.next((int) Math.min(bodyLeft, PIECE_BYTES));
-            } catch (RuntimeException failed) { // as MessageBody says; in the middle of an answer there is no way to tell why
+            } catch (RuntimeException failed) {
+                // as MessageBody says; in the middle of an answer there is no way to tell why
                 closeBody();
                 exchange.abort();
                 return;
@@ -101,8 +109,11 @@ final class CallAnswer {
         if (json == null) return;
         closeBody();
         json.end();
-        if (lines) line();
-        else exchange.write(out.take());
+        if (lines) {
+            line();
+        } else {
+            exchange.write(out.take());
+        }
         if (endsWithBody) exchange.end();
     }
 

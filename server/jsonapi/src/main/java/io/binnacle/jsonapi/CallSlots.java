@@ -35,7 +35,10 @@ final class CallSlots {
     /** Gives a slot back. */
     synchronized void release() {
         Waiter next = waiting.poll();
-        if (next == null) open--;
-        else next.loop().execute(next.then());
+        if (next == null) {
+            open--;
+        } else {
+            next.loop().execute(next.then());
+        }
     }
 }

@@ -17,7 +17,11 @@ final class JsonAnswer {
 
     /** What the next byte belongs to. */
     private enum Part {
-        TAG, NUMBER, LENGTH, CONTENT, SKIPPED
+        TAG,
+        NUMBER,
+        LENGTH,
+        CONTENT,
+        SKIPPED
     }
 
     private final JsonOutput out;
@@ -110,7 +114,8 @@ final class JsonAnswer {
         number = (int) (tag >>> 3);
         wireType = (int) (tag & 7);
         field = shapes[depth - 1].field(number);
-        Check.that(wireType == Wire.VARINT || wireType == Wire.BYTES, "an answer with a field of wire type %s", wireType);
+        Check.that(
+                wireType == Wire.VARINT || wireType == Wire.BYTES, "an answer with a field of wire type %s", wireType);
         part = wireType == Wire.VARINT ? Part.NUMBER : Part.LENGTH;
     }
 
@@ -126,8 +131,11 @@ final class JsonAnswer {
         } else if (length > 0 || present.showsZero()) {
             label(present);
             out.raw('"');
-            if (length > 0) part = Part.CONTENT;
-            else out.raw('"');
+            if (length > 0) {
+                part = Part.CONTENT;
+            } else {
+                out.raw('"');
+            }
         }
     }
 
@@ -169,8 +177,11 @@ final class JsonAnswer {
         contentLeft -= length;
         Field present = field;
         if (part == Part.CONTENT && present != null) {
-            if (present.kind() == AnswerShape.Kind.TEXT) out.text(array, from, length);
-            else base64(array, from, length);
+            if (present.kind() == AnswerShape.Kind.TEXT) {
+                out.text(array, from, length);
+            } else {
+                base64(array, from, length);
+            }
         }
         if (contentLeft > 0) return;
         if (part == Part.CONTENT) {

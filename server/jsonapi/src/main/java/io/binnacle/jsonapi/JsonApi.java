@@ -18,6 +18,7 @@ public final class JsonApi {
 
     /** A request in JSON may be longer than its message: base64, escapes, blanks. */
     private static final int JSON_FACTOR = 4;
+
     private static final int JSON_BYTES_MAX = 1 << 30;
 
     private static final Metadata JSON = Metadata.of("Content-Type", "application/json");
@@ -57,8 +58,11 @@ public final class JsonApi {
      * @param path the request's, decoded
      */
     public void handle(HttpExchange exchange, String path) {
-        if (WebSocketExchange.asks(exchange)) WebSocketExchange.accept(exchange, jsonBytesMax(messageBytesMax), inner -> route(inner, path));
-        else route(exchange, path);
+        if (WebSocketExchange.asks(exchange)) {
+            WebSocketExchange.accept(exchange, jsonBytesMax(messageBytesMax), inner -> route(inner, path));
+        } else {
+            route(exchange, path);
+        }
     }
 
     private void route(HttpExchange exchange, String path) {
@@ -69,8 +73,11 @@ public final class JsonApi {
             refuse(exchange, new Status(Code.UNIMPLEMENTED, "Method Not Allowed"));
         } else {
             RequestHeaders headers = RequestHeaders.of(exchange.headers());
-            if (headers.refusal() != null) refuse(exchange, headers.refusal());
-            else new JsonCall(exchange, route, headers, slots, messageBytesMax).begin();
+            if (headers.refusal() != null) {
+                refuse(exchange, headers.refusal());
+            } else {
+                new JsonCall(exchange, route, headers, slots, messageBytesMax).begin();
+            }
         }
     }
 
@@ -83,7 +90,8 @@ public final class JsonApi {
     private static String methodOf(HttpExchange exchange) {
         String other = exchange.headers().get("x-http-method-override");
         if (other == null || other.isEmpty() || !exchange.method().equals("POST")) return exchange.method();
-        boolean form = "application/x-www-form-urlencoded".equals(exchange.headers().get("content-type"));
+        boolean form =
+                "application/x-www-form-urlencoded".equals(exchange.headers().get("content-type"));
         return form ? other.toUpperCase(Locale.ROOT) : exchange.method();
     }
 

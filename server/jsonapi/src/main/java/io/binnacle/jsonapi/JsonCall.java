@@ -19,8 +19,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call that came over HTTP: its body is the request, or a sequence of requests; its answer is one JSON object, or one a line.
- * A call with one request begins when its body has ended, one with many at once. Owned by the exchange's loop.
+ * One call that came over HTTP: its body is the request, or a sequence of requests; its answer is one JSON object, or
+ * one a line. A call with one request begins when its body has ended, one with many at once. Owned by the exchange's
+ * loop.
  */
 final class JsonCall implements Call, HttpBody {
 
@@ -57,7 +58,8 @@ final class JsonCall implements Call, HttpBody {
         this.answer = new CallAnswer(exchange, route, this::resumed);
         long timeout = headers.timeoutNanos();
         // Half the range keeps differences of two times within a long; a wait of 146 years counts as one without end.
-        this.deadlineNanos = timeout > Long.MAX_VALUE / 2 ? Long.MAX_VALUE : exchange.loop().nanoTime() + timeout;
+        this.deadlineNanos =
+                timeout > Long.MAX_VALUE / 2 ? Long.MAX_VALUE : exchange.loop().nanoTime() + timeout;
     }
 
     /** Reads the request and makes the call. */
@@ -82,10 +84,14 @@ final class JsonCall implements Call, HttpBody {
 
     @Override
     public void chunk(Bytes bytes) {
-        if (ended || only != null || halfCloseTold) return; // behind the one request, and what is broken, anything may come
+        // behind the one request, and what is broken, anything may come
+        if (ended || only != null || halfCloseTold) return;
         values.feed(bytes);
-        if (route.method().kind().clientStreams()) deliver();
-        else readOnly();
+        if (route.method().kind().clientStreams()) {
+            deliver();
+        } else {
+            readOnly();
+        }
     }
 
     @Override
@@ -105,7 +111,7 @@ final class JsonCall implements Call, HttpBody {
     private void readOnly() {
         switch (values.next()) {
             case JsonValues.Value(Bytes json) -> only = parsed(json);
-            case JsonValues.Unfinished _ -> { }
+            case JsonValues.Unfinished _ -> {}
             case JsonValues.End _ -> only = Bytes.EMPTY;
             case JsonValues.Broken(String reason) -> refuse(new Status(Code.INVALID_ARGUMENT, reason));
             case JsonValues.TooLong(int bytes) -> refuse(tooLong(bytes));
@@ -113,7 +119,9 @@ final class JsonCall implements Call, HttpBody {
     }
 
     private Status tooLong(int bytes) {
-        return new Status(Code.RESOURCE_EXHAUSTED, "grpc: received message larger than max (" + bytes + " vs. " + messageBytesMax + ")");
+        return new Status(
+                Code.RESOURCE_EXHAUSTED,
+                "grpc: received message larger than max (" + bytes + " vs. " + messageBytesMax + ")");
     }
 
     /** The message of a value; null if there is none, and then the call is refused. */
@@ -157,14 +165,20 @@ final class JsonCall implements Call, HttpBody {
         CallReceiver started = route.method().handler().start(this);
         if (ended) return;
         receiver = started;
-        if (route.method().kind().clientStreams()) deliver();
-        else message(Check.present(only));
+        if (route.method().kind().clientStreams()) {
+            deliver();
+        } else {
+            message(Check.present(only));
+        }
     }
 
     private void message(Bytes message) {
         observer().received(message.length());
-        if (message.length() > messageBytesMax) fail(tooLong(message.length()));
-        else Check.present(receiver).message(message);
+        if (message.length() > messageBytesMax) {
+            fail(tooLong(message.length()));
+        } else {
+            Check.present(receiver).message(message);
+        }
     }
 
     @Override
@@ -314,8 +328,11 @@ final class JsonCall implements Call, HttpBody {
     public void finish(Status status, Metadata trailers) {
         if (ended) return;
         over(status.code());
-        if (status.ok()) answer.end();
-        else answer.fail(status);
+        if (status.ok()) {
+            answer.end();
+        } else {
+            answer.fail(status);
+        }
     }
 
     @Override

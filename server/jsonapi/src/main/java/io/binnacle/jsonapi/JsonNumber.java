@@ -3,7 +3,9 @@ package io.binnacle.jsonapi;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import org.jspecify.annotations.Nullable;
 
-/** Whole numbers as Go's protojson reads them: {@code 5}, {@code 5.0} and {@code 50e-1} are the same. Pure functions. */
+/**
+ * Whole numbers as Go's protojson reads them: {@code 5}, {@code 5.0} and {@code 50e-1} are the same. Pure functions.
+ */
 final class JsonNumber {
 
     private static final int DIGITS_MAX = 20; // of the largest number of 64 bits
@@ -61,7 +63,11 @@ final class JsonNumber {
             return sign + digits + fraction + "0".repeat(exponent - fraction.length());
         }
         int left = digits.length() + exponent;
-        if (!fraction.isEmpty() || left < 0 || !withoutTrailingZeros(digits.substring(left)).isEmpty()) return null;
+        if (!fraction.isEmpty()
+                || left < 0
+                || !withoutTrailingZeros(digits.substring(left)).isEmpty()) {
+            return null;
+        }
         return sign + digits.substring(0, left);
     }
 

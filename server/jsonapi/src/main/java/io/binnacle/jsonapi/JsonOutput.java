@@ -49,8 +49,11 @@ final class JsonOutput {
                 case '\t' -> raw("\\t");
                 default -> {
                     boolean markup = forHtml && (next == '<' || next == '>' || next == '&');
-                    if ((next >= 0 && next < 0x20) || markup) raw(String.format("\\u%04x", next));
-                    else bytes.write(next);
+                    if ((next >= 0 && next < 0x20) || markup) {
+                        raw(String.format("\\u%04x", next));
+                    } else {
+                        bytes.write(next);
+                    }
                 }
             }
         }

@@ -31,8 +31,12 @@ final class JsonRequest {
     private static final class Frame {
         final RequestShape shape;
         long seen; // fields, as bits
-        @Nullable OneofDescriptor chosen; // no message here has two oneofs
-        @Nullable Field list; // whose elements are being read
+
+        @Nullable
+        OneofDescriptor chosen; // no message here has two oneofs
+
+        @Nullable
+        Field list; // whose elements are being read
 
         Frame(RequestShape shape) {
             this.shape = shape;
@@ -144,13 +148,15 @@ final class JsonRequest {
             case STRING -> next == '"' && bytes(field, Bytes.utf8(text.string()));
             case BYTES -> next == '"' && base64(field);
             case DOUBLE, FLOAT, FIXED32, FIXED64, SFIXED32, SFIXED64, SINT32, SINT64, GROUP, MESSAGE ->
-                    throw new Check.BrokenInvariant("no request has a field of type " + field.descriptor().getType());
+                throw new Check.BrokenInvariant(
+                        "no request has a field of type " + field.descriptor().getType());
         };
         if (read) return;
         text.seek(at);
         String kind = field.descriptor().getType().name().toLowerCase(Locale.ROOT);
         String raw = text.token();
-        throw text.error(at, "invalid value for " + kind + " field " + field.descriptor().getJsonName() + ": " + raw);
+        throw text.error(
+                at, "invalid value for " + kind + " field " + field.descriptor().getJsonName() + ": " + raw);
     }
 
     private boolean bool(Field field, int next) throws BadJson {
@@ -164,7 +170,8 @@ final class JsonRequest {
         if (next != '"' && next != '-' && (next < '0' || next > '9')) return false;
         String digits = next == '"' ? JsonNumber.within(text.string()) : text.token();
         String whole = digits == null ? null : JsonNumber.whole(digits);
-        Long value = whole == null ? null : JsonNumber.read(whole, field.descriptor().getType());
+        Long value =
+                whole == null ? null : JsonNumber.read(whole, field.descriptor().getType());
         if (value == null) return false;
         varint(field, value);
         return true;
@@ -194,8 +201,8 @@ final class JsonRequest {
     }
 
     /**
-     * Base64 as Go's decoder takes it: of either alphabet but not of both, padded if and only if the length is a multiple of
-     * four, line ends within it passed over.
+     * Base64 as Go's decoder takes it: of either alphabet but not of both, padded if and only if the length is a
+     * multiple of four, line ends within it passed over.
      */
     private boolean base64(Field field) throws BadJson {
         String given = text.string();

@@ -73,6 +73,7 @@ final class JsonRoutes {
         "election/observe", "v3electionpb.Election.Observe",
         "election/resign", "v3electionpb.Election.Resign",
     };
+
     private static final List<FileDescriptor> FILES =
             List.of(RpcProto.getDescriptor(), V3lockpbProto.getDescriptor(), V3electionpbProto.getDescriptor());
 
@@ -97,8 +98,13 @@ final class JsonRoutes {
             MethodDescriptor description = Check.present(described.get(TABLE[at + 1]));
             List<RpcObserver.MethodObserver> observers = new ArrayList<>();
             for (int loop = 0; loop < loops; loop++) observers.add(observer.method(method, loop));
-            byPath.put(JsonApi.PREFIX + TABLE[at], new Route(method, RequestShape.of(description.getInputType()),
-                    AnswerShape.of(description.getOutputType()), List.copyOf(observers)));
+            byPath.put(
+                    JsonApi.PREFIX + TABLE[at],
+                    new Route(
+                            method,
+                            RequestShape.of(description.getInputType()),
+                            AnswerShape.of(description.getOutputType()),
+                            List.copyOf(observers)));
         }
     }
 
@@ -110,7 +116,8 @@ final class JsonRoutes {
     }
 
     /** The route of a decoded path; null if there is none. */
-    @Nullable Route find(String path) {
+    @Nullable
+    Route find(String path) {
         return byPath.get(path);
     }
 

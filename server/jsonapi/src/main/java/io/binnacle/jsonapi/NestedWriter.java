@@ -6,8 +6,8 @@ import io.binnacle.base.Bytes;
 import java.util.Arrays;
 
 /**
- * Writes messages within messages whose lengths are known only at their ends. The lengths are put in at the very end, in one
- * pass: however deeply a request nests, no byte is moved twice. Owned by one thread, used once.
+ * Writes messages within messages whose lengths are known only at their ends. The lengths are put in at the very end,
+ * in one pass: however deeply a request nests, no byte is moved twice. Owned by one thread, used once.
  */
 final class NestedWriter {
 
@@ -44,8 +44,11 @@ final class NestedWriter {
         int length = fields.length() - starts[message] + within[message];
         lengths[message] = length;
         int taken = within[message] + Wire.sizeOfVarint(length);
-        if (depth == 0) outermost += taken;
-        else within[opened[depth - 1]] += taken;
+        if (depth == 0) {
+            outermost += taken;
+        } else {
+            within[opened[depth - 1]] += taken;
+        }
     }
 
     /** All that was written. */

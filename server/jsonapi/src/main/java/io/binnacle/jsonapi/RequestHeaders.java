@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param timeoutNanos how long the client waits; {@link Long#MAX_VALUE} without a word about it
  * @param refusal why the fields are refused; null if they are not
  */
-record RequestHeaders(Metadata metadata, long timeoutNanos, @Nullable Status refusal) {
+record RequestHeaders(
+        Metadata metadata, long timeoutNanos, @Nullable Status refusal) {
 
     private static final String PREFIX = "grpc-metadata-";
     private static final String BINARY = "-bin";
@@ -39,7 +40,8 @@ record RequestHeaders(Metadata metadata, long timeoutNanos, @Nullable Status ref
             if (name.endsWith(BINARY)) {
                 int wrong = Base64Check.firstWrong(value);
                 if (wrong >= 0) {
-                    return refused("invalid binary header " + canonical(name) + ": illegal base64 data at input byte " + wrong);
+                    return refused("invalid binary header " + canonical(name) + ": illegal base64 data at input byte "
+                            + wrong);
                 }
             } else if (!isPrintable(value)) {
                 continue; // as etcd's gateway: passed over in silence
@@ -74,8 +76,10 @@ record RequestHeaders(Metadata metadata, long timeoutNanos, @Nullable Status ref
     }
 
     private static boolean isKey(String key) {
-        return !key.isEmpty() && key.chars().allMatch(c ->
-                (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-' || c == '_' || c == '.');
+        return !key.isEmpty()
+                && key.chars()
+                        .allMatch(c ->
+                                (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-' || c == '_' || c == '.');
     }
 
     private static boolean isPrintable(String value) {

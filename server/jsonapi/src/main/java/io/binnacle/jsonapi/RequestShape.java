@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The fields of a message type by the names that they may have in JSON: lowerCamel, or as declared. Immutable once made. */
+/**
+ * The fields of a message type by the names that they may have in JSON: lowerCamel, or as declared. Immutable once
+ * made.
+ */
 final class RequestShape {
 
     private static final int FIELDS_MAX = Long.SIZE; // as many as a set of bits in a long holds
@@ -36,12 +39,15 @@ final class RequestShape {
             Field field = new Field(each, message ? of(each.getMessageType(), known) : null);
             shape.byName.put(each.getName(), field);
         }
-        for (FieldDescriptor each : fields) shape.byName.put(each.getJsonName(), Check.present(shape.byName.get(each.getName())));
+        for (FieldDescriptor each : fields) {
+            shape.byName.put(each.getJsonName(), Check.present(shape.byName.get(each.getName())));
+        }
         return shape;
     }
 
     /** The field of a name; null for one that is not known. */
-    @Nullable Field field(String name) {
+    @Nullable
+    Field field(String name) {
         return byName.get(name);
     }
 
@@ -66,7 +72,8 @@ final class RequestShape {
             return 1L << descriptor.getIndex();
         }
 
-        @Nullable OneofDescriptor oneof() {
+        @Nullable
+        OneofDescriptor oneof() {
             return descriptor.getRealContainingOneof();
         }
 

@@ -42,15 +42,19 @@ final class WebSocketExchange implements HttpExchange {
 
     /** Whether the request asks to become a WebSocket. */
     static boolean asks(HttpExchange exchange) {
-        return hasToken(exchange.headers(), "connection", "upgrade") && hasToken(exchange.headers(), "upgrade", "websocket");
+        return hasToken(exchange.headers(), "connection", "upgrade")
+                && hasToken(exchange.headers(), "upgrade", "websocket");
     }
 
     private static boolean hasToken(Metadata headers, String name, String token) {
-        return headers.all(name).stream().flatMap(value -> Arrays.stream(value.split(",", -1)))
+        return headers.all(name).stream()
+                .flatMap(value -> Arrays.stream(value.split(",", -1)))
                 .anyMatch(each -> each.strip().equalsIgnoreCase(token));
     }
 
-    /** Switches protocols, if the request is as it has to be, and hands the exchange that then is there to the handler. */
+    /**
+     * Switches protocols, if the request is as it has to be, and hands the exchange that then is there to the handler.
+     */
     static void accept(HttpExchange outer, int messageBytesMax, HttpHandler then) {
         String key = outer.headers().get("sec-websocket-key");
         if (!outer.method().equals("GET")) {
@@ -66,12 +70,22 @@ final class WebSocketExchange implements HttpExchange {
     }
 
     private static void refuse(HttpExchange outer, int status, String text) {
-        outer.respond(status, Metadata.of("Content-Type", "text/plain; charset=utf-8", "Sec-Websocket-Version", "13",
-                "X-Content-Type-Options", "nosniff"), Bytes.utf8(text));
+        outer.respond(
+                status,
+                Metadata.of(
+                        "Content-Type",
+                        "text/plain; charset=utf-8",
+                        "Sec-Websocket-Version",
+                        "13",
+                        "X-Content-Type-Options",
+                        "nosniff"),
+                Bytes.utf8(text));
     }
 
     private Metadata handshake(String key) {
-        Metadata.Builder fields = Metadata.builder().add("Upgrade", "websocket").add("Connection", "Upgrade")
+        Metadata.Builder fields = Metadata.builder()
+                .add("Upgrade", "websocket")
+                .add("Connection", "Upgrade")
                 .add("Sec-WebSocket-Accept", acceptOf(key));
         String protocol = outer.headers().get("sec-websocket-protocol");
         if (protocol != null && protocol.startsWith("Bearer")) fields.add("Sec-WebSocket-Protocol", "Bearer");
@@ -80,7 +94,8 @@ final class WebSocketExchange implements HttpExchange {
 
     private static String acceptOf(String key) {
         try {
-            byte[] digest = MessageDigest.getInstance("SHA-1").digest((key + ACCEPT_KEY).getBytes(StandardCharsets.ISO_8859_1));
+            byte[] digest =
+                    MessageDigest.getInstance("SHA-1").digest((key + ACCEPT_KEY).getBytes(StandardCharsets.ISO_8859_1));
             return Base64.getEncoder().encodeToString(digest);
         } catch (NoSuchAlgorithmException missing) {
             throw new IllegalStateException("this JDK has no SHA-1", missing);
@@ -107,7 +122,9 @@ final class WebSocketExchange implements HttpExchange {
         }
         String protocol = given.get("sec-websocket-protocol");
         int bearer = protocol == null ? -1 : protocol.indexOf("Bearer,");
-        return protocol == null || bearer < 0 ? null : protocol.substring(bearer + "Bearer,".length()).strip();
+        return protocol == null || bearer < 0
+                ? null
+                : protocol.substring(bearer + "Bearer,".length()).strip();
     }
 
     // What the client sends.

@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 
 /**
- * The frames of a WebSocket (RFC 6455 §5): takes a client's apart, puts messages together, makes those of a server. Owned by one
- * loop.
+ * The frames of a WebSocket (RFC 6455 §5): takes a client's apart, puts messages together, makes those of a server.
+ * Owned by one loop.
  */
 final class WebSocketFrames implements HttpBody {
 
@@ -138,7 +138,7 @@ final class WebSocketFrames implements HttpBody {
                 // A status is sent back as it came, without the text; none if there was none.
                 controls.accept(new Close(frame(CLOSE, payload.length() < 2 ? Bytes.EMPTY : payload.slice(0, 2))));
             }
-            case PONG -> { }
+            case PONG -> {}
             default -> {
                 inMessage = !last;
                 if (!last) return;
@@ -167,9 +167,13 @@ final class WebSocketFrames implements HttpBody {
     private static Bytes frame(int kind, Bytes payload) {
         int length = payload.length();
         ByteBuffer frame = ByteBuffer.allocate(HEAD_BYTES_MAX + length).put((byte) (LAST | kind));
-        if (length <= CONTROL_BYTES_MAX) frame.put((byte) length);
-        else if (length <= 0xffff) frame.put((byte) 126).putShort((short) length);
-        else frame.put((byte) 127).putLong(length);
+        if (length <= CONTROL_BYTES_MAX) {
+            frame.put((byte) length);
+        } else if (length <= 0xffff) {
+            frame.put((byte) 126).putShort((short) length);
+        } else {
+            frame.put((byte) 127).putLong(length);
+        }
         frame.put(payload.array(), payload.offset(), length);
         return Bytes.of(frame.array(), 0, frame.position());
     }

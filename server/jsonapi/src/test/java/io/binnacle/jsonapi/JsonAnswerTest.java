@@ -25,19 +25,34 @@ class JsonAnswerTest {
     @Test
     void zerosAreLeftOutAndPresentMessagesStay() {
         is(RangeResponse.getDefaultInstance(), "{}");
-        is(RangeResponse.newBuilder().setHeader(ResponseHeader.getDefaultInstance()).setCount(3).setMore(true).build(),
+        is(
+                RangeResponse.newBuilder()
+                        .setHeader(ResponseHeader.getDefaultInstance())
+                        .setCount(3)
+                        .setMore(true)
+                        .build(),
                 "{\"header\":{},\"more\":true,\"count\":\"3\"}");
-        is(TxnResponse.newBuilder().setSucceeded(true)
-                        .addResponses(ResponseOp.newBuilder().setResponseTxn(TxnResponse.newBuilder()
-                                .setHeader(ResponseHeader.getDefaultInstance())
-                                .addResponses(ResponseOp.getDefaultInstance())))
-                        .addResponses(ResponseOp.newBuilder().setResponseRange(RangeResponse.newBuilder().setCount(1))).build(),
+        is(
+                TxnResponse.newBuilder()
+                        .setSucceeded(true)
+                        .addResponses(ResponseOp.newBuilder()
+                                .setResponseTxn(TxnResponse.newBuilder()
+                                        .setHeader(ResponseHeader.getDefaultInstance())
+                                        .addResponses(ResponseOp.getDefaultInstance())))
+                        .addResponses(ResponseOp.newBuilder()
+                                .setResponseRange(RangeResponse.newBuilder().setCount(1)))
+                        .build(),
                 "{\"succeeded\":true,\"responses\":[{\"response_txn\":{\"header\":{},\"responses\":[{}]}},{\"response_range\":{\"count\":\"1\"}}]}");
     }
 
     @Test
     void longNumbersAreQuotedAndShortOnesAreNot() {
-        is(HashKVResponse.newBuilder().setHash(-1).setCompactRevision(-1).setHeader(ResponseHeader.newBuilder().setClusterId(-1)).build(),
+        is(
+                HashKVResponse.newBuilder()
+                        .setHash(-1)
+                        .setCompactRevision(-1)
+                        .setHeader(ResponseHeader.newBuilder().setClusterId(-1))
+                        .build(),
                 "{\"header\":{\"cluster_id\":\"18446744073709551615\"},\"hash\":4294967295,\"compact_revision\":\"-1\"}");
     }
 
@@ -48,16 +63,28 @@ class JsonAnswerTest {
             kvs.addKvs(KeyValue.newBuilder().setKey(ByteString.copyFrom(value, StandardCharsets.ISO_8859_1)));
         }
         is(kvs.build(), "{\"kvs\":[{},{\"key\":\"YQ==\"},{\"key\":\"YWI=\"},{\"key\":\"YWJj\"},{\"key\":\"/+8=\"}]}");
-        is(LeaseTimeToLiveResponse.newBuilder().addKeys(ByteString.EMPTY).addKeys(ByteString.copyFromUtf8("a")).build(),
+        is(
+                LeaseTimeToLiveResponse.newBuilder()
+                        .addKeys(ByteString.EMPTY)
+                        .addKeys(ByteString.copyFromUtf8("a"))
+                        .build(),
                 "{\"keys\":[\"\",\"YQ==\"]}");
     }
 
     @Test
     void textsAreEscapedAndEnumerationsNamed() {
-        is(StatusResponse.newBuilder().setVersion("a\"\\\n\u0001<\u00e4😀").addErrors("").addErrors("x").build(),
+        is(
+                StatusResponse.newBuilder()
+                        .setVersion("a\"\\\n\u0001<\u00e4😀")
+                        .addErrors("")
+                        .addErrors("x")
+                        .build(),
                 "{\"version\":\"a\\\"\\\\\\n\\u0001<\u00e4😀\",\"errors\":[\"\",\"x\"]}");
-        is(AlarmResponse.newBuilder().addAlarms(AlarmMember.newBuilder().setAlarm(AlarmType.CORRUPT))
-                        .addAlarms(AlarmMember.newBuilder().setAlarmValue(77)).build(),
+        is(
+                AlarmResponse.newBuilder()
+                        .addAlarms(AlarmMember.newBuilder().setAlarm(AlarmType.CORRUPT))
+                        .addAlarms(AlarmMember.newBuilder().setAlarmValue(77))
+                        .build(),
                 "{\"alarms\":[{\"alarm\":\"CORRUPT\"},{\"alarm\":77}]}");
     }
 
@@ -80,7 +107,9 @@ class JsonAnswerTest {
     private static void write(Message answer, int piece, JsonOutput out) {
         JsonAnswer writer = new JsonAnswer(AnswerShape.of(answer.getDescriptorForType()), out);
         Bytes bytes = Bytes.of(answer.toByteArray());
-        for (int at = 0; at < bytes.length(); at += piece) writer.add(bytes.slice(at, Math.min(bytes.length(), at + piece)));
+        for (int at = 0; at < bytes.length(); at += piece) {
+            writer.add(bytes.slice(at, Math.min(bytes.length(), at + piece)));
+        }
         writer.end();
     }
 }

@@ -34,7 +34,9 @@ class JsonApiTest {
         final Call call;
         final List<Bytes> messages = new ArrayList<>();
         boolean halfClosed;
-        @Nullable Status cancelled;
+
+        @Nullable
+        Status cancelled;
 
         Service(Call call) {
             this.call = call;
@@ -57,11 +59,16 @@ class JsonApiTest {
     }
 
     private JsonApi gateway(long callsMax) {
-        return new JsonApi(JsonMethods.of(method -> call -> {
-            Service service = new Service(call);
-            calls.add(service);
-            return service;
-        }), RpcObserver.NONE, 1, 1000, callsMax);
+        return new JsonApi(
+                JsonMethods.of(method -> call -> {
+                    Service service = new Service(call);
+                    calls.add(service);
+                    return service;
+                }),
+                RpcObserver.NONE,
+                1,
+                1000,
+                callsMax);
     }
 
     private FakeExchange post(JsonApi gateway, String path, String body, String... headers) {
@@ -72,10 +79,21 @@ class JsonApiTest {
 
     @Test
     void metadataComesFromTheHeadersThatAreMeantForIt() {
-        post(gateway(0), "/v3/kv/range", "{}", "Authorization", "Bearer t", "Grpc-Metadata-HasLeader", "true", "Cookie", "a=b",
-                "Grpc-Metadata-Odd", "\u00ff");
+        post(
+                gateway(0),
+                "/v3/kv/range",
+                "{}",
+                "Authorization",
+                "Bearer t",
+                "Grpc-Metadata-HasLeader",
+                "true",
+                "Cookie",
+                "a=b",
+                "Grpc-Metadata-Odd",
+                "\u00ff");
 
-        assertThat(calls.getFirst().call.headers()).isEqualTo(Metadata.of("authorization", "Bearer t", "hasleader", "true"));
+        assertThat(calls.getFirst().call.headers())
+                .isEqualTo(Metadata.of("authorization", "Bearer t", "hasleader", "true"));
         assertThat(calls.getFirst().call.peerCertificates()).isEmpty();
     }
 
@@ -91,26 +109,37 @@ class JsonApiTest {
 
     @Test
     void aMessageOverTheLimitIsRefusedWithItsLength() {
-        FakeExchange exchange = post(gateway(0), "/v3/kv/put", "{\"key\":\"" + Base64.getEncoder().encodeToString(new byte[1000]) + "\"}");
+        FakeExchange exchange = post(
+                gateway(0), "/v3/kv/put", "{\"key\":\"" + Base64.getEncoder().encodeToString(new byte[1000]) + "\"}");
 
         assertThat(exchange.status).isEqualTo(429);
-        assertThat(exchange.body.toUtf8()).isEqualTo("{\"code\":8,\"message\":\"grpc: received message larger than max (1003 vs. 1000)\"}");
-        assertThat(post(gateway(0), "/v3/kv/put", "{\"a\":\"" + "x".repeat(5_000) + "\"}").status).isEqualTo(429);
+        assertThat(exchange.body.toUtf8())
+                .isEqualTo("{\"code\":8,\"message\":\"grpc: received message larger than max (1003 vs. 1000)\"}");
+        assertThat(post(gateway(0), "/v3/kv/put", "{\"a\":\"" + "x".repeat(5_000) + "\"}").status)
+                .isEqualTo(429);
     }
 
     @Test
     void aStreamTakesRequestsAsTheyAreAskedForAndAnswersALineEach() throws Exception {
-        FakeExchange exchange = post(gateway(0), "/v3/lease/keepalive", "{\"ID\":\"1\"} {\"ID\":\"2\"}\n{\"ID\":\"3\"}");
+        FakeExchange exchange =
+                post(gateway(0), "/v3/lease/keepalive", "{\"ID\":\"1\"} {\"ID\":\"2\"}\n{\"ID\":\"3\"}");
         Service service = calls.getFirst();
         assertThat(service.messages).isEmpty();
 
         service.call.request(2);
         assertThat(service.messages).hasSize(2);
-        assertThat(LeaseKeepAliveRequest.parseFrom(service.messages.getLast().toByteArray()).getID()).isEqualTo(2);
+        assertThat(LeaseKeepAliveRequest.parseFrom(service.messages.getLast().toByteArray())
+                        .getID())
+                .isEqualTo(2);
         for (long id : new long[] {1, 2}) {
-            service.call.send(Bytes.of(LeaseKeepAliveResponse.newBuilder().setID(id).setTTL(9).build().toByteArray()));
+            service.call.send(Bytes.of(LeaseKeepAliveResponse.newBuilder()
+                    .setID(id)
+                    .setTTL(9)
+                    .build()
+                    .toByteArray()));
         }
-        assertThat(exchange.body.toUtf8()).isEqualTo("{\"result\":{\"ID\":\"1\",\"TTL\":\"9\"}}\n{\"result\":{\"ID\":\"2\",\"TTL\":\"9\"}}\n");
+        assertThat(exchange.body.toUtf8())
+                .isEqualTo("{\"result\":{\"ID\":\"1\",\"TTL\":\"9\"}}\n{\"result\":{\"ID\":\"2\",\"TTL\":\"9\"}}\n");
 
         assertThat(service.halfClosed).isFalse();
         service.call.request(2);
@@ -146,8 +175,11 @@ class JsonApiTest {
     @Test
     void aLongAnswerIsPulledPieceByPieceAndItsBodyIsClosed() {
         byte[] value = new byte[300_000];
-        Bytes answer = Bytes.of(RangeResponse.newBuilder().addKvs(KeyValue.newBuilder().setValue(
-                ByteString.copyFrom(value))).setCount(1).build().toByteArray());
+        Bytes answer = Bytes.of(RangeResponse.newBuilder()
+                .addKvs(KeyValue.newBuilder().setValue(ByteString.copyFrom(value)))
+                .setCount(1)
+                .build()
+                .toByteArray());
         boolean[] closed = new boolean[1];
         FakeExchange exchange = post(gateway(0), "/v3/kv/range", "{}");
         calls.getFirst().call.send(answer.length(), new MessageBody() {
@@ -170,7 +202,8 @@ class JsonApiTest {
         assertThat(closed[0]).isTrue();
         assertThat(exchange.ended()).isTrue();
         assertThat(exchange.body.toUtf8())
-                .isEqualTo("{\"kvs\":[{\"value\":\"" + Base64.getEncoder().encodeToString(value) + "\"}],\"count\":\"1\"}");
+                .isEqualTo("{\"kvs\":[{\"value\":\"" + Base64.getEncoder().encodeToString(value)
+                        + "\"}],\"count\":\"1\"}");
     }
 
     @Test
@@ -194,8 +227,20 @@ class JsonApiTest {
 
     @Test
     void aWebSocketCarriesAValueAMessageBothWays() {
-        FakeExchange exchange = new FakeExchange("GET", "/v3/watch", Metadata.of("Connection", "keep-alive, Upgrade", "Upgrade", "websocket",
-                "Sec-WebSocket-Version", "13", "Sec-WebSocket-Key", "dGhlIHNhbXBsZSBub25jZQ==", "Sec-WebSocket-Protocol", "Bearer, tok"));
+        FakeExchange exchange = new FakeExchange(
+                "GET",
+                "/v3/watch",
+                Metadata.of(
+                        "Connection",
+                        "keep-alive, Upgrade",
+                        "Upgrade",
+                        "websocket",
+                        "Sec-WebSocket-Version",
+                        "13",
+                        "Sec-WebSocket-Key",
+                        "dGhlIHNhbXBsZSBub25jZQ==",
+                        "Sec-WebSocket-Protocol",
+                        "Bearer, tok"));
         gateway(0).handle(exchange, "/v3/watch");
         HttpBody socket = Check.present(exchange.upgraded);
         assertThat(exchange.answered.get("Sec-WebSocket-Accept")).isEqualTo("s3pPLMBiTxaQ9kYGzzhZRbK+xOo=");
@@ -209,8 +254,9 @@ class JsonApiTest {
         socket.chunk(frame(0x80, "request\":{}}"));
         assertThat(service.messages).hasSize(1);
         service.call.send(Bytes.EMPTY);
-        assertThat(exchange.body).isEqualTo(Bytes.of(new byte[] {(byte) 0x8a, 2, 'h', 'i', (byte) 0x81, 13, '{', '"', 'r', 'e', 's', 'u', 'l', 't',
-            '"', ':', '{', '}', '}'}));
+        assertThat(exchange.body).isEqualTo(Bytes.of(new byte[] {
+            (byte) 0x8a, 2, 'h', 'i', (byte) 0x81, 13, '{', '"', 'r', 'e', 's', 'u', 'l', 't', '"', ':', '{', '}', '}'
+        }));
 
         socket.chunk(frame(0x88, "\u0003\u00e8"));
         assertThat(service.cancelled).isNotNull();

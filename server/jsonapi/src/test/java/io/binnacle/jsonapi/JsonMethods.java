@@ -25,10 +25,13 @@ public final class JsonMethods {
     /** The methods, each with the handler made for it. */
     static List<RpcMethod> of(Function<MethodDescriptor, CallHandler> handlers) {
         List<RpcMethod> methods = new ArrayList<>();
-        for (FileDescriptor file : List.of(RpcProto.getDescriptor(), V3lockpbProto.getDescriptor(), V3electionpbProto.getDescriptor())) {
+        for (FileDescriptor file :
+                List.of(RpcProto.getDescriptor(), V3lockpbProto.getDescriptor(), V3electionpbProto.getDescriptor())) {
             for (ServiceDescriptor service : file.getServices()) {
                 for (MethodDescriptor method : service.getMethods()) {
-                    CallKind kind = method.isClientStreaming() ? CallKind.BIDI : method.isServerStreaming() ? CallKind.SERVER_STREAM : CallKind.UNARY;
+                    CallKind kind = method.isClientStreaming()
+                            ? CallKind.BIDI
+                            : method.isServerStreaming() ? CallKind.SERVER_STREAM : CallKind.UNARY;
                     methods.add(new RpcMethod(service.getFullName(), method.getName(), kind, handlers.apply(method)));
                 }
             }

@@ -29,7 +29,9 @@ class JsonRequestTest {
             assertThat(put("{\"lease\":" + zero + "}")).as(zero).isEqualTo(PutRequest.getDefaultInstance());
         }
         assertThat(put("{\"lease\":\"-9223372036854775808\"}").getLease()).isEqualTo(Long.MIN_VALUE);
-        for (String none : new String[] {"1.5", "\"x\"", "\"\"", "\" 5\"", "\"05\"", "1e99999999999", "10e-2", "9223372036854775808", "true", "[]"}) {
+        for (String none : new String[] {
+            "1.5", "\"x\"", "\"\"", "\" 5\"", "\"05\"", "1e99999999999", "10e-2", "9223372036854775808", "true", "[]"
+        }) {
             String raw = none.equals("[]") ? "[" : none;
             refused("{\"lease\":" + none + "}", "proto: (line 1:10): invalid value for int64 field lease: " + raw);
         }
@@ -41,15 +43,20 @@ class JsonRequestTest {
         assertThat(put("{\"key\":\"/+8\"}").getKey().toByteArray()).isEqualTo(new byte[] {(byte) 0xff, (byte) 0xef});
         assertThat(put("{\"key\":\"Zm\\n9v\"}").getKey().toStringUtf8()).isEqualTo("foo");
         assertThat(put("{\"key\":\"Zm9\"}").getKey().toStringUtf8()).isEqualTo("fo");
-        for (String none : new String[] {"!!!", "Z", "Zm9v=", "_+8=", "Zg=", "Zg==\\n", "Zg\\n\\n", "\\u00e9\\u00e9\\u00e9\\u00e9"}) {
-            refused("{\"key\":\"" + none + "\"}", "proto: (line 1:8): invalid value for bytes field key: \"" + none + "\"");
+        for (String none :
+                new String[] {"!!!", "Z", "Zm9v=", "_+8=", "Zg=", "Zg==\\n", "Zg\\n\\n", "\\u00e9\\u00e9\\u00e9\\u00e9"
+                }) {
+            refused(
+                    "{\"key\":\"" + none + "\"}",
+                    "proto: (line 1:8): invalid value for bytes field key: \"" + none + "\"");
         }
     }
 
     @Test
     void fieldsHaveTwoNamesAndComeOnce() throws Exception {
         assertThat(put("{\"prev_kv\":true}")).isEqualTo(put("{\"prevKv\":true}"));
-        assertThat(put("{\"PrevKv\":true,\"nope\":[{\"a\":[1,{}]}],\"key\":null}")).isEqualTo(PutRequest.getDefaultInstance());
+        assertThat(put("{\"PrevKv\":true,\"nope\":[{\"a\":[1,{}]}],\"key\":null}"))
+                .isEqualTo(PutRequest.getDefaultInstance());
         refused("{\"prev_kv\":true,\n \"prevKv\":true}", "proto: (line 2:2): duplicate field \"prevKv\"");
         refused("{\"key\":null,\"key\":null}", "proto: (line 1:13): duplicate field \"key\"");
     }
@@ -57,10 +64,15 @@ class JsonRequestTest {
     @Test
     void enumerationsAreNamesOrNumbersAndUnknownNamesAreNothing() throws Exception {
         assertThat(range("{\"sort_order\":\"DESCEND\",\"sortTarget\":3}"))
-                .isEqualTo(RangeRequest.newBuilder().setSortOrder(RangeRequest.SortOrder.DESCEND).setSortTarget(RangeRequest.SortTarget.MOD).build());
+                .isEqualTo(RangeRequest.newBuilder()
+                        .setSortOrder(RangeRequest.SortOrder.DESCEND)
+                        .setSortTarget(RangeRequest.SortTarget.MOD)
+                        .build());
         assertThat(range("{\"sort_order\":\"FOO\"}")).isEqualTo(RangeRequest.getDefaultInstance());
         assertThat(range("{\"sort_order\":9}").getSortOrderValue()).isEqualTo(9);
-        assertThat(parse(WatchRequest.getDefaultInstance(), "{\"create_request\":{\"filters\":[\"NODELETE\",\"FOO\",0]}}"))
+        assertThat(parse(
+                        WatchRequest.getDefaultInstance(),
+                        "{\"create_request\":{\"filters\":[\"NODELETE\",\"FOO\",0]}}"))
                 .isEqualTo(parse(WatchRequest.getDefaultInstance(), "{\"createRequest\":{\"filters\":[1,\"NOPUT\"]}}"));
     }
 
@@ -69,15 +81,24 @@ class JsonRequestTest {
         TxnRequest txn = (TxnRequest) parse(TxnRequest.getDefaultInstance(), "{\"compare\":[{\"version\":\"0\"},{}]}");
         assertThat(txn.getCompare(0).getTargetUnionCase()).isEqualTo(Compare.TargetUnionCase.VERSION);
         assertThat(txn.getCompare(1)).isEqualTo(Compare.getDefaultInstance());
-        assertThatThrownBy(() -> parse(TxnRequest.getDefaultInstance(),
-                "{\"success\":[{\"request_put\":{\"key\":\"Zm9v\"},\"request_range\":{\"key\":\"Zm9v\"}}]}"))
-                .hasMessage("proto: (line 1:43): error parsing \"request_range\", oneof etcdserverpb.RequestOp.request is already set");
+        assertThatThrownBy(() -> parse(
+                        TxnRequest.getDefaultInstance(),
+                        "{\"success\":[{\"request_put\":{\"key\":\"Zm9v\"},\"request_range\":{\"key\":\"Zm9v\"}}]}"))
+                .hasMessage(
+                        "proto: (line 1:43): error parsing \"request_range\", oneof etcdserverpb.RequestOp.request is"
+                                + " already set");
     }
 
     @Test
     void listsHoldWhatTheyShould() throws Exception {
-        assertThat(parse(MemberAddRequest.getDefaultInstance(), "{\"peerURLs\":[\"a\",\"\\u00e4\\ud83d\\ude00\\n\",\"\"]}"))
-                .isEqualTo(MemberAddRequest.newBuilder().addPeerURLs("a").addPeerURLs("ä😀\n").addPeerURLs("").build());
+        assertThat(parse(
+                        MemberAddRequest.getDefaultInstance(),
+                        "{\"peerURLs\":[\"a\",\"\\u00e4\\ud83d\\ude00\\n\",\"\"]}"))
+                .isEqualTo(MemberAddRequest.newBuilder()
+                        .addPeerURLs("a")
+                        .addPeerURLs("ä😀\n")
+                        .addPeerURLs("")
+                        .build());
         assertThatThrownBy(() -> parse(MemberAddRequest.getDefaultInstance(), "{\"peerURLs\":\"a\"}"))
                 .hasMessage("proto: syntax error (line 1:13): unexpected token \"a\"");
         assertThatThrownBy(() -> parse(MemberAddRequest.getDefaultInstance(), "{\"peerURLs\":[\"a\",null]}"))
@@ -88,14 +109,21 @@ class JsonRequestTest {
 
     @Test
     void onlyAnObjectIsAMessage() {
-        for (String none : new String[] {"null", "1", "\"x\"", "true"}) refused(none, "proto: syntax error (line 1:1): unexpected token " + none);
+        for (String none : new String[] {"null", "1", "\"x\"", "true"}) {
+            refused(none, "proto: syntax error (line 1:1): unexpected token " + none);
+        }
         refused("[1]", "proto: syntax error (line 1:1): unexpected token [");
     }
 
     @Test
     void textsMustBeUnicode() {
-        refused("{\"key\":\"\", \"\u00ff\":1}", StandardCharsets.ISO_8859_1, "proto: syntax error (line 1:12): invalid UTF-8 in string");
-        refused("{\"a\":\"\\ud800\",\"b\":\"xyz\"}", "proto: syntax error (line 1:6): invalid escape code \"\\\",\\\"b\\\":\" in string");
+        refused(
+                "{\"key\":\"\", \"\u00ff\":1}",
+                StandardCharsets.ISO_8859_1,
+                "proto: syntax error (line 1:12): invalid UTF-8 in string");
+        refused(
+                "{\"a\":\"\\ud800\",\"b\":\"xyz\"}",
+                "proto: syntax error (line 1:6): invalid escape code \"\\\",\\\"b\\\":\" in string");
         refused("{\"a\":\"\\ud800\"}", "proto: unexpected EOF");
     }
 
@@ -131,7 +159,10 @@ class JsonRequestTest {
     }
 
     private static void refused(String json, Charset charset, String why) {
-        assertThatThrownBy(() -> JsonRequest.parse(RequestShape.of(PutRequest.getDescriptor()), Bytes.of(json.getBytes(charset))))
-                .as(json).isInstanceOf(BadJson.class).hasMessage(why);
+        assertThatThrownBy(() -> JsonRequest.parse(
+                        RequestShape.of(PutRequest.getDescriptor()), Bytes.of(json.getBytes(charset))))
+                .as(json)
+                .isInstanceOf(BadJson.class)
+                .hasMessage(why);
     }
 }

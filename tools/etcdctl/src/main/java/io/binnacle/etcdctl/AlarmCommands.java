@@ -8,14 +8,13 @@ import io.binnacle.base.command.Invocation;
 
 /** {@code alarm}. */
 final class AlarmCommands {
-    private static final AlarmRequest GET = AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.GET).build();
+    private static final AlarmRequest GET =
+            AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.GET).build();
 
     private AlarmCommands() {}
 
     static void list(Invocation call) throws CommandFailure {
-        if (!call.arguments().isEmpty()) {
-            throw Exits.badArguments("alarm list command accepts no arguments");
-        }
+        if (!call.arguments().isEmpty()) throw Exits.badArguments("alarm list command accepts no arguments");
         long nanos = call.flags().nanos("command-timeout");
         try (Session session = Session.open(call)) {
             print(session.printer(), session.ask(Rpc.alarm(), GET, nanos));
@@ -23,15 +22,16 @@ final class AlarmCommands {
     }
 
     static void disarm(Invocation call) throws CommandFailure {
-        if (!call.arguments().isEmpty()) {
-            throw Exits.badArguments("alarm disarm command accepts no arguments");
-        }
+        if (!call.arguments().isEmpty()) throw Exits.badArguments("alarm disarm command accepts no arguments");
         long nanos = call.flags().nanos("command-timeout");
         try (Session session = Session.open(call)) {
             AlarmResponse.Builder disarmed = AlarmResponse.newBuilder();
             for (AlarmMember alarm : session.ask(Rpc.alarm(), GET, nanos).getAlarmsList()) {
-                AlarmRequest request = AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.DEACTIVATE)
-                        .setMemberID(alarm.getMemberID()).setAlarm(alarm.getAlarm()).build();
+                AlarmRequest request = AlarmRequest.newBuilder()
+                        .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
+                        .setMemberID(alarm.getMemberID())
+                        .setAlarm(alarm.getAlarm())
+                        .build();
                 disarmed.addAllAlarms(session.ask(Rpc.alarm(), request, nanos).getAlarmsList());
             }
             print(session.printer(), disarmed.build());
@@ -39,14 +39,17 @@ final class AlarmCommands {
     }
 
     private static void print(Printer printer, AlarmResponse reply) throws CommandFailure {
-        printer.print(reply, () -> reply.getAlarmsList().forEach(alarm -> printer.out().line(text(alarm))), () -> {
-            printer.header(reply.getHeader());
-            for (AlarmMember alarm : reply.getAlarmsList()) {
-                printer.id("MemberID", alarm.getMemberID());
-                printer.field("AlarmType", alarm.getAlarm());
-                printer.out().line("");
-            }
-        });
+        printer.print(
+                reply,
+                () -> reply.getAlarmsList().forEach(alarm -> printer.out().line(text(alarm))),
+                () -> {
+                    printer.header(reply.getHeader());
+                    for (AlarmMember alarm : reply.getAlarmsList()) {
+                        printer.id("MemberID", alarm.getMemberID());
+                        printer.field("AlarmType", alarm.getAlarm());
+                        printer.out().line("");
+                    }
+                });
     }
 
     private static String text(AlarmMember alarm) {

@@ -24,9 +24,7 @@ final class AuthCommands {
                     session.client().unary(Rpc.authEnable(), AuthEnableRequest.getDefaultInstance(), nanos);
                     enabled = true;
                 } catch (RpcFailure e) {
-                    if (!e.is("etcdserver: root user does not have root role")) {
-                        throw e.exit(Exits.ERROR);
-                    }
+                    if (!e.is("etcdserver: root user does not have root role")) throw e.exit(Exits.ERROR);
                     grantRoot(session, nanos); // an error of it ends the loop
                 }
             }
@@ -36,13 +34,21 @@ final class AuthCommands {
 
     private static void grantRoot(Session session, long nanos) throws CommandFailure {
         try {
-            session.client().unary(Rpc.roleAdd(), AuthRoleAddRequest.newBuilder().setName(ROOT).build(), nanos);
+            session.client()
+                    .unary(
+                            Rpc.roleAdd(),
+                            AuthRoleAddRequest.newBuilder().setName(ROOT).build(),
+                            nanos);
         } catch (RpcFailure e) {
-            if (!e.is("etcdserver: role name already exists")) {
-                throw e.exit(Exits.ERROR);
-            }
+            if (!e.is("etcdserver: role name already exists")) throw e.exit(Exits.ERROR);
         }
-        session.ask(Rpc.userGrant(), AuthUserGrantRoleRequest.newBuilder().setUser(ROOT).setRole(ROOT).build(), nanos);
+        session.ask(
+                Rpc.userGrant(),
+                AuthUserGrantRoleRequest.newBuilder()
+                        .setUser(ROOT)
+                        .setRole(ROOT)
+                        .build(),
+                nanos);
     }
 
     static void disable(Invocation call) throws CommandFailure {
@@ -59,8 +65,12 @@ final class AuthCommands {
         long nanos = call.flags().nanos("command-timeout");
         try (Session session = Session.open(call)) {
             AuthStatusResponse reply = session.ask(Rpc.authStatus(), AuthStatusRequest.getDefaultInstance(), nanos);
-            session.printer().print(reply, () -> call.out().line("Authentication Status: " + reply.getEnabled())
-                    .line("AuthRevision: " + Long.toUnsignedString(reply.getAuthRevision())));
+            session.printer()
+                    .print(
+                            reply,
+                            () -> call.out()
+                                    .line("Authentication Status: " + reply.getEnabled())
+                                    .line("AuthRevision: " + Long.toUnsignedString(reply.getAuthRevision())));
         }
     }
 

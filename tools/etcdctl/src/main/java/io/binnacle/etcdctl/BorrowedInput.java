@@ -44,7 +44,8 @@ final class BorrowedInput extends InputStream {
             }
             FileChannel channel = FileChannel.open(descriptor);
             stream = Channels.newInputStream(channel);
-            var _ = owner.onExit().thenRun(() -> close(channel)); // or who writes to a pipe would not hear that its reader is gone
+            // or who writes to a pipe would not hear that its reader is gone
+            var _ = owner.onExit().thenRun(() -> close(channel));
         }
         return stream;
     }
@@ -69,8 +70,6 @@ final class BorrowedInput extends InputStream {
 
     @Override
     public void close() throws IOException {
-        if (stream != null) {
-            stream.close();
-        }
+        if (stream != null) stream.close();
     }
 }

@@ -29,14 +29,18 @@ final class CheckDatascale {
             case "m", "medium" -> new Workload(100_000, 200);
             case "l", "large" -> new Workload(1_000_000, 500);
             case "xl", "xLarge" -> new Workload(3_000_000, 1_000);
-            default -> throw Exits.badFeature("unknown load option " + call.flags().string("load"));
+            default ->
+                throw Exits.badFeature("unknown load option " + call.flags().string("load"));
         };
         String prefix = call.flags().string("prefix");
         try (Session session = Session.open(call)) {
             CheckLoad.checkUnused(session, prefix, "etcdctl del --prefix " + prefix);
             double before = resident(call, session.config(), "before");
-            call.out().line("Start data scale check for work load [" + load.keys() + " key-value pairs, " + (KEY_BYTES + VALUE_BYTES)
-                    + " bytes per key-value, " + load.clients() + " concurrent clients].").flush();
+            call.out()
+                    .line("Start data scale check for work load [" + load.keys() + " key-value pairs, "
+                            + (KEY_BYTES + VALUE_BYTES) + " bytes per key-value, " + load.clients()
+                            + " concurrent clients].")
+                    .flush();
             try (CheckLoad writes = new CheckLoad(session, prefix, load.clients())) {
                 writes.run(0, Long.MAX_VALUE, load.keys(), KEY_BYTES, VALUE_BYTES);
                 double after = resident(call, session.config(), "after");
@@ -46,34 +50,47 @@ final class CheckDatascale {
                     writes.errors().forEach((text, count) -> call.out().line("FAIL: ERROR(" + text + ") -> " + count));
                     throw CommandFailure.silent(Exits.ERROR);
                 }
-                call.out().line("PASS: Approximate system memory used : " + String.format(Locale.ROOT, "%.2f", (after - before) / MIB) + " MB.");
+                call.out()
+                        .line("PASS: Approximate system memory used : "
+                                + String.format(Locale.ROOT, "%.2f", (after - before) / MIB) + " MB.");
             }
         }
     }
 
-    private static double resident(Invocation call, ClientConfig config, String when) throws CommandFailure, InterruptedException {
+    private static double resident(Invocation call, ClientConfig config, String when)
+            throws CommandFailure, InterruptedException {
         try {
             return resident(call.console(), config);
         } catch (IOException e) {
-            call.out().line(String.valueOf(e.getMessage())).line("FAIL: Could not read " + METRIC + " " + when + " the put operations.");
+            call.out()
+                    .line(String.valueOf(e.getMessage()))
+                    .line("FAIL: Could not read " + METRIC + " " + when + " the put operations.");
             throw CommandFailure.silent(Exits.ERROR);
         }
     }
 
-    /** The resident memory of the first endpoint, in bytes; asked of it with the certificates that its other calls are made with. */
-    static double resident(Console console, ClientConfig config) throws IOException, CommandFailure, InterruptedException {
+    /**
+     * The resident memory of the first endpoint, in bytes; asked of it with the certificates that its other calls are
+     * made with.
+     */
+    static double resident(Console console, ClientConfig config)
+            throws IOException, CommandFailure, InterruptedException {
         Endpoint first = Endpoint.of(config.endpoints().getFirst());
         boolean secured = first.secured(config.tls().configured());
         String url = (secured ? "https://" : "http://") + first.target() + "/metrics";
-        HttpClient.Builder client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(Duration.ofSeconds(5));
-        if (secured) {
-            client.sslContext(config.tls().context(console));
-        }
+        HttpClient.Builder client =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(Duration.ofSeconds(5));
+        if (secured) client.sslContext(config.tls().context(console));
         try (HttpClient http = client.build()) {
-            HttpRequest request = HttpRequest.newBuilder(URI.create(url)).timeout(Duration.ofSeconds(10)).build();
-            for (String line : http.send(request, HttpResponse.BodyHandlers.ofString()).body().split("\n", -1)) {
+            HttpRequest request = HttpRequest.newBuilder(URI.create(url))
+                    .timeout(Duration.ofSeconds(10))
+                    .build();
+            for (String line : http.send(request, HttpResponse.BodyHandlers.ofString())
+                    .body()
+                    .split("\n", -1)) {
                 if (line.startsWith(METRIC + " ")) {
-                    return Double.parseDouble(line.substring(METRIC.length() + 1).strip());
+                    return Double.parseDouble(
+                            line.substring(METRIC.length() + 1).strip());
                 }
             }
         } catch (IOException | IllegalArgumentException e) {

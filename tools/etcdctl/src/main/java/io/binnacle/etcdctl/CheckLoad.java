@@ -41,7 +41,8 @@ final class CheckLoad implements AutoCloseable {
         this.prefix = prefix;
         for (int i = 0; i < connections; i++) {
             try {
-                clients.add(Client.connect(session.config().many(), call.console(), new JsonLog(call.err(), "etcd-client")));
+                clients.add(Client.connect(
+                        session.config().many(), call.console(), new JsonLog(call.err(), "etcd-client")));
             } catch (RpcFailure e) {
                 throw e.exit(Exits.BAD_CONNECTION);
             }
@@ -51,9 +52,14 @@ final class CheckLoad implements AutoCloseable {
     /** Refuses a prefix that is in use; {@code hint} says how to empty it. */
     static void checkUnused(Session session, String prefix, String hint) throws CommandFailure {
         ByteString key = KeyRanges.bytes(prefix);
-        RangeRequest request = RangeRequest.newBuilder().setKey(key).setRangeEnd(KeyRanges.prefixEnd(key)).setLimit(1).build();
+        RangeRequest request = RangeRequest.newBuilder()
+                .setKey(key)
+                .setRangeEnd(KeyRanges.prefixEnd(key))
+                .setLimit(1)
+                .build();
         if (session.ask(Rpc.range(), request, Client.FOREVER).getKvsCount() > 0) {
-            throw CommandFailure.of(Exits.INVALID_INPUT, "prefix \"" + prefix + "\" has keys. Delete with " + hint + " first");
+            throw CommandFailure.of(
+                    Exits.INVALID_INPUT, "prefix \"" + prefix + "\" has keys. Delete with " + hint + " first");
         }
     }
 
@@ -70,15 +76,16 @@ final class CheckLoad implements AutoCloseable {
     double run(int perSecond, long nanos, long writesMax, int keyBytes, int valueBytes) throws InterruptedException {
         long began = System.nanoTime();
         ByteString value = ByteString.copyFrom(new byte[valueBytes]);
-        ProgressBar progress = new ProgressBar(call.console(), call.flags().string("progress"), "writing", 0, System::nanoTime);
+        ProgressBar progress =
+                new ProgressBar(call.console(), call.flags().string("progress"), "writing", 0, System::nanoTime);
         List<Thread> threads = new ArrayList<>();
         for (Client client : clients) {
             threads.add(Thread.ofVirtual().start(() -> {
-                for (long number = started.getAndIncrement(); number < writesMax && !stopped; number = started.getAndIncrement()) {
+                for (long number = started.getAndIncrement();
+                        number < writesMax && !stopped;
+                        number = started.getAndIncrement()) {
                     long due = perSecond == 0 ? 0 : began + number * 1_000_000_000L / perSecond;
-                    if (due - began >= nanos || System.nanoTime() - began >= nanos) {
-                        return;
-                    }
+                    if (due - began >= nanos || System.nanoTime() - began >= nanos) return;
                     while (due != 0 && System.nanoTime() < due && !stopped) {
                         LockSupport.parkNanos(due - System.nanoTime());
                     }
@@ -86,9 +93,7 @@ final class CheckLoad implements AutoCloseable {
                 }
             }));
         }
-        for (Thread thread : threads) {
-            thread.join();
-        }
+        for (Thread thread : threads) thread.join();
         progress.end();
         return (System.nanoTime() - began) / 1e9;
     }
@@ -96,13 +101,17 @@ final class CheckLoad implements AutoCloseable {
     private void write(Client client, ByteString value, int keyBytes, ProgressBar progress) {
         byte[] key = new byte[keyBytes];
         long random = ThreadLocalRandom.current().nextLong(Long.MAX_VALUE);
-        for (int i = 0; i < KEY_NUMBER_BYTES; i++) {
-            key[i] = (byte) (random >>> (8 * i));
-        }
+        for (int i = 0; i < KEY_NUMBER_BYTES; i++) key[i] = (byte) (random >>> (8 * i));
         long began = System.nanoTime();
         String error = "";
         try {
-            client.unary(Rpc.put(), PutRequest.newBuilder().setKey(KeyRanges.bytes(prefix).concat(ByteString.copyFrom(key))).setValue(value).build(), Client.FOREVER);
+            client.unary(
+                    Rpc.put(),
+                    PutRequest.newBuilder()
+                            .setKey(KeyRanges.bytes(prefix).concat(ByteString.copyFrom(key)))
+                            .setValue(value)
+                            .build(),
+                    Client.FOREVER);
         } catch (RpcFailure e) {
             error = e.text();
         }
@@ -142,8 +151,14 @@ final class CheckLoad implements AutoCloseable {
         ByteString key = KeyRanges.bytes(prefix);
         DeleteRangeResponse deleted;
         try {
-            deleted = session.client().unary(Rpc.delete(),
-                    DeleteRangeRequest.newBuilder().setKey(key).setRangeEnd(KeyRanges.prefixEnd(key)).build(), STEP_NANOS);
+            deleted = session.client()
+                    .unary(
+                            Rpc.delete(),
+                            DeleteRangeRequest.newBuilder()
+                                    .setKey(key)
+                                    .setRangeEnd(KeyRanges.prefixEnd(key))
+                                    .build(),
+                            STEP_NANOS);
         } catch (RpcFailure e) {
             call.out().line("FAIL: Cleanup failed during key deletion: ERROR(" + e.text() + ")");
             return;
@@ -151,18 +166,23 @@ final class CheckLoad implements AutoCloseable {
         if (call.flags().bool("auto-compact")) {
             long revision = deleted.getHeader().getRevision();
             call.out().line("Compacting with revision " + revision);
-            session.ask(Rpc.compact(), CompactionRequest.newBuilder().setRevision(revision).setPhysical(true).build(), STEP_NANOS);
+            session.ask(
+                    Rpc.compact(),
+                    CompactionRequest.newBuilder()
+                            .setRevision(revision)
+                            .setPhysical(true)
+                            .build(),
+                    STEP_NANOS);
             call.out().line("Compacted with revision " + revision);
         }
-        if (call.flags().bool("auto-defrag")) {
-            defragment();
-        }
+        if (call.flags().bool("auto-defrag")) defragment();
     }
 
     private void defragment() throws CommandFailure {
         for (String endpoint : session.config().endpoints()) {
             call.out().line("Defragmenting \"" + endpoint + "\"");
-            try (Client client = Client.connect(session.config().at(List.of(endpoint)), call.console(), new JsonLog(call.err(), "etcd-client"))) {
+            try (Client client = Client.connect(
+                    session.config().at(List.of(endpoint)), call.console(), new JsonLog(call.err(), "etcd-client"))) {
                 client.unary(Rpc.defragment(), DefragmentRequest.getDefaultInstance(), STEP_NANOS);
             } catch (RpcFailure e) {
                 throw e.exit(Exits.ERROR);

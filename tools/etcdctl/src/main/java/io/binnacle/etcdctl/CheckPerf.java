@@ -25,7 +25,8 @@ final class CheckPerf {
             case "m", "medium" -> new Workload(1_000, 200);
             case "l", "large" -> new Workload(8_000, 500);
             case "xl", "xLarge" -> new Workload(15_000, 1_000);
-            default -> throw Exits.badFeature("unknown load option " + call.flags().string("load"));
+            default ->
+                throw Exits.badFeature("unknown load option " + call.flags().string("load"));
         };
         String prefix = call.flags().string("prefix");
         try (Session session = Session.open(call)) {
@@ -50,16 +51,18 @@ final class CheckPerf {
         double rate = writes.count() / seconds;
         int shown = (int) rate + 1;
         boolean fast = rate / wanted > THROUGHPUT_MIN;
-        out.line(fast ? "PASS: Throughput is " + shown + " writes/s" : "FAIL: Throughput too low: " + shown + " writes/s");
+        out.line(
+                fast
+                        ? "PASS: Throughput is " + shown + " writes/s"
+                        : "FAIL: Throughput too low: " + shown + " writes/s");
         boolean prompt = writes.slowestSeconds() <= SLOWEST_MAX;
-        out.line((prompt ? "PASS: Slowest request took " : "Slowest request took too long: ") + seconds(writes.slowestSeconds()));
+        out.line((prompt ? "PASS: Slowest request took " : "Slowest request took too long: ")
+                + seconds(writes.slowestSeconds()));
         boolean even = writes.deviationSeconds() <= DEVIATION_MAX;
         out.line((even ? "PASS: Stddev is " : "Stddev too high: ") + seconds(writes.deviationSeconds()));
         good &= fast && prompt && even;
         out.line(good ? "PASS" : "FAIL");
-        if (!good) {
-            throw CommandFailure.silent(Exits.ERROR);
-        }
+        if (!good) throw CommandFailure.silent(Exits.ERROR);
     }
 
     private static String seconds(double value) {

@@ -16,10 +16,14 @@ import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** {@code check takeover}: whether the members of a running cluster can be replaced by Binnacle one by one, and what stands in the way. */
+/**
+ * {@code check takeover}: whether the members of a running cluster can be replaced by Binnacle one by one, and what
+ * stands in the way.
+ */
 final class CheckTakeover {
 
-    private static final AlarmRequest ALARMS = AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.GET).build();
+    private static final AlarmRequest ALARMS =
+            AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.GET).build();
 
     /** A member, and what it says of itself; without that, why not. */
     record Asked(Member member, @Nullable StatusResponse status, String failure) {
@@ -35,8 +39,10 @@ final class CheckTakeover {
         List<Asked> members = new ArrayList<>();
         List<AlarmMember> alarms;
         try (Session session = Session.open(call)) {
-            MemberListRequest list = MemberListRequest.newBuilder().setLinearizable(true).build();
-            List<Member> all = session.client().unary(Rpc.memberList(), list, nanos).getMembersList();
+            MemberListRequest list =
+                    MemberListRequest.newBuilder().setLinearizable(true).build();
+            List<Member> all =
+                    session.client().unary(Rpc.memberList(), list, nanos).getMembersList();
             alarms = session.client().unary(Rpc.alarm(), ALARMS, nanos).getAlarmsList();
             for (Member member : all) members.add(ask(call, member, nanos));
         } catch (RpcFailure failed) {
@@ -46,10 +52,15 @@ final class CheckTakeover {
         obstacles.forEach(obstacle -> call.out().line("in the way: " + obstacle));
         if (!obstacles.isEmpty()) throw CommandFailure.silent(Exits.ERROR);
         TreeSet<String> versions = new TreeSet<>();
-        for (Asked each : members) if (each.status() != null) versions.add(each.status().getVersion());
-        call.out().line("this cluster can be taken over member by member: " + members.size() + (members.size() == 1 ? " member" : " members")
-                + " of etcd " + String.join(", ", versions));
-        if (members.size() < 3) call.out().line("it does not serve while a member is replaced; three members or more do");
+        for (Asked each : members) {
+            if (each.status() != null) versions.add(each.status().getVersion());
+        }
+        call.out()
+                .line("this cluster can be taken over member by member: " + members.size()
+                        + (members.size() == 1 ? " member" : " members") + " of etcd " + String.join(", ", versions));
+        if (members.size() < 3) {
+            call.out().line("it does not serve while a member is replaced; three members or more do");
+        }
     }
 
     private static Asked ask(Invocation call, Member member, long nanos) throws CommandFailure {
@@ -72,19 +83,22 @@ final class CheckTakeover {
             if (each.member().getName().isEmpty()) {
                 found.add(each.name() + " has never started: start it, or remove it");
             } else if (status == null) {
-                found.add(each.name() + " does not answer (" + each.failure() + "): all members must run while one is replaced");
+                found.add(each.name() + " does not answer (" + each.failure()
+                        + "): all members must run while one is replaced");
             } else {
                 String version = version(status.getVersion());
                 if (!version.isEmpty()) found.add(each.name() + " " + version);
                 if (status.getIsLearner()) found.add(each.name() + " is a learner: promote it, or remove it");
                 if (status.getDowngradeInfo().getEnabled()) {
-                    found.add(each.name() + " takes part in a downgrade to " + status.getDowngradeInfo().getTargetVersion() + ": end or cancel it");
+                    found.add(each.name() + " takes part in a downgrade to "
+                            + status.getDowngradeInfo().getTargetVersion() + ": end or cancel it");
                 }
             }
         }
         for (AlarmMember alarm : alarms) {
             if (alarm.getAlarm() == AlarmType.NONE) continue;
-            found.add("the alarm " + alarm.getAlarm() + " of member " + Long.toHexString(alarm.getMemberID()) + ": put its cause right and disarm it");
+            found.add("the alarm " + alarm.getAlarm() + " of member " + Long.toHexString(alarm.getMemberID())
+                    + ": put its cause right and disarm it");
         }
         return found;
     }
@@ -95,7 +109,9 @@ final class CheckTakeover {
         int minor;
         int patch;
         try {
-            if (parts.length < 3 || !parts[0].equals("3")) return "runs version " + version + ", which is not known here";
+            if (parts.length < 3 || !parts[0].equals("3")) {
+                return "runs version " + version + ", which is not known here";
+            }
             minor = Integer.parseInt(parts[1]);
             patch = Integer.parseInt(parts[2]);
         } catch (NumberFormatException _) {
@@ -104,7 +120,9 @@ final class CheckTakeover {
         if (minor < 5) return "runs " + version + ": bring the cluster to 3.5 first";
         int least = PatchReleases.firstAlike(minor);
         if (least < 0) return "runs " + version + ", which is newer than " + Release.ETCD;
-        return patch >= least ? "" : "runs " + version + ": bring it to 3." + minor + "." + least
-                + " first, since older patches carry out some requests in another way";
+        return patch >= least
+                ? ""
+                : "runs " + version + ": bring it to 3." + minor + "." + least
+                        + " first, since older patches carry out some requests in another way";
     }
 }

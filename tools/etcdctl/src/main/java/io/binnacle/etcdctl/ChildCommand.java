@@ -22,16 +22,17 @@ record ChildCommand(int exit, String error) {
      * Signals that end a program without its having a say; a status above 128 that is not one of them is the program's
      * own.
      */
-    private static final Map<Integer, String> SIGNALS = Map.of(6, "aborted", 9, "killed", 11, "segmentation fault", 15, "terminated");
+    private static final Map<Integer, String> SIGNALS =
+            Map.of(6, "aborted", 9, "killed", 11, "segmentation fault", 15, "terminated");
 
     /** Runs it to its end. */
-    static ChildCommand run(List<String> words, Map<String, String> environment, Console console) throws InterruptedException {
+    static ChildCommand run(List<String> words, Map<String, String> environment, Console console)
+            throws InterruptedException {
         String program = words.getFirst();
         String refusal = refusal(program, environment, console);
-        if (!refusal.isEmpty()) {
-            return new ChildCommand(-1, refusal);
-        }
-        ProcessBuilder builder = new ProcessBuilder(words.stream().map(ChildCommand::text).toList());
+        if (!refusal.isEmpty()) return new ChildCommand(-1, refusal);
+        ProcessBuilder builder =
+                new ProcessBuilder(words.stream().map(ChildCommand::text).toList());
         if (!console.directory().toString().isEmpty()) {
             builder.directory(console.directory().toFile());
         }
@@ -44,9 +45,7 @@ record ChildCommand(int exit, String error) {
         try {
             int status = builder.start().waitFor();
             String signal = SIGNALS.get(status - SHELL_SIGNALS);
-            if (signal != null) {
-                return new ChildCommand(SIGNAL_EXIT, "signal: " + signal);
-            }
+            if (signal != null) return new ChildCommand(SIGNAL_EXIT, "signal: " + signal);
             return new ChildCommand(status, status == 0 ? "" : "exit status " + status);
         } catch (IOException e) {
             return new ChildCommand(-1, "fork/exec " + program + ": " + e.getMessage());
@@ -62,13 +61,13 @@ record ChildCommand(int exit, String error) {
     private static String refusal(String program, Map<String, String> environment, Console console) {
         if (program.indexOf('/') >= 0) {
             Path path = console.file(program);
-            return Files.isExecutable(path) ? "" : "fork/exec " + program + ": "
-                    + (Files.exists(path) ? "permission denied" : "no such file or directory");
+            return Files.isExecutable(path)
+                    ? ""
+                    : "fork/exec " + program + ": "
+                            + (Files.exists(path) ? "permission denied" : "no such file or directory");
         }
         for (String directory : environment.getOrDefault("PATH", "").split(":", -1)) {
-            if (!directory.isEmpty() && Files.isExecutable(Path.of(directory, program))) {
-                return "";
-            }
+            if (!directory.isEmpty() && Files.isExecutable(Path.of(directory, program))) return "";
         }
         return "exec: \"" + program + "\": executable file not found in $PATH";
     }

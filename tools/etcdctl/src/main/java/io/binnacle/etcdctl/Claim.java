@@ -35,29 +35,57 @@ final class Claim {
         return key;
     }
 
-    /** A revision from the time at which the claim was held first: higher than that of anything done under older ones. */
+    /**
+     * A revision from the time at which the claim was held first: higher than that of anything done under older ones.
+     */
     long revision() {
         return revision;
     }
 
-    /** Puts the key and waits until no older one is there; gives the key as it is then, null if it has gone meanwhile, as it does with its lease. */
-    @Nullable RangeResponse acquire(ByteString value) throws RpcFailure, InterruptedException {
-        Compare absent = Compare.newBuilder().setKey(key).setTarget(Compare.CompareTarget.CREATE).setCreateRevision(0).build();
-        RequestOp put = RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder().setKey(key).setValue(value).setLease(lease)).build();
-        RequestOp get = RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(key)).build();
-        TxnResponse reply = client.unary(Rpc.txn(), TxnRequest.newBuilder().addCompare(absent).addSuccess(put).addFailure(get).build(), Client.FOREVER);
+    /**
+     * Puts the key and waits until no older one is there; gives the key as it is then, null if it has gone meanwhile,
+     * as it does with its lease.
+     */
+    @Nullable
+    RangeResponse acquire(ByteString value) throws RpcFailure, InterruptedException {
+        Compare absent = Compare.newBuilder()
+                .setKey(key)
+                .setTarget(Compare.CompareTarget.CREATE)
+                .setCreateRevision(0)
+                .build();
+        RequestOp put = RequestOp.newBuilder()
+                .setRequestPut(
+                        PutRequest.newBuilder().setKey(key).setValue(value).setLease(lease))
+                .build();
+        RequestOp get = RequestOp.newBuilder()
+                .setRequestRange(RangeRequest.newBuilder().setKey(key))
+                .build();
+        TxnResponse reply = client.unary(
+                Rpc.txn(),
+                TxnRequest.newBuilder()
+                        .addCompare(absent)
+                        .addSuccess(put)
+                        .addFailure(get)
+                        .build(),
+                Client.FOREVER);
         revision = reply.getHeader().getRevision();
-        created = reply.getSucceeded() ? reply.getHeader().getRevision() : reply.getResponses(0).getResponseRange().getKvs(0).getCreateRevision();
-        for (boolean waited = false;; waited = true) { // each round one older key goes
-            RangeRequest older = RangeRequest.newBuilder().setKey(prefix).setRangeEnd(KeyRanges.prefixEnd(prefix)).setLimit(1)
-                    .setSortTarget(RangeRequest.SortTarget.CREATE).setSortOrder(RangeRequest.SortOrder.DESCEND)
-                    .setMaxCreateRevision(created - 1).build();
+        created = reply.getSucceeded()
+                ? reply.getHeader().getRevision()
+                : reply.getResponses(0).getResponseRange().getKvs(0).getCreateRevision();
+        for (boolean waited = false; ; waited = true) { // each round one older key goes
+            RangeRequest older = RangeRequest.newBuilder()
+                    .setKey(prefix)
+                    .setRangeEnd(KeyRanges.prefixEnd(prefix))
+                    .setLimit(1)
+                    .setSortTarget(RangeRequest.SortTarget.CREATE)
+                    .setSortOrder(RangeRequest.SortOrder.DESCEND)
+                    .setMaxCreateRevision(created - 1)
+                    .build();
             RangeResponse found = client.unary(Rpc.range(), older, Client.FOREVER);
             if (found.getKvsCount() == 0) {
-                RangeResponse own = client.unary(Rpc.range(), RangeRequest.newBuilder().setKey(key).build(), Client.FOREVER);
-                if (waited) {
-                    revision = own.getHeader().getRevision();
-                }
+                RangeResponse own = client.unary(
+                        Rpc.range(), RangeRequest.newBuilder().setKey(key).build(), Client.FOREVER);
+                if (waited) revision = own.getHeader().getRevision();
                 return own.getKvsCount() > 0 && own.getKvs(0).getCreateRevision() == created ? own : null;
             }
             awaitDeletion(found.getKvs(0), found.getHeader().getRevision());
@@ -65,17 +93,25 @@ final class Claim {
     }
 
     private void awaitDeletion(KeyValue other, long revision) throws RpcFailure, InterruptedException {
-        try (Watcher watcher = Watcher.patient(client, WatchCreateRequest.newBuilder().setKey(other.getKey()).setStartRevision(revision).build())) {
+        try (Watcher watcher = Watcher.patient(
+                client,
+                WatchCreateRequest.newBuilder()
+                        .setKey(other.getKey())
+                        .setStartRevision(revision)
+                        .build())) {
             for (WatchResponse reply = watcher.next(); reply != null; reply = watcher.next()) {
-                if (reply.getEventsList().stream().anyMatch(event -> event.getType() == Event.EventType.DELETE)) {
-                    return;
-                }
+                if (reply.getEventsList().stream().anyMatch(event -> event.getType() == Event.EventType.DELETE)) return;
             }
         }
     }
 
     /** Gives the claim up; says whether it was still there. */
     boolean release(long nanos) throws RpcFailure {
-        return client.unary(Rpc.delete(), DeleteRangeRequest.newBuilder().setKey(key).build(), nanos).getDeleted() > 0;
+        return client.unary(
+                                Rpc.delete(),
+                                DeleteRangeRequest.newBuilder().setKey(key).build(),
+                                nanos)
+                        .getDeleted()
+                > 0;
     }
 }

@@ -22,7 +22,8 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection to a cluster: calls go round its endpoints, wait for one that answers, and are repeated where that is safe. Any thread.
+ * A connection to a cluster: calls go round its endpoints, wait for one that answers, and are repeated where that is
+ * safe. Any thread.
  */
 final class Client implements AutoCloseable {
     /** No deadline. */
@@ -45,7 +46,8 @@ final class Client implements AutoCloseable {
         this.channel = channel;
         this.config = config;
         this.log = log;
-        this.target = "etcd-endpoints://0x" + Integer.toHexString(System.identityHashCode(this)) + "/" + config.endpoints().getFirst();
+        this.target = "etcd-endpoints://0x" + Integer.toHexString(System.identityHashCode(this)) + "/"
+                + config.endpoints().getFirst();
         this.token = config.credentials().token();
     }
 
@@ -54,49 +56,61 @@ final class Client implements AutoCloseable {
         if (config.endpoints().isEmpty()) {
             throw CommandFailure.of(Exits.BAD_CONNECTION, "etcdclient: no available endpoints");
         }
-        if (config.sendBytesMax() > 0 && config.receiveBytesMax() > 0 && config.sendBytesMax() > config.receiveBytesMax()) {
-            throw CommandFailure.of(Exits.BAD_CONNECTION, "gRPC message recv limit (" + config.receiveBytesMax()
-                    + " bytes) must be greater than send limit (" + config.sendBytesMax() + " bytes)");
+        if (config.sendBytesMax() > 0
+                && config.receiveBytesMax() > 0
+                && config.sendBytesMax() > config.receiveBytesMax()) {
+            throw CommandFailure.of(
+                    Exits.BAD_CONNECTION,
+                    "gRPC message recv limit (" + config.receiveBytesMax() + " bytes) must be greater than send limit ("
+                            + config.sendBytesMax() + " bytes)");
         }
         Client client = new Client(channel(config, console), config, log);
         boolean ready = false;
         try {
-            if (config.credentials().login()) {
-                client.login(config.dialNanos());
-            }
+            if (config.credentials().login()) client.login(config.dialNanos());
             ready = true;
             return client;
         } finally {
-            if (!ready) {
-                client.close();
-            }
+            if (!ready) client.close();
         }
     }
 
     private static Channel channel(ClientConfig config, Console console) throws CommandFailure {
         List<Endpoint> endpoints = config.endpoints().stream().map(Endpoint::of).toList();
-        SSLContext tls = endpoints.getFirst().secured(config.tls().configured()) ? config.tls().context(console) : null;
-        return new Channel(new ChannelSettings(endpoints, tls, !config.tls().unchecked(), "", "etcdctl/" + Release.ETCD,
-                config.receiveLimit(), (int) Math.clamp(config.keepaliveNanos() / 1_000_000, KEEPALIVE_MILLIS_MIN, Integer.MAX_VALUE),
-                Math.clamp(config.keepaliveTimeoutNanos() / 1_000_000, 1, Integer.MAX_VALUE), false, config.threads()));
+        SSLContext tls = endpoints.getFirst().secured(config.tls().configured())
+                ? config.tls().context(console)
+                : null;
+        return new Channel(new ChannelSettings(
+                endpoints,
+                tls,
+                !config.tls().unchecked(),
+                "",
+                "etcdctl/" + Release.ETCD,
+                config.receiveLimit(),
+                (int) Math.clamp(config.keepaliveNanos() / 1_000_000, KEEPALIVE_MILLIS_MIN, Integer.MAX_VALUE),
+                Math.clamp(config.keepaliveTimeoutNanos() / 1_000_000, 1, Integer.MAX_VALUE),
+                false,
+                config.threads()));
     }
 
     private void login(long nanos) throws RpcFailure {
         Credentials who = config.credentials();
-        AuthenticateRequest request = AuthenticateRequest.newBuilder().setName(who.name()).setPassword(who.password()).build();
+        AuthenticateRequest request = AuthenticateRequest.newBuilder()
+                .setName(who.name())
+                .setPassword(who.password())
+                .build();
         long deadline = deadline(nanos);
         for (int attempt = 0; ; attempt++) {
             try {
-                token = once(Rpc.authenticate(), request, Map.of(), deadline, attempt).getToken();
+                token = once(Rpc.authenticate(), request, Map.of(), deadline, attempt)
+                        .getToken();
                 return;
             } catch (RpcFailure e) {
                 if (e.is("etcdserver: authentication is not enabled")) {
                     token = "";
                     return;
                 }
-                if (attempt + 1 >= ATTEMPTS_MAX || !othersMayServe(e)) {
-                    throw e;
-                }
+                if (attempt + 1 >= ATTEMPTS_MAX || !othersMayServe(e)) throw e;
             }
             pauseAfterRound(attempt);
         }
@@ -107,19 +121,16 @@ final class Client implements AutoCloseable {
      *
      * @param nanos how long it may take with all repetitions; {@link #FOREVER} for no bound
      */
-    <Q extends MessageLite, R extends MessageLite> R unary(Method<Q, R> method, Q request, long nanos) throws RpcFailure {
+    <Q extends MessageLite, R extends MessageLite> R unary(Method<Q, R> method, Q request, long nanos)
+            throws RpcFailure {
         long deadline = deadline(nanos);
         for (int attempt = 0; ; attempt++) {
             try {
                 return once(method, request, metadata(false), deadline, attempt);
             } catch (RpcFailure e) {
                 boolean stale = stale(e.description());
-                if (attempt + 1 >= ATTEMPTS_MAX || !(stale || othersMayServe(e) || repeatable(method, e))) {
-                    throw e;
-                }
-                if (stale && config.credentials().login()) {
-                    login(config.dialNanos());
-                }
+                if (attempt + 1 >= ATTEMPTS_MAX || !(stale || othersMayServe(e) || repeatable(method, e))) throw e;
+                if (stale && config.credentials().login()) login(config.dialNanos());
             }
             pauseAfterRound(attempt);
         }
@@ -130,12 +141,14 @@ final class Client implements AutoCloseable {
     }
 
     /**
-     * Whether users or roles changed since the caller was recognised, before anything was done for it. It is then recognised afresh: by its name and
-     * password, or by its certificate. A token that was given ready cannot be renewed.
+     * Whether users or roles changed since the caller was recognised, before anything was done for it. It is then
+     * recognised afresh: by its name and password, or by its certificate. A token that was given ready cannot be
+     * renewed.
      */
     boolean stale(String refusal) {
         return config.credentials().token().isEmpty()
-                && (refusal.endsWith("etcdserver: revision of auth store is old") || refusal.endsWith("etcdserver: invalid auth token"));
+                && (refusal.endsWith("etcdserver: revision of auth store is old")
+                        || refusal.endsWith("etcdserver: invalid auth token"));
     }
 
     /** How many endpoints there are. */
@@ -153,14 +166,13 @@ final class Client implements AutoCloseable {
 
     private void pauseAfterRound(int attempt) {
         int round = config.endpoints().size() / 2 + 1;
-        if ((attempt + 1) % round == 0) {
-            LockSupport.parkNanos(PAUSE_NANOS);
-        }
+        if ((attempt + 1) % round == 0) LockSupport.parkNanos(PAUSE_NANOS);
     }
 
     /** A learner refuses what it does not do before it has done anything; the next endpoint may be a voter. */
     private boolean othersMayServe(RpcFailure e) {
-        return e.is("etcdserver: rpc not supported for learner") && config.endpoints().size() > 1;
+        return e.is("etcdserver: rpc not supported for learner")
+                && config.endpoints().size() > 1;
     }
 
     /** A server that is away, or has lost its leader, may have carried out what it was asked. */
@@ -168,11 +180,13 @@ final class Client implements AutoCloseable {
         return e.untouched() || (e.code() == Code.UNAVAILABLE && method.repeatable());
     }
 
-    private <Q extends MessageLite, R extends MessageLite> R once(Method<Q, R> method, Q request, Map<String, String> metadata, long deadline,
-            int attempt) throws RpcFailure {
+    private <Q extends MessageLite, R extends MessageLite> R once(
+            Method<Q, R> method, Q request, Map<String, String> metadata, long deadline, int attempt)
+            throws RpcFailure {
         byte[] bytes = request.toByteArray();
         if (bytes.length > config.sendLimit()) {
-            throw new RpcFailure(Code.RESOURCE_EXHAUSTED,
+            throw new RpcFailure(
+                    Code.RESOURCE_EXHAUSTED,
                     "trying to send message larger than max (" + bytes.length + " vs. " + config.sendLimit() + ")");
         }
         try {
@@ -181,13 +195,17 @@ final class Client implements AutoCloseable {
             byte[] reply = call.take();
             if (reply != null && call.take() != null) {
                 call.cancel();
-                throw new RpcFailure(Code.INTERNAL, "cardinality violation: expected <EOF> for non server-streaming RPCs, but received another message");
+                throw new RpcFailure(
+                        Code.INTERNAL,
+                        "cardinality violation: expected <EOF> for non server-streaming RPCs, but received another"
+                                + " message");
             }
             Status status = ended(call);
-            if (status.ok() && reply != null) {
-                return parsed(method, reply);
-            }
-            RpcFailure failure = RpcFailure.of(status.ok() ? new Status(Code.INTERNAL, "cardinality violation: received no response message") : status);
+            if (status.ok() && reply != null) return parsed(method, reply);
+            RpcFailure failure = RpcFailure.of(
+                    status.ok()
+                            ? new Status(Code.INTERNAL, "cardinality violation: received no response message")
+                            : status);
             warn(method, attempt, failure, call.peer());
             throw failure;
         } catch (InterruptedException e) {
@@ -198,9 +216,7 @@ final class Client implements AutoCloseable {
 
     private static Status ended(Call call) {
         Status status = call.status();
-        if (status == null) {
-            throw new IllegalStateException("a call without another message has ended");
-        }
+        if (status == null) throw new IllegalStateException("a call without another message has ended");
         return status;
     }
 
@@ -215,44 +231,65 @@ final class Client implements AutoCloseable {
     private Map<String, String> metadata(boolean leader) {
         Map<String, String> metadata = HashMap.newHashMap(3);
         metadata.put("client-api-version", Etcdctl.API_VERSION);
-        if (!token.isEmpty()) {
-            metadata.put("token", token);
-        }
-        if (leader) {
-            metadata.put("hasleader", "true");
-        }
+        if (!token.isEmpty()) metadata.put("token", token);
+        if (leader) metadata.put("hasleader", "true");
         return metadata;
     }
 
     private void warn(Method<?, ?> method, int attempt, RpcFailure failure, @Nullable Peer peer) {
-        String shown = peer == null ? "Peer{Addr: <nil>, LocalAddr: <nil>, AuthInfo: <nil>}"
-                : "Peer{Addr: '" + peer.remote() + "', LocalAddr: '" + peer.local() + "', AuthInfo: '" + peer.security() + "'}";
+        String shown = peer == null
+                ? "Peer{Addr: <nil>, LocalAddr: <nil>, AuthInfo: <nil>}"
+                : "Peer{Addr: '" + peer.remote() + "', LocalAddr: '" + peer.local() + "', AuthInfo: '" + peer.security()
+                        + "'}";
         if (failure.hint().isEmpty()) {
-            log.line("warn", FAILED, "target", target, "peer", shown, "method", method.path(), "attempt", attempt, "error", failure.raw());
+            log.line(
+                    "warn",
+                    FAILED,
+                    "target",
+                    target,
+                    "peer",
+                    shown,
+                    "method",
+                    method.path(),
+                    "attempt",
+                    attempt,
+                    "error",
+                    failure.raw());
         } else {
-            log.line("warn", FAILED, "target", target, "peer", shown, "method", method.path(), "attempt", attempt, "error", failure.raw(),
-                    "endpoints", String.join(",", config.endpoints()), "try", failure.hint());
+            log.line(
+                    "warn",
+                    FAILED,
+                    "target",
+                    target,
+                    "peer",
+                    shown,
+                    "method",
+                    method.path(),
+                    "attempt",
+                    attempt,
+                    "error",
+                    failure.raw(),
+                    "endpoints",
+                    String.join(",", config.endpoints()),
+                    "try",
+                    failure.hint());
         }
     }
 
     /**
-     * Opens a stream; each after the first one with a login of its own where there is a user, since tokens grow old while streams last.
-     * The server must have a leader where {@code leader} says so.
+     * Opens a stream; each after the first one with a login of its own where there is a user, since tokens grow old
+     * while streams last. The server must have a leader where {@code leader} says so.
      *
      * @param openNanos how long to wait for a connection; {@link #FOREVER} for no bound
      * @param nanos how long the stream may take as a whole; {@link #FOREVER} for no bound
      */
-    <Q extends MessageLite, R extends MessageLite> Stream<Q, R> stream(Method<Q, R> method, boolean leader, long openNanos, long nanos)
-            throws RpcFailure, InterruptedException {
+    <Q extends MessageLite, R extends MessageLite> Stream<Q, R> stream(
+            Method<Q, R> method, boolean leader, long openNanos, long nanos) throws RpcFailure, InterruptedException {
         long until = deadline(Math.min(openNanos, nanos));
         long deadline = deadline(nanos);
-        if (streamed.getAndSet(true) && config.credentials().login()) {
-            login(Math.min(config.dialNanos(), openNanos));
-        }
+        if (streamed.getAndSet(true) && config.credentials().login()) login(Math.min(config.dialNanos(), openNanos));
         Call call = channel.start(method.path(), metadata(leader), deadline, until);
-        if (call == null) {
-            throw RpcFailure.of(channel.overdue());
-        }
+        if (call == null) throw RpcFailure.of(channel.overdue());
         return new Stream<>(method, call);
     }
 
@@ -281,20 +318,18 @@ final class Client implements AutoCloseable {
         }
 
         /** The next message; null at an orderly end. */
-        @Nullable R next() throws RpcFailure, InterruptedException {
+        @Nullable
+        R next() throws RpcFailure, InterruptedException {
             byte[] message = call.take();
-            if (message != null) {
-                return parsed(method, message);
-            }
+            if (message != null) return parsed(method, message);
             Status status = ended(call);
-            if (status.ok()) {
-                return null;
-            }
+            if (status.ok()) return null;
             throw RpcFailure.of(status);
         }
 
         /** The next message within a time; null when there was none or at the end. */
-        @Nullable R next(long nanos) throws RpcFailure, InterruptedException {
+        @Nullable
+        R next(long nanos) throws RpcFailure, InterruptedException {
             return call.await(nanos) ? next() : null;
         }
 

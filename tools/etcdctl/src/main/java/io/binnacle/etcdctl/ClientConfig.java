@@ -41,12 +41,29 @@ record ClientConfig(
 
     /** The same cluster through other endpoints. */
     ClientConfig at(List<String> others) {
-        return new ClientConfig(others, tls, credentials, dialNanos, keepaliveNanos, keepaliveTimeoutNanos, sendBytesMax, receiveBytesMax, threads);
+        return new ClientConfig(
+                others,
+                tls,
+                credentials,
+                dialNanos,
+                keepaliveNanos,
+                keepaliveTimeoutNanos,
+                sendBytesMax,
+                receiveBytesMax,
+                threads);
     }
 
     /** The same for a run with many connections, which would be too many of the system's threads. */
     ClientConfig many() {
-        return new ClientConfig(endpoints, tls, credentials, dialNanos, keepaliveNanos, keepaliveTimeoutNanos, sendBytesMax, receiveBytesMax,
+        return new ClientConfig(
+                endpoints,
+                tls,
+                credentials,
+                dialNanos,
+                keepaliveNanos,
+                keepaliveTimeoutNanos,
+                sendBytesMax,
+                receiveBytesMax,
                 Thread.ofVirtual().factory());
     }
 

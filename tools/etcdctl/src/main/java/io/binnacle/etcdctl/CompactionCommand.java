@@ -10,9 +10,7 @@ final class CompactionCommand {
     private CompactionCommand() {}
 
     static void run(Invocation call) throws CommandFailure {
-        if (call.arguments().size() != 1) {
-            throw Exits.badArguments("compaction command needs 1 argument");
-        }
+        if (call.arguments().size() != 1) throw Exits.badArguments("compaction command needs 1 argument");
         long revision;
         try {
             revision = GoNumbers.parseInt(call.arguments().getFirst(), 10);
@@ -20,7 +18,10 @@ final class CompactionCommand {
             throw Exits.error(String.valueOf(e.getMessage()));
         }
         try (Session session = Session.open(call)) {
-            CompactionRequest request = CompactionRequest.newBuilder().setRevision(revision).setPhysical(call.flags().bool("physical")).build();
+            CompactionRequest request = CompactionRequest.newBuilder()
+                    .setRevision(revision)
+                    .setPhysical(call.flags().bool("physical"))
+                    .build();
             session.ask(Rpc.compact(), request, call.flags().nanos("command-timeout"));
             call.out().line("compacted revision " + revision);
         }

@@ -27,12 +27,11 @@ final class Comparison {
 
     private Compare parse(Output err) throws CommandFailure {
         int paren = line.indexOf('(');
-        if (paren < 0) {
-            throw invalid("malformed comparison: " + line);
-        }
+        if (paren < 0) throw invalid("malformed comparison: " + line);
         String target = line.substring(0, paren);
         if (!scan(line.substring(paren + 1))) {
-            throw invalid("malformed comparison: " + line + "; got " + target + "(" + GoQuote.quote(key) + ") " + operator + " " + GoQuote.quote(value));
+            throw invalid("malformed comparison: " + line + "; got " + target + "(" + GoQuote.quote(key) + ") "
+                    + operator + " " + GoQuote.quote(value));
         }
         Compare.Builder compare = Compare.newBuilder().setKey(KeyRanges.bytes(key));
         switch (target) {
@@ -43,13 +42,15 @@ final class Comparison {
             case "lease" -> throw crash(err, "bad value"); // never worked; scripts know the code
             default -> throw invalid("malformed comparison: " + line + " (unknown target " + target + ")");
         }
-        return compare.setResult(switch (operator) {
-            case "=" -> CompareResult.EQUAL;
-            case "!=" -> CompareResult.NOT_EQUAL;
-            case ">" -> CompareResult.GREATER;
-            case "<" -> CompareResult.LESS;
-            default -> throw crash(err, "Unknown result op");
-        }).build();
+        return compare.setResult(
+                        switch (operator) {
+                            case "=" -> CompareResult.EQUAL;
+                            case "!=" -> CompareResult.NOT_EQUAL;
+                            case ">" -> CompareResult.GREATER;
+                            case "<" -> CompareResult.LESS;
+                            default -> throw crash(err, "Unknown result op");
+                        })
+                .build();
     }
 
     private static CommandFailure crash(Output err, String what) {
@@ -57,31 +58,25 @@ final class Comparison {
         return CommandFailure.silent(CRASH_EXIT);
     }
 
-    /** Takes key, operator and value as far as they go; says whether that was all of them. What follows does not matter. */
+    /**
+     * Takes key, operator and value as far as they go; says whether that was all of them. What follows does not matter.
+     */
     private boolean scan(String text) {
         String rest = text.stripLeading();
         int end = Words.quotedEnd(rest);
         String unquoted = end < 0 ? null : Words.unquote(rest.substring(0, end));
-        if (unquoted == null) {
-            return false;
-        }
+        if (unquoted == null) return false;
         key = unquoted;
         rest = rest.substring(end);
-        if (!rest.startsWith(")") || rest.length() < 2 || !Character.isWhitespace(rest.charAt(1))) {
-            return false;
-        }
+        if (!rest.startsWith(")") || rest.length() < 2 || !Character.isWhitespace(rest.charAt(1))) return false;
         rest = rest.substring(1).stripLeading();
         int blank = 0;
-        while (blank < rest.length() && !Character.isWhitespace(rest.charAt(blank))) {
-            blank++;
-        }
+        while (blank < rest.length() && !Character.isWhitespace(rest.charAt(blank))) blank++;
         operator = rest.substring(0, blank);
         rest = rest.substring(blank).stripLeading();
         end = Words.quotedEnd(rest);
         unquoted = end < 0 ? null : Words.unquote(rest.substring(0, end));
-        if (unquoted == null) {
-            return false;
-        }
+        if (unquoted == null) return false;
         value = unquoted;
         return true;
     }

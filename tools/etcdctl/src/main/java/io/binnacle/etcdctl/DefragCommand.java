@@ -17,21 +17,37 @@ final class DefragCommand {
         for (String endpoint : Members.endpoints(call, settings)) {
             long began = System.nanoTime();
             try (Client client = EndpointCommands.connect(call, settings, endpoint)) {
-                ProgressBar progress = new ProgressBar(call.console(), call.flags().string("progress"), "defragmenting " + endpoint, 0, System::nanoTime);
-                long bytes = progress.drawn() ? client.unary(Rpc.status(), StatusRequest.getDefaultInstance(), call.flags().nanos("command-timeout")).getDbSize() : 0;
+                ProgressBar progress = new ProgressBar(
+                        call.console(),
+                        call.flags().string("progress"),
+                        "defragmenting " + endpoint,
+                        0,
+                        System::nanoTime);
+                long bytes = progress.drawn()
+                        ? client.unary(
+                                        Rpc.status(),
+                                        StatusRequest.getDefaultInstance(),
+                                        call.flags().nanos("command-timeout"))
+                                .getDbSize()
+                        : 0;
                 progress.show();
-                client.unary(Rpc.defragment(), DefragmentRequest.getDefaultInstance(), call.flags().nanos("command-timeout"));
+                client.unary(
+                        Rpc.defragment(),
+                        DefragmentRequest.getDefaultInstance(),
+                        call.flags().nanos("command-timeout"));
                 progress.add(bytes);
                 progress.end();
-                call.out().line("Finished defragmenting etcd member[" + endpoint + "]. took " + GoDuration.format(System.nanoTime() - began)).flush();
+                call.out()
+                        .line("Finished defragmenting etcd member[" + endpoint + "]. took "
+                                + GoDuration.format(System.nanoTime() - began))
+                        .flush();
             } catch (RpcFailure e) {
-                call.err().line("Failed to defragment etcd member[" + endpoint + "]. took " + GoDuration.format(System.nanoTime() - began)
-                        + ". (" + e.text() + ")");
+                call.err()
+                        .line("Failed to defragment etcd member[" + endpoint + "]. took "
+                                + GoDuration.format(System.nanoTime() - began) + ". (" + e.text() + ")");
                 failed = true;
             }
         }
-        if (failed) {
-            throw CommandFailure.silent(Exits.ERROR);
-        }
+        if (failed) throw CommandFailure.silent(Exits.ERROR);
     }
 }

@@ -36,16 +36,22 @@ final class DelCommand {
         }
         ByteString key = KeyRanges.bytes(arguments.getFirst());
         boolean whole = key.isEmpty() && (prefix || fromKey);
-        DeleteRangeRequest.Builder request = DeleteRangeRequest.newBuilder().setKey(whole ? KeyRanges.ZERO : key).setPrevKv(flags.bool("prev-kv"));
+        DeleteRangeRequest.Builder request = DeleteRangeRequest.newBuilder()
+                .setKey(whole ? KeyRanges.ZERO : key)
+                .setPrevKv(flags.bool("prev-kv"));
         if (arguments.size() > 1) {
             if (prefix || fromKey) {
-                throw Exits.badArguments("too many arguments, only accept one argument when `--prefix` or `--from-key` is set");
+                throw Exits.badArguments(
+                        "too many arguments, only accept one argument when `--prefix` or `--from-key` is set");
             }
             request.setRangeEnd(KeyRanges.bytes(arguments.get(1)));
             if (!flags.bool("range")) {
-                call.err().line("Warning: Keys between " + GoQuote.quote(arguments.get(0)) + " and " + GoQuote.quote(arguments.get(1))
-                        + " will be deleted. Please interrupt the command within next 2 seconds to cancel."
-                        + " You can provide `--range` flag to avoid the delay.").flush();
+                call.err()
+                        .line("Warning: Keys between " + GoQuote.quote(arguments.get(0)) + " and "
+                                + GoQuote.quote(arguments.get(1))
+                                + " will be deleted. Please interrupt the command within next 2 seconds to cancel."
+                                + " You can provide `--range` flag to avoid the delay.")
+                        .flush();
                 Thread.sleep(GRACE_MILLIS);
             }
         }

@@ -14,14 +14,17 @@ final class Discovery {
     private Discovery() {}
 
     static List<String> endpoints(Invocation call) throws CommandFailure {
-        return call.flags().string("discovery-srv").isEmpty() ? call.flags().strings("endpoints") : named(call, SrvResolver.ofSystem());
+        return call.flags().string("discovery-srv").isEmpty()
+                ? call.flags().strings("endpoints")
+                : named(call, SrvResolver.ofSystem());
     }
 
     /** Those that records name, as far as they are secure enough; those of the flag where none is left. */
     static List<String> named(Invocation call, SrvRecords records) throws CommandFailure {
         List<ClientRecord> found;
         try {
-            found = ClientRecord.find(records, call.flags().string("discovery-srv"), call.flags().string("discovery-srv-name"));
+            found = ClientRecord.find(
+                    records, call.flags().string("discovery-srv"), call.flags().string("discovery-srv-name"));
         } catch (LookupFailure unknown) {
             throw Exits.error(unknown.getMessage());
         }

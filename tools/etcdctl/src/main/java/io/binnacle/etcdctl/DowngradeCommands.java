@@ -23,25 +23,26 @@ final class DowngradeCommands {
     }
 
     private static String target(Invocation call) throws CommandFailure {
-        if (call.arguments().isEmpty()) {
-            throw Exits.badArguments("TARGET_VERSION not provided");
-        }
-        if (call.arguments().size() > 1) {
-            throw Exits.badArguments("too many arguments");
-        }
-        if (call.arguments().getFirst().isEmpty()) {
-            throw Exits.badArguments("target version not provided");
-        }
+        if (call.arguments().isEmpty()) throw Exits.badArguments("TARGET_VERSION not provided");
+        if (call.arguments().size() > 1) throw Exits.badArguments("too many arguments");
+        if (call.arguments().getFirst().isEmpty()) throw Exits.badArguments("target version not provided");
         return call.arguments().getFirst();
     }
 
     private static void run(Invocation call, DowngradeAction action, String version) throws CommandFailure {
         long nanos = call.flags().nanos("command-timeout");
         try (Session session = Session.open(call)) {
-            DowngradeRequest request = DowngradeRequest.newBuilder().setAction(action).setVersion(version).build();
+            DowngradeRequest request = DowngradeRequest.newBuilder()
+                    .setAction(action)
+                    .setVersion(version)
+                    .build();
             DowngradeResponse reply = session.ask(Rpc.downgrade(), request, nanos);
-            session.printer().print(reply, () -> call.out().line(
-                    "Downgrade " + call.command().name() + " success, cluster version " + reply.getVersion()));
+            session.printer()
+                    .print(
+                            reply,
+                            () -> call.out()
+                                    .line("Downgrade " + call.command().name() + " success, cluster version "
+                                            + reply.getVersion()));
         }
     }
 }

@@ -17,16 +17,10 @@ final class ElectCommand {
 
     static void run(Invocation call) throws CommandFailure, InterruptedException {
         List<String> arguments = call.arguments();
-        if (arguments.isEmpty() || arguments.size() > 2) {
-            throw Exits.badArguments(ARGUMENTS);
-        }
+        if (arguments.isEmpty() || arguments.size() > 2) throw Exits.badArguments(ARGUMENTS);
         boolean listen = call.flags().bool("listen");
-        if (listen && arguments.size() == 2) {
-            throw Exits.badArguments("proposal given but -l is set");
-        }
-        if (!listen && arguments.size() == 1) {
-            throw Exits.badArguments("no proposal argument but -l not set");
-        }
+        if (listen && arguments.size() == 2) throw Exits.badArguments("proposal given but -l is set");
+        if (!listen && arguments.size() == 1) throw Exits.badArguments("no proposal argument but -l not set");
         try (Session session = Session.open(call);
                 LeaseSession lease = LeaseSession.begin(session.client(), LeaseSession.TTL_DEFAULT_SECONDS)) {
             if (listen) {
@@ -45,33 +39,30 @@ final class ElectCommand {
         Holding holding = Holding.begin(0);
         session.printer().range(LockCommand.acquire(claim, lease, holding, KeyRanges.bytes(proposal), EXPIRED));
         session.call().out().flush();
-        if (!holding.awaitEnd(lease)) {
-            throw Exits.error(EXPIRED);
-        }
+        if (!holding.awaitEnd(lease)) throw Exits.error(EXPIRED);
         claim.release(lease.ttlNanos());
     }
 
     /** Prints every leader and every new proposal of one, until a signal. */
     private static void observe(Session session, String name) throws RpcFailure, CommandFailure {
         Holding holding = Holding.begin(0);
-        LeaderWatch leaders = new LeaderWatch(session.client(), name, (header, leader) -> print(session, header, leader));
+        LeaderWatch leaders =
+                new LeaderWatch(session.client(), name, (header, leader) -> print(session, header, leader));
         try {
-            while (!holding.signalled()) {
-                leaders.next();
-            }
+            while (!holding.signalled()) leaders.next();
         } catch (InterruptedException e) {
-            if (!holding.signalled()) {
-                throw Exits.error("elect: observer lost");
-            }
+            if (!holding.signalled()) throw Exits.error("elect: observer lost");
         } catch (RpcFailure e) {
-            if (!holding.signalled()) {
-                throw e;
-            }
+            if (!holding.signalled()) throw e;
         }
     }
 
     private static void print(Session session, ResponseHeader header, KeyValue leader) throws CommandFailure {
-        session.printer().range(RangeResponse.newBuilder().setHeader(header).addKvs(leader).build());
+        session.printer()
+                .range(RangeResponse.newBuilder()
+                        .setHeader(header)
+                        .addKvs(leader)
+                        .build());
         session.call().out().flush();
     }
 }

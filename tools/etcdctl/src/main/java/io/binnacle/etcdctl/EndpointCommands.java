@@ -24,8 +24,10 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code endpoint}: what each member says of itself, over a connection of its own. */
 final class EndpointCommands {
-    private static final RangeRequest PROBE = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("health")).build();
-    private static final AlarmRequest ALARMS = AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.GET).build();
+    private static final RangeRequest PROBE =
+            RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("health")).build();
+    private static final AlarmRequest ALARMS =
+            AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.GET).build();
 
     /** Up to this number of endpoints, platform threads are used. */
     private static final int SYSTEM_THREADS_MAX = 64;
@@ -45,18 +47,17 @@ final class EndpointCommands {
         List<String> endpoints = Members.endpoints(call, settings);
         long nanos = call.flags().nanos("command-timeout");
         BlockingQueue<Health> answers = new LinkedBlockingQueue<>(Math.max(1, endpoints.size()));
-        ClientConfig config = endpoints.size() > SYSTEM_THREADS_MAX ? settings.config().many() : settings.config();
+        ClientConfig config =
+                endpoints.size() > SYSTEM_THREADS_MAX ? settings.config().many() : settings.config();
         for (String endpoint : endpoints) {
-            config.threads().newThread(() -> answers.add(probe(call, config.at(List.of(endpoint)), endpoint, nanos))).start();
+            config.threads()
+                    .newThread(() -> answers.add(probe(call, config.at(List.of(endpoint)), endpoint, nanos)))
+                    .start();
         }
         List<Health> all = new ArrayList<>();
-        for (int i = 0; i < endpoints.size(); i++) {
-            all.add(answers.take());
-        }
+        for (int i = 0; i < endpoints.size(); i++) all.add(answers.take());
         print(settings.printer(), call, all);
-        if (all.stream().anyMatch(h -> !h.error().isEmpty())) {
-            throw Exits.error("unhealthy cluster");
-        }
+        if (all.stream().anyMatch(h -> !h.error().isEmpty())) throw Exits.error("unhealthy cluster");
     }
 
     private static Health probe(Invocation call, ClientConfig config, String endpoint, long nanos) {
@@ -86,7 +87,9 @@ final class EndpointCommands {
             StringBuilder active = new StringBuilder();
             for (AlarmMember alarm : alarms.getAlarmsList()) {
                 if (alarm.getAlarm() != AlarmType.NONE) {
-                    active.append(active.isEmpty() ? "Active Alarm(s): " : "").append(alarm.getAlarm()).append(' ');
+                    active.append(active.isEmpty() ? "Active Alarm(s): " : "")
+                            .append(alarm.getAlarm())
+                            .append(' ');
                 }
             }
             return active.toString();
@@ -100,7 +103,9 @@ final class EndpointCommands {
             case SIMPLE -> {
                 for (Health one : all) {
                     if (one.error().isEmpty()) {
-                        call.out().line(one.endpoint() + " is healthy: successfully committed proposal: took = " + one.took());
+                        call.out()
+                                .line(one.endpoint() + " is healthy: successfully committed proposal: took = "
+                                        + one.took());
                     } else {
                         call.err().line(one.endpoint() + " is unhealthy: failed to commit proposal: " + one.error());
                     }
@@ -118,7 +123,8 @@ final class EndpointCommands {
             case JSON -> {
                 StringJoiner json = new StringJoiner(",", "[", "]");
                 for (Health one : all) {
-                    json.add("{\"endpoint\":" + JsonForm.quoted(one.endpoint()) + ",\"health\":" + one.healthy() + ",\"took\":\"" + one.took() + "\""
+                    json.add("{\"endpoint\":" + JsonForm.quoted(one.endpoint()) + ",\"health\":" + one.healthy()
+                            + ",\"took\":\"" + one.took() + "\""
                             + (one.error().isEmpty() ? "" : ",\"error\":" + JsonForm.quoted(one.error())) + "}");
                 }
                 call.out().line(all.isEmpty() ? "null" : json.toString());
@@ -140,22 +146,26 @@ final class EndpointCommands {
         boolean failed = false;
         for (String endpoint : Members.endpoints(call, settings)) {
             try (Client client = connect(call, settings, endpoint)) {
-                all.add(new Status(endpoint, client.unary(Rpc.status(), StatusRequest.getDefaultInstance(), call.flags().nanos("command-timeout"))));
+                all.add(new Status(
+                        endpoint,
+                        client.unary(
+                                Rpc.status(),
+                                StatusRequest.getDefaultInstance(),
+                                call.flags().nanos("command-timeout"))));
             } catch (RpcFailure e) {
                 call.err().line("Failed to get the status of endpoint " + endpoint + " (" + e.text() + ")");
                 failed = true;
             }
         }
         print(settings.printer(), all);
-        if (failed) {
-            throw CommandFailure.silent(Exits.ERROR);
-        }
+        if (failed) throw CommandFailure.silent(Exits.ERROR);
     }
 
     /** A connection to one endpoint; a failed login ends the command. */
     static Client connect(Invocation call, Session.Settings settings, String endpoint) throws CommandFailure {
         try {
-            return Client.connect(settings.config().at(List.of(endpoint)), call.console(), new JsonLog(call.err(), "etcd-client"));
+            return Client.connect(
+                    settings.config().at(List.of(endpoint)), call.console(), new JsonLog(call.err(), "etcd-client"));
         } catch (RpcFailure e) {
             throw e.exit(Exits.BAD_CONNECTION);
         }
@@ -165,16 +175,31 @@ final class EndpointCommands {
         switch (printer.form()) {
             case SIMPLE -> all.forEach(one -> printer.out().line(String.join(", ", cells(one))));
             case TABLE -> {
-                TextTable table = new TextTable("endpoint", "id", "version", "storage version", "db size", "in use", "percentage not in use",
-                        "quota", "is leader", "is learner", "raft term", "raft index", "raft applied index", "errors",
-                        "downgrade target version", "downgrade enabled");
+                TextTable table = new TextTable(
+                        "endpoint",
+                        "id",
+                        "version",
+                        "storage version",
+                        "db size",
+                        "in use",
+                        "percentage not in use",
+                        "quota",
+                        "is leader",
+                        "is learner",
+                        "raft term",
+                        "raft index",
+                        "raft applied index",
+                        "errors",
+                        "downgrade target version",
+                        "downgrade enabled");
                 all.forEach(one -> table.row(cells(one)));
                 printer.out().print(table.text());
             }
             case FIELDS -> all.forEach(one -> fields(printer, one));
             case JSON -> {
                 StringJoiner json = new StringJoiner(",", "[", "]");
-                all.forEach(one -> json.add("{\"Endpoint\":" + JsonForm.quoted(one.endpoint()) + ",\"Status\":" + JsonForm.of(one.reply()) + "}"));
+                all.forEach(one -> json.add("{\"Endpoint\":" + JsonForm.quoted(one.endpoint()) + ",\"Status\":"
+                        + JsonForm.of(one.reply()) + "}"));
                 printer.out().line(all.isEmpty() ? "null" : json.toString());
             }
             case PROTOBUF -> throw printer.unsupported();
@@ -185,11 +210,22 @@ final class EndpointCommands {
         StatusResponse s = one.reply();
         long unused = s.getDbSize() == 0 ? 0 : 100 - s.getDbSizeInUse() * 100 / s.getDbSize();
         return new String[] {
-            one.endpoint(), Long.toHexString(s.getHeader().getMemberId()), s.getVersion(), s.getStorageVersion(),
-            HumanBytes.format(s.getDbSize()), HumanBytes.format(s.getDbSizeInUse()), unused + "%", HumanBytes.format(s.getDbSizeQuota()),
-            Boolean.toString(s.getLeader() == s.getHeader().getMemberId()), Boolean.toString(s.getIsLearner()),
-            Long.toUnsignedString(s.getRaftTerm()), Long.toUnsignedString(s.getRaftIndex()), Long.toUnsignedString(s.getRaftAppliedIndex()),
-            String.join(", ", s.getErrorsList()), s.getDowngradeInfo().getTargetVersion(), Boolean.toString(s.getDowngradeInfo().getEnabled())
+            one.endpoint(),
+            Long.toHexString(s.getHeader().getMemberId()),
+            s.getVersion(),
+            s.getStorageVersion(),
+            HumanBytes.format(s.getDbSize()),
+            HumanBytes.format(s.getDbSizeInUse()),
+            unused + "%",
+            HumanBytes.format(s.getDbSizeQuota()),
+            Boolean.toString(s.getLeader() == s.getHeader().getMemberId()),
+            Boolean.toString(s.getIsLearner()),
+            Long.toUnsignedString(s.getRaftTerm()),
+            Long.toUnsignedString(s.getRaftIndex()),
+            Long.toUnsignedString(s.getRaftAppliedIndex()),
+            String.join(", ", s.getErrorsList()),
+            s.getDowngradeInfo().getTargetVersion(),
+            Boolean.toString(s.getDowngradeInfo().getEnabled())
         };
     }
 
@@ -217,21 +253,23 @@ final class EndpointCommands {
 
     static void hashkv(Invocation call) throws CommandFailure {
         Session.Settings settings = Session.Settings.of(call, false);
-        HashKVRequest request = HashKVRequest.newBuilder().setRevision(call.flags().number("rev")).build();
+        HashKVRequest request = HashKVRequest.newBuilder()
+                .setRevision(call.flags().number("rev"))
+                .build();
         List<Hash> all = new ArrayList<>();
         @Nullable RpcFailure last = null;
         for (String endpoint : Members.endpoints(call, settings)) {
             try (Client client = connect(call, settings, endpoint)) {
-                all.add(new Hash(endpoint, client.unary(Rpc.hashKv(), request, call.flags().nanos("command-timeout"))));
+                all.add(new Hash(
+                        endpoint,
+                        client.unary(Rpc.hashKv(), request, call.flags().nanos("command-timeout"))));
             } catch (RpcFailure e) {
                 call.err().line("Failed to get the hash of endpoint " + endpoint + " (" + e.text() + ")");
                 last = e;
             }
         }
         printHashes(settings.printer(), all);
-        if (last != null) {
-            throw last.exit(Exits.ERROR);
-        }
+        if (last != null) throw last.exit(Exits.ERROR);
     }
 
     private static void printHashes(Printer printer, List<Hash> all) throws CommandFailure {
@@ -253,7 +291,8 @@ final class EndpointCommands {
             }
             case JSON -> {
                 StringJoiner json = new StringJoiner(",", "[", "]");
-                all.forEach(one -> json.add("{\"Endpoint\":" + JsonForm.quoted(one.endpoint()) + ",\"HashKV\":" + JsonForm.of(one.reply()) + "}"));
+                all.forEach(one -> json.add("{\"Endpoint\":" + JsonForm.quoted(one.endpoint()) + ",\"HashKV\":"
+                        + JsonForm.of(one.reply()) + "}"));
                 printer.out().line(all.isEmpty() ? "null" : json.toString());
             }
             case PROTOBUF -> throw printer.unsupported();
@@ -261,6 +300,10 @@ final class EndpointCommands {
     }
 
     private static String[] cells(Hash one) {
-        return new String[] {one.endpoint(), Integer.toUnsignedString(one.reply().getHash()), Long.toString(one.reply().getHashRevision())};
+        return new String[] {
+            one.endpoint(),
+            Integer.toUnsignedString(one.reply().getHash()),
+            Long.toString(one.reply().getHashRevision())
+        };
     }
 }

@@ -42,13 +42,23 @@ final class Environment {
         for (Map.Entry<String, String> variable : variables.entrySet()) {
             String name = variable.getKey();
             if (shadowed.contains(name)) {
-                log.line("fatal", "conflicting environment variable is shadowed by corresponding command-line flag"
-                        + " (either unset environment variable or disable flag))", "environment-variable", name, "stacktrace", "none");
+                log.line(
+                        "fatal",
+                        "conflicting environment variable is shadowed by corresponding command-line flag"
+                                + " (either unset environment variable or disable flag))",
+                        "environment-variable",
+                        name,
+                        "stacktrace",
+                        "none");
                 throw CommandFailure.silent(Exits.ERROR);
             }
             boolean known = used.contains(name) || (watch && (name.equals(WATCH_KEY) || name.equals(WATCH_RANGE_END)));
             if (name.startsWith(PREFIX) && !known) {
-                log.line("warn", "unrecognized environment variable", "environment-variable", name + "=" + variable.getValue());
+                log.line(
+                        "warn",
+                        "unrecognized environment variable",
+                        "environment-variable",
+                        name + "=" + variable.getValue());
             }
         }
     }
@@ -69,9 +79,7 @@ final class Environment {
     /** Every flag as it now stands, one line each. */
     static void dump(Invocation call) {
         for (Flag flag : call.command().inheritedFlags()) {
-            if (!flag.hidden()) {
-                call.err().line(name(flag) + "=" + call.flags().text(flag.name()));
-            }
+            if (!flag.hidden()) call.err().line(name(flag) + "=" + call.flags().text(flag.name()));
         }
     }
 }

@@ -21,8 +21,12 @@ public final class Etcdctl {
 
     /** Runs the program and ends the JVM with its exit code. */
     public static void main(String[] arguments) {
-        Console console = new Console(System.getenv(), Path.of(""), System.in,
-                new Output(new FileOutputStream(FileDescriptor.out)), new Output(new FileOutputStream(FileDescriptor.err)),
+        Console console = new Console(
+                System.getenv(),
+                Path.of(""),
+                System.in,
+                new Output(new FileOutputStream(FileDescriptor.out)),
+                new Output(new FileOutputStream(FileDescriptor.err)),
                 Console.onTerminal(2));
         int exit = run(NativeLine.of(arguments), console);
         Interrupts.ended(exit); // everything is flushed, and there is nothing to wait for
@@ -35,12 +39,17 @@ public final class Etcdctl {
     }
 
     static void version(Invocation call) {
-        call.out().line("etcdctl version: " + Release.ETCD).line("API version: " + API_VERSION)
+        call.out()
+                .line("etcdctl version: " + Release.ETCD)
+                .line("API version: " + API_VERSION)
                 .line("Binnacle: " + Release.running());
     }
 
     static void options(Invocation call) {
-        call.out().line("The following options can be passed to any command:").line("").print(Program.globalFlags(CommandTable.root()));
+        call.out()
+                .line("The following options can be passed to any command:")
+                .line("")
+                .print(Program.globalFlags(CommandTable.root()));
     }
 
     static void completion(Invocation call) {

@@ -22,7 +22,8 @@ final class GetCommand {
         FlagValues flags = call.flags();
         long nanos = flags.nanos("command-timeout"); // before the variables are read, as etcd does
         try (Session session = Session.open(call)) {
-            RangeResponse reply = flags.bool("stream") ? streamed(session, request, nanos) : session.ask(Rpc.range(), request, nanos);
+            RangeResponse reply =
+                    flags.bool("stream") ? streamed(session, request, nanos) : session.ask(Rpc.range(), request, nanos);
             Printer printer = session.printer();
             if (flags.bool("count-only") && printer.form() != Printer.Form.FIELDS) {
                 throw Exits.badArguments("--count-only is only for `--write-out=fields`");
@@ -38,9 +39,11 @@ final class GetCommand {
         }
     }
 
-    private static RangeResponse streamed(Session session, RangeRequest request, long nanos) throws CommandFailure, InterruptedException {
+    private static RangeResponse streamed(Session session, RangeRequest request, long nanos)
+            throws CommandFailure, InterruptedException {
         RangeResponse.Builder whole = RangeResponse.newBuilder();
-        try (Client.Stream<RangeRequest, RangeStreamResponse> stream = session.client().stream(Rpc.rangeStream(), false, nanos, nanos)) {
+        try (Client.Stream<RangeRequest, RangeStreamResponse> stream =
+                session.client().stream(Rpc.rangeStream(), false, nanos, nanos)) {
             stream.send(request);
             stream.halfClose();
             for (RangeStreamResponse part = stream.next(); part != null; part = stream.next()) {
@@ -65,7 +68,8 @@ final class GetCommand {
         if (flags.bool("keys-only") && flags.bool("count-only")) {
             throw Exits.badArguments("`--keys-only` and `--count-only` cannot be set at the same time, choose one");
         }
-        RangeRequest.Builder request = RangeRequest.newBuilder().setSerializable(serializable(flags.string("consistency"), flags.string("consistency")));
+        RangeRequest.Builder request = RangeRequest.newBuilder()
+                .setSerializable(serializable(flags.string("consistency"), flags.string("consistency")));
         range(call, request);
         request.setLimit(flags.number("limit")).setRevision(Math.max(0, flags.number("rev")));
         sort(flags, request);
@@ -90,7 +94,8 @@ final class GetCommand {
         request.setKey(whole ? KeyRanges.ZERO : key);
         if (call.arguments().size() > 1) {
             if (flags.bool("prefix") || flags.bool("from-key")) {
-                throw Exits.badArguments("too many arguments, only accept one argument when `--prefix` or `--from-key` is set");
+                throw Exits.badArguments(
+                        "too many arguments, only accept one argument when `--prefix` or `--from-key` is set");
             }
             request.setRangeEnd(KeyRanges.bytes(call.arguments().get(1)));
         }
@@ -131,7 +136,9 @@ final class GetCommand {
         if (maxMod > 0 && minMod > maxMod) {
             throw Exits.badFeature("getMinModRev(=" + minMod + ") > getMaxModRev(=" + maxMod + ")");
         }
-        request.setMinCreateRevision(Math.max(0, minCreate)).setMaxCreateRevision(Math.max(0, maxCreate))
-                .setMinModRevision(Math.max(0, minMod)).setMaxModRevision(Math.max(0, maxMod));
+        request.setMinCreateRevision(Math.max(0, minCreate))
+                .setMaxCreateRevision(Math.max(0, maxCreate))
+                .setMinModRevision(Math.max(0, minMod))
+                .setMaxModRevision(Math.max(0, maxMod));
     }
 }

@@ -18,15 +18,14 @@ final class Holding {
     /**
      * From here on a signal ends the wait for the claim, or the holding of it.
      *
-     * @param programs how many programs run while the claim is held: a signal waits for them however long they take, since the claim is theirs
+     * @param programs how many programs run while the claim is held: a signal waits for them however long they take,
+     *     since the claim is theirs
      */
     static Holding begin(int programs) {
         Holding holding = new Holding(programs);
         Interrupts.onSignal(() -> {
             holding.signal.complete(null);
-            if (holding.waiting) {
-                holding.owner.interrupt();
-            }
+            if (holding.waiting) holding.owner.interrupt();
             holding.awaitPrograms();
         });
         return holding;

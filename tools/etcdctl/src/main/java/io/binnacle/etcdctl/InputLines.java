@@ -17,13 +17,12 @@ final class InputLines {
     }
 
     /** The next line without its end; null at the end of input. */
-    @Nullable String next() {
+    @Nullable
+    String next() {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         try {
             for (int next = in.read(); next != '\n'; next = in.read()) {
-                if (next < 0) {
-                    return null;
-                }
+                if (next < 0) return null;
                 line.write(next);
             }
             return RawText.of(line.toByteArray());

@@ -11,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages as JSON in the form that Go's encoder gives them: members in the order of the message, what is zero or empty left out,
- * numbers bare, bytes in base64.
+ * Messages as JSON in the form that Go's encoder gives them: members in the order of the message, what is zero or empty
+ * left out, numbers bare, bytes in base64.
  */
 final class JsonForm {
     private static final int PIECE_CHARS = 1 << 14;
@@ -62,9 +62,7 @@ final class JsonForm {
         boolean first = true;
         for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
             boolean present = field.isRepeated() ? message.getRepeatedFieldCount(field) > 0 : message.hasField(field);
-            if (!present) {
-                continue;
-            }
+            if (!present) continue;
             json.append(first ? "\"" : ",\"").append(field.getName()).append("\":");
             first = false;
             Object value = message.getField(field);
@@ -80,9 +78,7 @@ final class JsonForm {
     private void list(FieldDescriptor field, List<?> values) {
         json.append('[');
         for (int i = 0; i < values.size(); i++) {
-            if (i > 0) {
-                json.append(',');
-            }
+            if (i > 0) json.append(',');
             value(field, values.get(i));
         }
         json.append(']');
@@ -90,7 +86,9 @@ final class JsonForm {
 
     private void value(FieldDescriptor field, Object value) {
         switch (value) {
-            case Message nested when field.getContainingType().getName().equals("TxnResponse") && field.getName().equals("responses") -> {
+            case Message nested
+            when field.getContainingType().getName().equals("TxnResponse")
+                    && field.getName().equals("responses") -> {
                 json.append("{\"Response\":"); // a choice is a member of its own in Go's structs
                 message(nested);
                 json.append('}');
@@ -101,8 +99,11 @@ final class JsonForm {
             case EnumValueDescriptor constant -> json.append(constant.getNumber());
             case Boolean truth -> json.append(truth.booleanValue());
             case Long number -> number(field, number);
-            case Integer number -> json.append(field.getType() == FieldDescriptor.Type.UINT32
-                    ? Integer.toUnsignedString(number) : number.toString());
+            case Integer number ->
+                json.append(
+                        field.getType() == FieldDescriptor.Type.UINT32
+                                ? Integer.toUnsignedString(number)
+                                : number.toString());
             default -> throw new IllegalStateException("a field of type " + field.getType());
         }
     }
@@ -110,7 +111,8 @@ final class JsonForm {
     private void bytes(ByteString bytes) {
         json.append('"');
         for (int at = 0; at < bytes.size(); at += BYTES_AT_ONCE) {
-            byte[] some = bytes.substring(at, Math.min(bytes.size(), at + BYTES_AT_ONCE)).toByteArray();
+            byte[] some = bytes.substring(at, Math.min(bytes.size(), at + BYTES_AT_ONCE))
+                    .toByteArray();
             json.append(Base64.getEncoder().encodeToString(some));
             if (out != null && json.length() >= PIECE_CHARS) {
                 out.print(json.toString());
@@ -122,7 +124,9 @@ final class JsonForm {
 
     private void number(FieldDescriptor field, long number) {
         boolean unsigned = field.getType() == FieldDescriptor.Type.UINT64;
-        boolean id = field.getName().equals("cluster_id") || field.getName().equals("member_id") || field.getName().equals("ID");
+        boolean id = field.getName().equals("cluster_id")
+                || field.getName().equals("member_id")
+                || field.getName().equals("ID");
         if (idsInHex && unsigned && id) {
             json.append('"').append(Long.toHexString(number)).append('"');
         } else {

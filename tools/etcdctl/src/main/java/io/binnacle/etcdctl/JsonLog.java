@@ -25,12 +25,16 @@ final class JsonLog {
 
     /** Fields come in pairs of a name and a value, which is a string or a number. */
     void line(String level, String message, Object... fields) {
-        StringBuilder line = new StringBuilder(256).append("{\"level\":\"").append(level).append("\",\"ts\":\"")
-                .append(TIME.format(OffsetDateTime.now(ZoneId.systemDefault()))).append('"');
-        if (!logger.isEmpty()) {
-            line.append(",\"logger\":\"").append(logger).append('"');
-        }
-        line.append(",\"caller\":\"ctl/").append(logger.isEmpty() ? "etcdctl" : logger).append("\",\"msg\":");
+        StringBuilder line = new StringBuilder(256)
+                .append("{\"level\":\"")
+                .append(level)
+                .append("\",\"ts\":\"")
+                .append(TIME.format(OffsetDateTime.now(ZoneId.systemDefault())))
+                .append('"');
+        if (!logger.isEmpty()) line.append(",\"logger\":\"").append(logger).append('"');
+        line.append(",\"caller\":\"ctl/")
+                .append(logger.isEmpty() ? "etcdctl" : logger)
+                .append("\",\"msg\":");
         GoJson.quotePlainly(line, message);
         for (int i = 0; i < fields.length; i += 2) {
             line.append(",\"").append(fields[i]).append("\":");

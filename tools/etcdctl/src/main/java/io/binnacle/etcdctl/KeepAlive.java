@@ -22,11 +22,13 @@ final class KeepAlive implements AutoCloseable {
     }
 
     /**
-     * Renews the lease, whatever any one member answers: a restarted one knows no tokens, a learner refuses, a former leader is unsure.
+     * Renews the lease, whatever any one member answers: a restarted one knows no tokens, a learner refuses, a former
+     * leader is unsure.
      *
      * @return null once the lease is over for want of an answer; a TTL of 0 or less says that it is gone
      */
-    @Nullable LeaseKeepAliveResponse renew() throws InterruptedException {
+    @Nullable
+    LeaseKeepAliveResponse renew() throws InterruptedException {
         for (long left = left(); left > 0; left = left()) {
             long asked = System.nanoTime();
             try {
@@ -50,13 +52,9 @@ final class KeepAlive implements AutoCloseable {
         while (true) {
             try {
                 LeaseKeepAliveResponse reply = ask(Client.FOREVER);
-                if (reply != null) {
-                    return reply;
-                }
+                if (reply != null) return reply;
             } catch (RpcFailure e) {
-                if (!client.passing(e)) {
-                    throw e;
-                }
+                if (!client.passing(e)) throw e;
             }
             close();
             TimeUnit.NANOSECONDS.sleep(PAUSE_NANOS);
@@ -69,9 +67,7 @@ final class KeepAlive implements AutoCloseable {
 
     private @Nullable LeaseKeepAliveResponse ask(long nanos) throws RpcFailure, InterruptedException {
         long began = System.nanoTime();
-        if (stream == null) {
-            stream = client.stream(Rpc.leaseKeepAlive(), false, nanos, Client.FOREVER);
-        }
+        if (stream == null) stream = client.stream(Rpc.leaseKeepAlive(), false, nanos, Client.FOREVER);
         stream.send(LeaseKeepAliveRequest.newBuilder().setID(lease).build());
         return nanos == Client.FOREVER ? stream.next() : stream.next(nanos - (System.nanoTime() - began));
     }

@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a command prints for another process, in its order, until that one is told to print it: at the end, unless somebody waits for it. A
- * little is told as text with escapes, more lies in files. One thread.
+ * What a command prints for another process, in its order, until that one is told to print it: at the end, unless
+ * somebody waits for it. A little is told as text with escapes, more lies in files. One thread.
  */
 final class KeptOutput implements AutoCloseable {
     private static final int TEXT_BYTES_MAX = 1024; // the shell reads a pipe byte by byte
@@ -71,17 +71,13 @@ final class KeptOutput implements AutoCloseable {
 
             @Override
             public void write(byte[] bytes, int from, int length) throws IOException {
-                if (pieces.isEmpty() || pieces.getLast().error != error) {
-                    pieces.add(new Piece(error));
-                }
+                if (pieces.isEmpty() || pieces.getLast().error != error) pieces.add(new Piece(error));
                 pieces.getLast().write(bytes, from, length);
             }
 
             @Override
             public void flush() throws IOException {
-                if (atOnce) {
-                    tell();
-                }
+                if (atOnce) tell();
             }
         };
     }
@@ -104,7 +100,10 @@ final class KeptOutput implements AutoCloseable {
                 text.append((char) each);
             } else {
                 // Three digits, or one that follows would count.
-                text.append("\\0").append((each & 0xff) >>> 6).append(each >>> 3 & 7).append(each & 7);
+                text.append("\\0")
+                        .append((each & 0xff) >>> 6)
+                        .append(each >>> 3 & 7)
+                        .append(each & 7);
             }
         }
         return text.toString();
@@ -112,17 +111,13 @@ final class KeptOutput implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        for (Piece piece : pieces) {
-            piece.to.close();
-        }
+        for (Piece piece : pieces) piece.to.close();
     }
 
     /** Deletes files that nobody was told of, or who was told has not printed. */
     static void clean(Path folder) throws IOException {
         try (var files = Files.newDirectoryStream(folder, "printed-*")) {
-            for (Path file : files) {
-                Files.deleteIfExists(file);
-            }
+            for (Path file : files) Files.deleteIfExists(file);
         }
     }
 

@@ -19,6 +19,7 @@ final class KeyRanges {
 
     /** The first key behind all that begin with a prefix; "no end" where there is none. */
     static ByteString prefixEnd(ByteString prefix) {
-        return ByteString.copyFrom(Range.prefixEnd(Bytes.of(prefix.toByteArray())).toByteArray());
+        return ByteString.copyFrom(
+                Range.prefixEnd(Bytes.of(prefix.toByteArray())).toByteArray());
     }
 }

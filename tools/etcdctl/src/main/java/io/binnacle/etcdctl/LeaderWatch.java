@@ -31,17 +31,23 @@ final class LeaderWatch {
         this.listener = listener;
     }
 
-    /** Tells of one leader until its key is gone, or a compaction overtakes the watch: then the next round reads what there is. */
+    /**
+     * Tells of one leader until its key is gone, or a compaction overtakes the watch: then the next round reads what
+     * there is.
+     */
     void next() throws RpcFailure, CommandFailure, InterruptedException {
-        RangeRequest oldest = RangeRequest.newBuilder().setKey(prefix).setRangeEnd(KeyRanges.prefixEnd(prefix)).setLimit(1)
-                .setSortTarget(RangeRequest.SortTarget.CREATE).setSortOrder(RangeRequest.SortOrder.ASCEND).build();
+        RangeRequest oldest = RangeRequest.newBuilder()
+                .setKey(prefix)
+                .setRangeEnd(KeyRanges.prefixEnd(prefix))
+                .setLimit(1)
+                .setSortTarget(RangeRequest.SortTarget.CREATE)
+                .setSortOrder(RangeRequest.SortOrder.ASCEND)
+                .build();
         RangeResponse found = client.unary(Rpc.range(), oldest, Client.FOREVER);
         long revision = found.getHeader().getRevision();
         if (found.getKvsCount() > 0) {
             KeyValue leader = found.getKvs(0);
-            if (!leader.equals(told)) {
-                tell(found.getHeader(), leader);
-            }
+            if (!leader.equals(told)) tell(found.getHeader(), leader);
             follow(leader.getKey(), revision + 1);
             return;
         }
@@ -60,13 +66,14 @@ final class LeaderWatch {
 
     /** The first put under the name; null if a compaction overtakes the watch. */
     private @Nullable WatchResponse firstPut(long revision) throws RpcFailure, CommandFailure, InterruptedException {
-        WatchCreateRequest request = WatchCreateRequest.newBuilder().setKey(prefix).setRangeEnd(KeyRanges.prefixEnd(prefix))
-                .setStartRevision(revision).build();
+        WatchCreateRequest request = WatchCreateRequest.newBuilder()
+                .setKey(prefix)
+                .setRangeEnd(KeyRanges.prefixEnd(prefix))
+                .setStartRevision(revision)
+                .build();
         try (Watcher watcher = Watcher.patient(client, request)) {
             for (WatchResponse reply = watcher.next(); reply != null; reply = watcher.next()) {
-                if (reply.getCompactRevision() != 0) {
-                    return null;
-                }
+                if (reply.getCompactRevision() != 0) return null;
                 for (Event event : reply.getEventsList()) {
                     if (event.getType() == Event.EventType.PUT) {
                         return reply.toBuilder().clearEvents().addEvents(event).build();
@@ -78,16 +85,15 @@ final class LeaderWatch {
     }
 
     private void follow(ByteString key, long revision) throws RpcFailure, CommandFailure, InterruptedException {
-        WatchCreateRequest request = WatchCreateRequest.newBuilder().setKey(key).setStartRevision(revision).build();
+        WatchCreateRequest request = WatchCreateRequest.newBuilder()
+                .setKey(key)
+                .setStartRevision(revision)
+                .build();
         try (Watcher watcher = Watcher.patient(client, request)) {
             for (WatchResponse reply = watcher.next(); reply != null; reply = watcher.next()) {
-                if (reply.getCompactRevision() != 0) {
-                    return;
-                }
+                if (reply.getCompactRevision() != 0) return;
                 for (Event event : reply.getEventsList()) {
-                    if (event.getType() == Event.EventType.DELETE) {
-                        return;
-                    }
+                    if (event.getType() == Event.EventType.DELETE) return;
                     tell(reply.getHeader(), event.getKv());
                 }
             }

@@ -23,15 +23,15 @@ import java.util.StringJoiner;
 
 /** {@code lease}. What Go's client gives for these is no message, hence the hand-made JSON and the bare headers. */
 final class LeaseCommands {
-    /** How long the first renewal of a lease may take, beside the time to connect: nobody here knows how long it lives. */
+    /**
+     * How long the first renewal of a lease may take, beside the time to connect: nobody here knows how long it lives.
+     */
     private static final long FIRST_NANOS = 1_000_000_000;
 
     private LeaseCommands() {}
 
     static void grant(Invocation call) throws CommandFailure {
-        if (call.arguments().size() != 1) {
-            throw Exits.badArguments("lease grant command needs TTL argument");
-        }
+        if (call.arguments().size() != 1) throw Exits.badArguments("lease grant command needs TTL argument");
         long ttl;
         try {
             ttl = GoNumbers.parseInt(call.arguments().getFirst(), 10);
@@ -40,11 +40,21 @@ final class LeaseCommands {
         }
         long nanos = call.flags().nanos("command-timeout");
         try (Session session = Session.open(call)) {
-            LeaseGrantResponse reply = session.client().unary(Rpc.leaseGrant(), LeaseGrantRequest.newBuilder().setTTL(ttl).build(), nanos);
+            LeaseGrantResponse reply = session.client()
+                    .unary(
+                            Rpc.leaseGrant(),
+                            LeaseGrantRequest.newBuilder().setTTL(ttl).build(),
+                            nanos);
             Printer printer = session.printer();
-            print(printer, reply.getHeader(), ",\"ID\":" + reply.getID() + ",\"TTL\":" + reply.getTTL() + ",\"Error\":"
+            print(
+                    printer,
+                    reply.getHeader(),
+                    ",\"ID\":" + reply.getID() + ",\"TTL\":" + reply.getTTL() + ",\"Error\":"
                             + JsonForm.quoted(reply.getError()),
-                    () -> call.out().line("lease " + Printer.leaseHex(reply.getID()) + " granted with TTL(" + reply.getTTL() + "s)"), () -> {
+                    () -> call.out()
+                            .line("lease " + Printer.leaseHex(reply.getID()) + " granted with TTL(" + reply.getTTL()
+                                    + "s)"),
+                    () -> {
                         printer.lease("ID", reply.getID());
                         printer.field("TTL", reply.getTTL());
                     });
@@ -57,10 +67,15 @@ final class LeaseCommands {
         long id = id(call, "lease revoke command needs 1 argument");
         long nanos = call.flags().nanos("command-timeout");
         try (Session session = Session.open(call)) {
-            LeaseRevokeResponse reply = session.client().unary(Rpc.leaseRevoke(), LeaseRevokeRequest.newBuilder().setID(id).build(), nanos);
+            LeaseRevokeResponse reply = session.client()
+                    .unary(
+                            Rpc.leaseRevoke(),
+                            LeaseRevokeRequest.newBuilder().setID(id).build(),
+                            nanos);
             Printer printer = session.printer();
             if (printer.form() == Printer.Form.PROTOBUF) { // kept, since the lease is gone and scripts see the code
-                throw Exits.badFeature("marshal unsupported for type *clientv3.LeaseRevokeResponse (" + JsonForm.of(reply) + ")");
+                throw Exits.badFeature(
+                        "marshal unsupported for type *clientv3.LeaseRevokeResponse (" + JsonForm.of(reply) + ")");
             }
             printer.printHeaded(reply, reply.getHeader(), "lease " + Printer.leaseHex(id) + " revoked");
         } catch (RpcFailure e) {
@@ -72,12 +87,18 @@ final class LeaseCommands {
         long id = id(call, "lease timetolive command needs lease ID as argument");
         boolean keys = call.flags().bool("keys");
         try (Session session = Session.open(call)) {
-            LeaseTimeToLiveRequest request = LeaseTimeToLiveRequest.newBuilder().setID(id).setKeys(keys).build();
-            LeaseTimeToLiveResponse reply = session.ask(Rpc.leaseTimeToLive(), request, Client.FOREVER, Exits.BAD_CONNECTION);
+            LeaseTimeToLiveRequest request =
+                    LeaseTimeToLiveRequest.newBuilder().setID(id).setKeys(keys).build();
+            LeaseTimeToLiveResponse reply =
+                    session.ask(Rpc.leaseTimeToLive(), request, Client.FOREVER, Exits.BAD_CONNECTION);
             Printer printer = session.printer();
-            print(printer, reply.getHeader(), ",\"id\":" + reply.getID() + ",\"ttl\":" + reply.getTTL() + ",\"granted-ttl\":"
+            print(
+                    printer,
+                    reply.getHeader(),
+                    ",\"id\":" + reply.getID() + ",\"ttl\":" + reply.getTTL() + ",\"granted-ttl\":"
                             + reply.getGrantedTTL() + ",\"keys\":" + base64(reply.getKeysList()),
-                    () -> simpleTimeToLive(call.out(), reply, keys), () -> {
+                    () -> simpleTimeToLive(call.out(), reply, keys),
+                    () -> {
                         printer.lease("ID", reply.getID());
                         printer.field("TTL", reply.getTTL());
                         printer.field("GrantedTTL", reply.getGrantedTTL());
@@ -87,9 +108,7 @@ final class LeaseCommands {
     }
 
     private static String base64(List<ByteString> keys) {
-        if (keys.isEmpty()) {
-            return "null";
-        }
+        if (keys.isEmpty()) return "null";
         StringJoiner json = new StringJoiner(",", "[", "]");
         keys.forEach(key -> json.add("\"" + Base64.getEncoder().encodeToString(key.toByteArray()) + "\""));
         return json.toString();
@@ -114,25 +133,32 @@ final class LeaseCommands {
 
     static void list(Invocation call) throws CommandFailure {
         try (Session session = Session.open(call)) {
-            LeaseLeasesResponse reply = session.ask(Rpc.leaseLeases(), LeaseLeasesRequest.getDefaultInstance(), Client.FOREVER, Exits.BAD_CONNECTION);
+            LeaseLeasesResponse reply = session.ask(
+                    Rpc.leaseLeases(), LeaseLeasesRequest.getDefaultInstance(), Client.FOREVER, Exits.BAD_CONNECTION);
             Printer printer = session.printer();
             StringJoiner leases = new StringJoiner(",", ",\"leases\":[", "]");
             reply.getLeasesList().forEach(lease -> leases.add("{\"id\":" + lease.getID() + "}"));
-            print(printer, reply.getHeader(), leases.toString(), () -> {
-                call.out().line("found " + reply.getLeasesCount() + " leases");
-                reply.getLeasesList().forEach(lease -> call.out().line(Printer.leaseHex(lease.getID())));
-            }, () -> {
-                for (LeaseStatus lease : reply.getLeasesList()) {
-                    printer.lease("ID", lease.getID());
-                }
-            });
+            print(
+                    printer,
+                    reply.getHeader(),
+                    leases.toString(),
+                    () -> {
+                        call.out().line("found " + reply.getLeasesCount() + " leases");
+                        reply.getLeasesList().forEach(lease -> call.out().line(Printer.leaseHex(lease.getID())));
+                    },
+                    () -> {
+                        for (LeaseStatus lease : reply.getLeasesList()) printer.lease("ID", lease.getID());
+                    });
         }
     }
 
     static void keepAlive(Invocation call) throws CommandFailure, InterruptedException {
         long id = id(call, "lease keep-alive command needs lease ID as argument");
         try (Session session = Session.open(call);
-                KeepAlive renewals = new KeepAlive(session.client(), id, System.nanoTime() + session.config().dialNanos() + FIRST_NANOS)) {
+                KeepAlive renewals = new KeepAlive(
+                        session.client(),
+                        id,
+                        System.nanoTime() + session.config().dialNanos() + FIRST_NANOS)) {
             if (call.flags().bool("once")) {
                 LeaseKeepAliveResponse reply = renewals.renewOnce();
                 if (reply.getTTL() <= 0) {
@@ -159,14 +185,21 @@ final class LeaseCommands {
     }
 
     private static void printRenewal(Printer printer, LeaseKeepAliveResponse reply) throws CommandFailure {
-        print(printer, reply.getHeader(), ",\"ID\":" + reply.getID() + ",\"TTL\":" + reply.getTTL(),
-                () -> printer.out().line("lease " + Printer.leaseHex(reply.getID()) + " keepalived with TTL(" + reply.getTTL() + ")"), () -> {
+        print(
+                printer,
+                reply.getHeader(),
+                ",\"ID\":" + reply.getID() + ",\"TTL\":" + reply.getTTL(),
+                () -> printer.out()
+                        .line("lease " + Printer.leaseHex(reply.getID()) + " keepalived with TTL(" + reply.getTTL()
+                                + ")"),
+                () -> {
                     printer.lease("ID", reply.getID());
                     printer.field("TTL", reply.getTTL());
                 });
     }
 
-    private static void print(Printer printer, ResponseHeader header, String json, Runnable simple, Runnable fields) throws CommandFailure {
+    private static void print(Printer printer, ResponseHeader header, String json, Runnable simple, Runnable fields)
+            throws CommandFailure {
         switch (printer.form()) {
             case SIMPLE -> simple.run();
             case FIELDS -> {
@@ -183,9 +216,7 @@ final class LeaseCommands {
     }
 
     private static long id(Invocation call, String complaint) throws CommandFailure {
-        if (call.arguments().size() != 1) {
-            throw Exits.badArguments(complaint);
-        }
+        if (call.arguments().size() != 1) throw Exits.badArguments(complaint);
         try {
             return GoNumbers.parseInt(call.arguments().getFirst(), 16);
         } catch (GoNumbers.Malformed e) {

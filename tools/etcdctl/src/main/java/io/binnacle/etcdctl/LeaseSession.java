@@ -4,7 +4,10 @@ import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** A lease that is kept alive in the background as long as somebody needs it. It is never revoked: it runs out by itself. */
+/**
+ * A lease that is kept alive in the background as long as somebody needs it. It is never revoked: it runs out by
+ * itself.
+ */
 final class LeaseSession implements AutoCloseable {
     static final long TTL_DEFAULT_SECONDS = 60;
 
@@ -23,7 +26,10 @@ final class LeaseSession implements AutoCloseable {
 
     /** Grants a lease and begins to renew it. */
     static LeaseSession begin(Client client, long ttlSeconds) throws RpcFailure {
-        var reply = client.unary(Rpc.leaseGrant(), LeaseGrantRequest.newBuilder().setTTL(ttlSeconds).build(), Client.FOREVER);
+        var reply = client.unary(
+                Rpc.leaseGrant(),
+                LeaseGrantRequest.newBuilder().setTTL(ttlSeconds).build(),
+                Client.FOREVER);
         LeaseSession session = new LeaseSession(client, reply.getID(), TimeUnit.SECONDS.toNanos(reply.getTTL()));
         session.renewals.start();
         return session;

@@ -23,8 +23,12 @@ final class LockCommand {
         try (Session session = Session.open(call)) {
             long ttl = call.flags().number("ttl");
             if (ttl <= 0) {
-                new JsonLog(call.err(), "etcd-client").line("warn", "WithTTL(): TTL should be > 0, preserving current TTL",
-                        "current-session-ttl", LeaseSession.TTL_DEFAULT_SECONDS);
+                new JsonLog(call.err(), "etcd-client")
+                        .line(
+                                "warn",
+                                "WithTTL(): TTL should be > 0, preserving current TTL",
+                                "current-session-ttl",
+                                LeaseSession.TTL_DEFAULT_SECONDS);
                 ttl = LeaseSession.TTL_DEFAULT_SECONDS;
             }
             try (LeaseSession lease = LeaseSession.begin(session.client(), ttl)) {
@@ -35,7 +39,8 @@ final class LockCommand {
         }
     }
 
-    private static void hold(Session session, LeaseSession lease, List<String> arguments) throws RpcFailure, CommandFailure, InterruptedException {
+    private static void hold(Session session, LeaseSession lease, List<String> arguments)
+            throws RpcFailure, CommandFailure, InterruptedException {
         Claim claim = new Claim(session.client(), arguments.getFirst(), lease.lease());
         if (arguments.size() > 1) {
             run(session.call(), claim, lease, arguments.subList(1, arguments.size()));
@@ -44,9 +49,7 @@ final class LockCommand {
         Holding holding = Holding.begin(0);
         session.printer().range(acquire(claim, lease, holding, ByteString.EMPTY, EXPIRED));
         session.call().out().flush();
-        if (!holding.awaitEnd(lease)) {
-            throw Exits.error("session expired");
-        }
+        if (!holding.awaitEnd(lease)) throw Exits.error("session expired");
         claim.release(lease.ttlNanos());
     }
 
@@ -62,12 +65,8 @@ final class LockCommand {
             holding.programEnded();
         }
         String loss = release(claim, lease);
-        if (run.exit() != 0) {
-            throw CommandFailure.of(run.exit() < 0 ? Exits.ERROR : run.exit(), run.error());
-        }
-        if (!loss.isEmpty()) {
-            throw Exits.error(loss);
-        }
+        if (run.exit() != 0) throw CommandFailure.of(run.exit() < 0 ? Exits.ERROR : run.exit(), run.error());
+        if (!loss.isEmpty()) throw Exits.error(loss);
     }
 
     /** Gives the lock up; says why nobody knows that it was held to the end, or nothing where it was. */
@@ -80,22 +79,21 @@ final class LockCommand {
         }
     }
 
-    /** Waits for the claim and gives its key; a signal meanwhile withdraws it. {@code loss} is what to say where it was lost with its lease. */
+    /**
+     * Waits for the claim and gives its key; a signal meanwhile withdraws it. {@code loss} is what to say where it was
+     * lost with its lease.
+     */
     static RangeResponse acquire(Claim claim, LeaseSession lease, Holding holding, ByteString value, String loss)
             throws RpcFailure, CommandFailure, InterruptedException {
         try {
             RangeResponse own = claim.acquire(value);
             holding.held();
-            if (own == null || lease.expired().isDone()) {
-                throw Exits.error(loss);
-            }
+            if (own == null || lease.expired().isDone()) throw Exits.error(loss);
             return own;
         } catch (InterruptedException | RpcFailure e) {
             boolean interrupted = Thread.interrupted(); // cleared, since what follows must wait again
             boolean signalled = interrupted || holding.signalled();
-            if (!signalled) {
-                throw e;
-            }
+            if (!signalled) throw e;
             claim.release(lease.ttlNanos());
             throw Exits.error("context canceled");
         }

@@ -26,9 +26,7 @@ final class MemberCommands {
 
     static void add(Invocation call) throws CommandFailure {
         List<String> arguments = call.arguments();
-        if (arguments.isEmpty()) {
-            throw Exits.badArguments("member name not provided");
-        }
+        if (arguments.isEmpty()) throw Exits.badArguments("member name not provided");
         if (arguments.size() > 1) {
             StringBuilder hint = new StringBuilder("too many arguments");
             for (String word : arguments.subList(1, arguments.size())) {
@@ -43,16 +41,20 @@ final class MemberCommands {
         long nanos = call.flags().nanos("command-timeout");
         try (Session session = Session.open(call)) {
             UrlCheck.list(call.flags().string("peer-urls"));
-            MemberAddResponse reply = session.ask(Rpc.memberAdd(), MemberAddRequest.newBuilder().addAllPeerURLs(urls).setIsLearner(learner).build(), nanos);
+            MemberAddResponse reply = session.ask(
+                    Rpc.memberAdd(),
+                    MemberAddRequest.newBuilder()
+                            .addAllPeerURLs(urls)
+                            .setIsLearner(learner)
+                            .build(),
+                    nanos);
             print(session.printer(), reply, () -> simpleAdd(call, reply, arguments.getFirst(), learner));
         }
     }
 
     private static List<String> urls(Invocation call) throws CommandFailure {
         String urls = call.flags().string("peer-urls");
-        if (urls.isEmpty()) {
-            throw Exits.badArguments("member peer urls not provided");
-        }
+        if (urls.isEmpty()) throw Exits.badArguments("member peer urls not provided");
         return List.of(urls.split(",", -1));
     }
 
@@ -64,10 +66,14 @@ final class MemberCommands {
                 cluster.add((member.getID() == id ? name : member.getName()) + "=" + url);
             }
         }
-        call.out().line("Member " + padded(id) + (learner ? " added as learner" : " added") + " to cluster " + padded(reply.getHeader().getClusterId()))
-                .line("").line("ETCD_NAME=" + GoQuote.quote(name))
+        call.out()
+                .line("Member " + padded(id) + (learner ? " added as learner" : " added") + " to cluster "
+                        + padded(reply.getHeader().getClusterId()))
+                .line("")
+                .line("ETCD_NAME=" + GoQuote.quote(name))
                 .line("ETCD_INITIAL_CLUSTER=" + GoQuote.quote(String.join(",", cluster)))
-                .line("ETCD_INITIAL_ADVERTISE_PEER_URLS=" + GoQuote.quote(call.flags().string("peer-urls")))
+                .line("ETCD_INITIAL_ADVERTISE_PEER_URLS="
+                        + GoQuote.quote(call.flags().string("peer-urls")))
                 .line("ETCD_INITIAL_CLUSTER_STATE=\"existing\"");
     }
 
@@ -79,7 +85,10 @@ final class MemberCommands {
         long id = id(call);
         long nanos = call.flags().nanos("command-timeout");
         try (Session session = Session.open(call)) {
-            var reply = session.ask(Rpc.memberRemove(), MemberRemoveRequest.newBuilder().setID(id).build(), nanos);
+            var reply = session.ask(
+                    Rpc.memberRemove(),
+                    MemberRemoveRequest.newBuilder().setID(id).build(),
+                    nanos);
             changed(session, reply, reply.getHeader(), id, "removed from");
         }
     }
@@ -90,7 +99,13 @@ final class MemberCommands {
         long nanos = call.flags().nanos("command-timeout");
         try (Session session = Session.open(call)) {
             UrlCheck.list(call.flags().string("peer-urls"));
-            var reply = session.ask(Rpc.memberUpdate(), MemberUpdateRequest.newBuilder().setID(id).addAllPeerURLs(urls).build(), nanos);
+            var reply = session.ask(
+                    Rpc.memberUpdate(),
+                    MemberUpdateRequest.newBuilder()
+                            .setID(id)
+                            .addAllPeerURLs(urls)
+                            .build(),
+                    nanos);
             changed(session, reply, reply.getHeader(), id, "updated in");
         }
     }
@@ -99,20 +114,26 @@ final class MemberCommands {
         long id = id(call);
         long nanos = call.flags().nanos("command-timeout");
         try (Session session = Session.open(call)) {
-            var reply = session.ask(Rpc.memberPromote(), MemberPromoteRequest.newBuilder().setID(id).build(), nanos);
+            var reply = session.ask(
+                    Rpc.memberPromote(),
+                    MemberPromoteRequest.newBuilder().setID(id).build(),
+                    nanos);
             changed(session, reply, reply.getHeader(), id, "promoted in");
         }
     }
 
-    private static void changed(Session session, Message reply, ResponseHeader header, long id, String what) throws CommandFailure {
-        print(session.printer(), reply, () -> session.call().out().line(
-                "Member " + padded(id) + " " + what + " cluster " + padded(header.getClusterId())));
+    private static void changed(Session session, Message reply, ResponseHeader header, long id, String what)
+            throws CommandFailure {
+        print(
+                session.printer(),
+                reply,
+                () -> session.call()
+                        .out()
+                        .line("Member " + padded(id) + " " + what + " cluster " + padded(header.getClusterId())));
     }
 
     private static long id(Invocation call) throws CommandFailure {
-        if (call.arguments().size() != 1) {
-            throw Exits.badArguments("member ID is not provided");
-        }
+        if (call.arguments().size() != 1) throw Exits.badArguments("member ID is not provided");
         try {
             return GoNumbers.parseUint(call.arguments().getFirst(), 16);
         } catch (GoNumbers.Malformed e) {
@@ -124,7 +145,10 @@ final class MemberCommands {
         boolean linearizable = !GetCommand.serializable(call.flags().string("consistency"), "l");
         long nanos = call.flags().nanos("command-timeout");
         try (Session session = Session.open(call)) {
-            MemberListResponse reply = session.ask(Rpc.memberList(), MemberListRequest.newBuilder().setLinearizable(linearizable).build(), nanos);
+            MemberListResponse reply = session.ask(
+                    Rpc.memberList(),
+                    MemberListRequest.newBuilder().setLinearizable(linearizable).build(),
+                    nanos);
             Printer printer = session.printer();
             switch (printer.form()) {
                 case TABLE -> {
@@ -133,16 +157,24 @@ final class MemberCommands {
                     call.out().print(table.text());
                 }
                 case FIELDS -> fields(printer, reply);
-                case SIMPLE, JSON, PROTOBUF -> print(printer, reply,
-                        () -> reply.getMembersList().forEach(member -> call.out().line(String.join(", ", cells(member)))));
+                case SIMPLE, JSON, PROTOBUF ->
+                    print(
+                            printer,
+                            reply,
+                            () -> reply.getMembersList()
+                                    .forEach(member -> call.out().line(String.join(", ", cells(member)))));
             }
         }
     }
 
     private static String[] cells(Member member) {
         return new String[] {
-            Long.toHexString(member.getID()), member.getName().isEmpty() ? "unstarted" : "started", member.getName(),
-            String.join(",", member.getPeerURLsList()), String.join(",", member.getClientURLsList()), Boolean.toString(member.getIsLearner())
+            Long.toHexString(member.getID()),
+            member.getName().isEmpty() ? "unstarted" : "started",
+            member.getName(),
+            String.join(",", member.getPeerURLsList()),
+            String.join(",", member.getClientURLsList()),
+            Boolean.toString(member.getIsLearner())
         };
     }
 

@@ -13,13 +13,14 @@ final class Members {
 
     /** Those given; with {@code --cluster} the client URLs of all members. */
     static List<String> endpoints(Invocation call, Session.Settings settings) throws CommandFailure {
-        if (!call.flags().bool("cluster")) {
-            return settings.config().endpoints();
-        }
+        if (!call.flags().bool("cluster")) return settings.config().endpoints();
         try (Session session = Session.open(call)) {
-            MemberListRequest request = MemberListRequest.newBuilder().setLinearizable(true).build();
+            MemberListRequest request =
+                    MemberListRequest.newBuilder().setLinearizable(true).build();
             List<String> all = new ArrayList<>();
-            for (Member member : session.client().unary(Rpc.memberList(), request, call.flags().nanos("command-timeout")).getMembersList()) {
+            for (Member member : session.client()
+                    .unary(Rpc.memberList(), request, call.flags().nanos("command-timeout"))
+                    .getMembersList()) {
                 all.addAll(member.getClientURLsList());
             }
             return all;

@@ -19,7 +19,10 @@ import com.google.protobuf.UnsafeByteOperations;
 record Method<Q extends MessageLite, R extends MessageLite>(String path, Parser<R> replies, boolean repeatable) {
     private static final String PACKAGE = "/etcdserverpb.";
 
-    /** One that changes nothing, or where twice does no harm: a lease granted twice expires by itself. etcd's client repeats the same ones. */
+    /**
+     * One that changes nothing, or where twice does no harm: a lease granted twice expires by itself. etcd's client
+     * repeats the same ones.
+     */
     static <Q extends MessageLite, R extends MessageLite> Method<Q, R> repeatable(String name, Parser<R> replies) {
         return new Method<>(PACKAGE + name, replies, true);
     }

@@ -27,6 +27,7 @@ final class MirrorCommand {
     private static final long FIRST_PAGE_KEYS = 16;
     /** How much is read at once, as far as the pairs before allow a guess. */
     private static final long PAGE_BYTES = 16 << 20;
+
     private static final long COUNT_MILLIS = 30_000;
 
     private final Client source;
@@ -49,22 +50,35 @@ final class MirrorCommand {
     }
 
     static void run(Invocation call) throws CommandFailure, InterruptedException {
-        if (call.arguments().size() != 1) {
-            throw Exits.badArguments("make-mirror takes one destination argument");
-        }
+        if (call.arguments().size() != 1) throw Exits.badArguments("make-mirror takes one destination argument");
         FlagValues flags = call.flags();
         TlsSettings tls = new TlsSettings(
-                !flags.string("dest-cert").isEmpty() || !flags.string("dest-key").isEmpty() || !flags.string("dest-cacert").isEmpty()
+                !flags.string("dest-cert").isEmpty()
+                        || !flags.string("dest-key").isEmpty()
+                        || !flags.string("dest-cacert").isEmpty()
                         || !flags.bool("dest-insecure-transport"),
-                flags.string("dest-cert"), flags.string("dest-key"), flags.string("dest-cacert"), false);
+                flags.string("dest-cert"),
+                flags.string("dest-key"),
+                flags.string("dest-cacert"),
+                false);
         tls.check(call.console());
-        Credentials who = Session.Settings.credentials(call, flags.string("dest-user"), flags.string("dest-password"), "Destination Password: ");
-        ClientConfig config = new ClientConfig(List.of(call.arguments().getFirst()), tls, who, flags.nanos("dial-timeout"),
-                flags.nanos("keepalive-time"), flags.nanos("keepalive-timeout"),
-                (int) flags.number("max-request-bytes"), (int) flags.number("max-recv-bytes"), ClientConfig::thread);
-        try (Client target = target(config, call); Session session = Session.open(call)) {
+        Credentials who = Session.Settings.credentials(
+                call, flags.string("dest-user"), flags.string("dest-password"), "Destination Password: ");
+        ClientConfig config = new ClientConfig(
+                List.of(call.arguments().getFirst()),
+                tls,
+                who,
+                flags.nanos("dial-timeout"),
+                flags.nanos("keepalive-time"),
+                flags.nanos("keepalive-timeout"),
+                (int) flags.number("max-request-bytes"),
+                (int) flags.number("max-recv-bytes"),
+                ClientConfig::thread);
+        try (Client target = target(config, call);
+                Session session = Session.open(call)) {
             if (!flags.string("dest-prefix").isEmpty() && flags.bool("no-dest-prefix")) {
-                throw Exits.badArguments("`--dest-prefix` and `--no-dest-prefix` cannot be set at the same time, choose one");
+                throw Exits.badArguments(
+                        "`--dest-prefix` and `--no-dest-prefix` cannot be set at the same time, choose one");
             }
             MirrorCommand mirror = new MirrorCommand(session.client(), target, call);
             Thread counting = Thread.ofVirtual().start(() -> mirror.count(call));
@@ -106,8 +120,14 @@ final class MirrorCommand {
     private void mirror() throws RpcFailure, CommandFailure, InterruptedException {
         long revision = flags.number("rev");
         if (revision <= 1) {
-            revision = source.unary(Rpc.range(), RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("foo")).build(), Client.FOREVER)
-                    .getHeader().getRevision();
+            revision = source.unary(
+                            Rpc.range(),
+                            RangeRequest.newBuilder()
+                                    .setKey(ByteString.copyFromUtf8("foo"))
+                                    .build(),
+                            Client.FOREVER)
+                    .getHeader()
+                    .getRevision();
             if (!flags.bool("no-dest-prefix") && targetPrefix.isEmpty()) {
                 targetPrefix = prefix; // only on this way, as etcd does
             }
@@ -125,17 +145,25 @@ final class MirrorCommand {
         while (more) {
             RangeResponse page;
             try {
-                page = source.unary(Rpc.range(),
-                        RangeRequest.newBuilder().setKey(from).setRangeEnd(end).setLimit(keys).setRevision(revision).build(), Client.FOREVER);
+                page = source.unary(
+                        Rpc.range(),
+                        RangeRequest.newBuilder()
+                                .setKey(from)
+                                .setRangeEnd(end)
+                                .setLimit(keys)
+                                .setRevision(revision)
+                                .build(),
+                        Client.FOREVER);
             } catch (RpcFailure e) {
-                if (keys == 1 || !tooLarge(e)) {
-                    throw e;
-                }
+                if (keys == 1 || !tooLarge(e)) throw e;
                 keys /= 2; // more than --max-recv-bytes allows
                 continue;
             }
             for (KeyValue pair : page.getKvsList()) {
-                PutRequest put = PutRequest.newBuilder().setKey(renamed(pair.getKey())).setValue(pair.getValue()).build();
+                PutRequest put = PutRequest.newBuilder()
+                        .setKey(renamed(pair.getKey()))
+                        .setValue(pair.getValue())
+                        .build();
                 try {
                     target.unary(Rpc.put(), put, Client.FOREVER);
                 } catch (RpcFailure e) {
@@ -145,17 +173,24 @@ final class MirrorCommand {
                 from = pair.getKey().concat(KeyRanges.ZERO);
             }
             more = page.getMore();
-            keys = Math.clamp(PAGE_BYTES * page.getKvsCount() / Math.max(1, page.getSerializedSize()), 1, PAGE_KEYS_MAX);
+            keys = Math.clamp(
+                    PAGE_BYTES * page.getKvsCount() / Math.max(1, page.getSerializedSize()), 1, PAGE_KEYS_MAX);
         }
     }
 
     private void follow(long revision) throws RpcFailure, CommandFailure, InterruptedException {
-        WatchCreateRequest request = WatchCreateRequest.newBuilder().setKey(prefix.isEmpty() ? KeyRanges.ZERO : prefix)
-                .setRangeEnd(prefix.isEmpty() ? KeyRanges.ZERO : KeyRanges.prefixEnd(prefix)).setStartRevision(revision).build();
+        WatchCreateRequest request = WatchCreateRequest.newBuilder()
+                .setKey(prefix.isEmpty() ? KeyRanges.ZERO : prefix)
+                .setRangeEnd(prefix.isEmpty() ? KeyRanges.ZERO : KeyRanges.prefixEnd(prefix))
+                .setStartRevision(revision)
+                .build();
         try (Watcher watcher = Watcher.patient(source, request)) {
             for (WatchResponse reply = watcher.next(); reply != null; reply = watcher.next()) {
                 if (reply.getCanceled()) {
-                    throw Exits.error(reply.getCompactRevision() != 0 ? "etcdserver: mvcc: required revision has been compacted" : reply.getCancelReason());
+                    throw Exits.error(
+                            reply.getCompactRevision() != 0
+                                    ? "etcdserver: mvcc: required revision has been compacted"
+                                    : reply.getCancelReason());
                 }
                 apply(reply);
             }
@@ -174,9 +209,17 @@ final class MirrorCommand {
             }
             revision = next;
             ByteString key = renamed(event.getKv().getKey());
-            ops.add(event.getType() == Event.EventType.PUT
-                    ? RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder().setKey(key).setValue(event.getKv().getValue())).build()
-                    : RequestOp.newBuilder().setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(key)).build());
+            ops.add(
+                    event.getType() == Event.EventType.PUT
+                            ? RequestOp.newBuilder()
+                                    .setRequestPut(PutRequest.newBuilder()
+                                            .setKey(key)
+                                            .setValue(event.getKv().getValue()))
+                                    .build()
+                            : RequestOp.newBuilder()
+                                    .setRequestDeleteRange(
+                                            DeleteRangeRequest.newBuilder().setKey(key))
+                                    .build());
             count(event.getKv());
         }
         commit(ops);
@@ -184,19 +227,13 @@ final class MirrorCommand {
 
     /** In one transaction, or in as many as the destination asks for: its bounds may be lower than the source's. */
     private void commit(List<RequestOp> ops) throws RpcFailure {
-        if (ops.isEmpty()) {
-            return;
-        }
+        if (ops.isEmpty()) return;
         TxnRequest request = TxnRequest.newBuilder().addAllSuccess(ops).build();
         try {
             target.unary(Rpc.txn(), request, Client.FOREVER);
         } catch (RpcFailure e) {
-            if (!tooLarge(e) && !e.is("etcdserver: too many operations in txn request")) {
-                throw e;
-            }
-            if (ops.size() == 1) {
-                throw named(ops.getFirst().getRequestPut().getKey(), request.getSerializedSize(), e);
-            }
+            if (!tooLarge(e) && !e.is("etcdserver: too many operations in txn request")) throw e;
+            if (ops.size() == 1) throw named(ops.getFirst().getRequestPut().getKey(), request.getSerializedSize(), e);
             commit(ops.subList(0, ops.size() / 2));
             commit(ops.subList(ops.size() / 2, ops.size()));
         }

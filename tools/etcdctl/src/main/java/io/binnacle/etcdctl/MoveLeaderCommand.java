@@ -13,9 +13,7 @@ final class MoveLeaderCommand {
     private MoveLeaderCommand() {}
 
     static void run(Invocation call) throws CommandFailure {
-        if (call.arguments().size() != 1) {
-            throw Exits.badArguments("move-leader command needs 1 argument");
-        }
+        if (call.arguments().size() != 1) throw Exits.badArguments("move-leader command needs 1 argument");
         long target;
         try {
             target = GoNumbers.parseUint(call.arguments().getFirst(), 16);
@@ -25,23 +23,37 @@ final class MoveLeaderCommand {
         try (Session session = Session.open(call)) {
             long end = System.nanoTime() + call.flags().nanos("command-timeout");
             for (String endpoint : session.config().endpoints()) {
-                try (Client client = Client.connect(session.config().at(java.util.List.of(endpoint)), call.console(), new JsonLog(call.err(), "etcd-client"))) {
-                    StatusResponse status = client.unary(Rpc.status(), StatusRequest.getDefaultInstance(), Math.max(1, end - System.nanoTime()));
+                try (Client client = Client.connect(
+                        session.config().at(java.util.List.of(endpoint)),
+                        call.console(),
+                        new JsonLog(call.err(), "etcd-client"))) {
+                    StatusResponse status = client.unary(
+                            Rpc.status(), StatusRequest.getDefaultInstance(), Math.max(1, end - System.nanoTime()));
                     if (status.getHeader().getMemberId() == status.getLeader()) {
                         move(session, client, status.getLeader(), target, Math.max(1, end - System.nanoTime()));
                         return;
                     }
                 }
             }
-            throw Exits.badArguments("no leader endpoint given at [" + String.join(" ", session.config().endpoints()) + "]");
+            throw Exits.badArguments("no leader endpoint given at ["
+                    + String.join(" ", session.config().endpoints()) + "]");
         } catch (RpcFailure e) {
             throw e.exit(Exits.ERROR);
         }
     }
 
-    private static void move(Session session, Client leader, long from, long target, long nanos) throws RpcFailure, CommandFailure {
-        MoveLeaderResponse reply = leader.unary(Rpc.moveLeader(), MoveLeaderRequest.newBuilder().setTargetID(target).build(), nanos);
-        session.printer().print(MoveLeaderResponse.newBuilder(reply).clearHeader().build(), () -> session.call().out().line(
-                "Leadership transferred from " + Long.toHexString(from) + " to " + Long.toHexString(target)));
+    private static void move(Session session, Client leader, long from, long target, long nanos)
+            throws RpcFailure, CommandFailure {
+        MoveLeaderResponse reply = leader.unary(
+                Rpc.moveLeader(),
+                MoveLeaderRequest.newBuilder().setTargetID(target).build(),
+                nanos);
+        session.printer()
+                .print(
+                        MoveLeaderResponse.newBuilder(reply).clearHeader().build(),
+                        () -> session.call()
+                                .out()
+                                .line("Leadership transferred from " + Long.toHexString(from) + " to "
+                                        + Long.toHexString(target)));
     }
 }

@@ -13,13 +13,13 @@ final class PasswordPrompt {
     /** The line that is typed, without blanks around it; the end of input counts as an empty one. */
     static String ask(Console console, String prompt) {
         if (console.in() instanceof BorrowedInput) {
-            throw new BorrowedInput.Refused(); // the terminal is told not to show what is typed by the process that it belongs to
+            // the terminal is told not to show what is typed by the process that it belongs to
+            throw new BorrowedInput.Refused();
         }
         boolean terminal = Console.onTerminal(0) && echo(false); // before anybody is asked to type
-        Thread interrupted = Thread.ofPlatform().unstarted(() -> echo(true)); // or the shell after it would not show what is typed
-        if (terminal) {
-            Runtime.getRuntime().addShutdownHook(interrupted);
-        }
+        // or the shell after it would not show what is typed
+        Thread interrupted = Thread.ofPlatform().unstarted(() -> echo(true));
+        if (terminal) Runtime.getRuntime().addShutdownHook(interrupted);
         try {
             console.out().print(prompt).flush();
             return RawText.of(line(console)).strip();
@@ -35,7 +35,9 @@ final class PasswordPrompt {
     private static byte[] line(Console console) {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         try {
-            for (int next = console.in().read(); next >= 0 && next != '\n'; next = console.in().read()) {
+            for (int next = console.in().read();
+                    next >= 0 && next != '\n';
+                    next = console.in().read()) {
                 line.write(next);
             }
             return line.toByteArray();
@@ -46,7 +48,11 @@ final class PasswordPrompt {
 
     private static boolean echo(boolean on) {
         try {
-            return new ProcessBuilder("/bin/stty", on ? "echo" : "-echo").inheritIO().start().waitFor() == 0;
+            return new ProcessBuilder("/bin/stty", on ? "echo" : "-echo")
+                            .inheritIO()
+                            .start()
+                            .waitFor()
+                    == 0;
         } catch (IOException e) {
             return false; // no such program: then it is shown
         } catch (InterruptedException e) {

@@ -22,7 +22,13 @@ import java.util.Locale;
 /** Prints replies in the form that was asked for. One thread. */
 final class Printer {
     /** The forms of {@code -w}. */
-    enum Form { SIMPLE, FIELDS, JSON, TABLE, PROTOBUF }
+    enum Form {
+        SIMPLE,
+        FIELDS,
+        JSON,
+        TABLE,
+        PROTOBUF
+    }
 
     private final Output out;
     private final Form form;
@@ -88,7 +94,10 @@ final class Printer {
 
                 @Override
                 public void write(byte[] bytes, int from, int length) {
-                    out.write(from == 0 && length == bytes.length ? bytes : Arrays.copyOfRange(bytes, from, from + length));
+                    out.write(
+                            from == 0 && length == bytes.length
+                                    ? bytes
+                                    : Arrays.copyOfRange(bytes, from, from + length));
                 }
             });
         } catch (IOException e) {
@@ -98,9 +107,7 @@ final class Printer {
 
     /** Prints a reply that has neither fields nor a table. */
     void print(Message reply, Runnable simple) throws CommandFailure {
-        if (form == Form.FIELDS) {
-            throw unsupported();
-        }
+        if (form == Form.FIELDS) throw unsupported();
         print(reply, simple, () -> {});
     }
 
@@ -141,9 +148,7 @@ final class Printer {
     void header(ResponseHeader header) {
         id("ClusterID", header.getClusterId());
         id("MemberID", header.getMemberId());
-        if (header.getRevision() > 0) {
-            field("Revision", header.getRevision());
-        }
+        if (header.getRevision() > 0) field("Revision", header.getRevision());
         field("RaftTerm", Long.toUnsignedString(header.getRaftTerm()));
     }
 
@@ -165,9 +170,7 @@ final class Printer {
 
     private void putFields(PutResponse reply) {
         header(reply.getHeader());
-        if (reply.hasPrevKv()) {
-            pair("Prev", reply.getPrevKv());
-        }
+        if (reply.hasPrevKv()) pair("Prev", reply.getPrevKv());
     }
 
     private void deleteFields(DeleteRangeResponse reply) {
@@ -196,9 +199,7 @@ final class Printer {
     void raw(ByteString bytes) {
         if (hex) {
             StringBuilder text = new StringBuilder(bytes.size() * 4);
-            for (byte b : bytes) {
-                text.append(String.format(Locale.ROOT, "\\x%02x", b & 0xff));
-            }
+            for (byte b : bytes) text.append(String.format(Locale.ROOT, "\\x%02x", b & 0xff));
             out.print(text.toString());
         } else {
             out.write(bytes.toByteArray());
@@ -213,9 +214,7 @@ final class Printer {
 
     private void simplePut(PutResponse reply) {
         out.line("OK");
-        if (reply.hasPrevKv()) {
-            simplePair(reply.getPrevKv());
-        }
+        if (reply.hasPrevKv()) simplePair(reply.getPrevKv());
     }
 
     private void simpleDelete(DeleteRangeResponse reply) {

@@ -25,31 +25,30 @@ final class PutCommand {
     static PutRequest request(Invocation call) throws CommandFailure {
         List<String> arguments = call.arguments();
         FlagValues flags = call.flags();
-        if (arguments.isEmpty()) {
-            throw noValue();
-        }
+        if (arguments.isEmpty()) throw noValue();
         boolean keepValue = flags.bool("ignore-value");
         if (keepValue && arguments.size() > 1) {
             throw Exits.badArguments("put command needs only 1 argument when 'ignore-value' is set");
         }
-        PutRequest.Builder request = PutRequest.newBuilder().setKey(KeyRanges.bytes(arguments.getFirst())).setIgnoreValue(keepValue);
-        if (!keepValue) {
-            request.setValue(arguments.size() > 1 ? KeyRanges.bytes(arguments.get(1)) : input(call));
-        }
+        PutRequest.Builder request = PutRequest.newBuilder()
+                .setKey(KeyRanges.bytes(arguments.getFirst()))
+                .setIgnoreValue(keepValue);
+        if (!keepValue) request.setValue(arguments.size() > 1 ? KeyRanges.bytes(arguments.get(1)) : input(call));
         try {
             request.setLease(GoNumbers.parseInt(flags.string("lease"), 16));
         } catch (GoNumbers.Malformed e) {
             throw Exits.badArguments("bad lease ID (" + e.getMessage() + "), expecting ID in Hex");
         }
-        return request.setPrevKv(flags.bool("prev-kv")).setIgnoreLease(flags.bool("ignore-lease")).build();
+        return request.setPrevKv(flags.bool("prev-kv"))
+                .setIgnoreLease(flags.bool("ignore-lease"))
+                .build();
     }
 
     private static ByteString input(Invocation call) throws CommandFailure {
         try {
-            ByteString value = ByteString.copyFrom(call.console().in().readAllBytes()); // one end is enough, on a terminal too
-            if (value.isEmpty()) {
-                throw noValue();
-            }
+            // one end is enough, on a terminal too
+            ByteString value = ByteString.copyFrom(call.console().in().readAllBytes());
+            if (value.isEmpty()) throw noValue();
             return value;
         } catch (IOException e) {
             throw noValue();

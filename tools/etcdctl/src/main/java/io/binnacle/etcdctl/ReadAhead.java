@@ -5,8 +5,8 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the replies of a watch from the member while earlier ones are still worked on, so that a compaction does not overtake a slow program. One
- * thread takes them from here.
+ * Takes the replies of a watch from the member while earlier ones are still worked on, so that a compaction does not
+ * overtake a slow program. One thread takes them from here.
  */
 final class ReadAhead implements AutoCloseable {
     /** How much waits here, unless one reply alone is longer; the rest stays with the member. */
@@ -34,9 +34,7 @@ final class ReadAhead implements AutoCloseable {
     private void read() {
         RpcFailure why = null;
         try {
-            for (WatchResponse reply = watcher.next(); reply != null; reply = watcher.next()) {
-                add(reply);
-            }
+            for (WatchResponse reply = watcher.next(); reply != null; reply = watcher.next()) add(reply);
         } catch (RpcFailure e) {
             why = e;
         } catch (InterruptedException e) {
@@ -48,9 +46,7 @@ final class ReadAhead implements AutoCloseable {
 
     private synchronized void add(WatchResponse reply) throws InterruptedException {
         int bytes = reply.getSerializedSize();
-        while (waitingBytes > 0 && waitingBytes + bytes > BYTES_MAX) {
-            wait();
-        }
+        while (waitingBytes > 0 && waitingBytes + bytes > BYTES_MAX) wait();
         replies.add(reply);
         waitingBytes += bytes;
         notifyAll();
@@ -64,9 +60,7 @@ final class ReadAhead implements AutoCloseable {
 
     /** The next reply; null at the end, which follows a cancellation. */
     synchronized @Nullable WatchResponse next() throws RpcFailure, InterruptedException {
-        while (replies.isEmpty() && !ended) {
-            wait();
-        }
+        while (replies.isEmpty() && !ended) wait();
         WatchResponse reply = replies.poll();
         if (reply != null) {
             waitingBytes -= reply.getSerializedSize();

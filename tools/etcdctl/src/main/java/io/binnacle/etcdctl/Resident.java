@@ -23,18 +23,20 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An etcdctl that stays and runs commands for others of the same user, so that a script with a thousand calls starts one JVM and not a
- * thousand. Who wants a command run writes a line to a named pipe: its process id, the number of words, and the descriptor on which it waits
- * for answers. Words, variables, folder and standard input are those of that process (proc(5)). The answers are lines: {@code taken}; what it
- * is to print ({@link KeptOutput}); then {@code exit} with the code, or {@code no}, and then nothing has been done. It ends after a minute
- * without a call. {@code bin/.resident} is the other side.
+ * An etcdctl that stays and runs commands for others of the same user, so that a script with a thousand calls starts
+ * one JVM and not a thousand. Who wants a command run writes a line to a named pipe: its process id, the number of
+ * words, and the descriptor on which it waits for answers. Words, variables, folder and standard input are those of
+ * that process (proc(5)). The answers are lines: {@code taken}; what it is to print ({@link KeptOutput}); then
+ * {@code exit} with the code, or {@code no}, and then nothing has been done. It ends after a minute without a call.
+ * {@code bin/.resident} is the other side.
  */
 public final class Resident {
     private static final long IDLE_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final int CALLS_MAX = 64;
     private static final String REFUSED = "no";
     /** Words of commands that last, start other programs or draw. Where one is a key, that costs time only. */
-    private static final Set<String> ALONE = Set.of("watch", "lock", "elect", "make-mirror", "check", "snapshot", "keep-alive");
+    private static final Set<String> ALONE =
+            Set.of("watch", "lock", "elect", "make-mirror", "check", "snapshot", "keep-alive");
 
     private final Path folder;
     private final Semaphore calls = new Semaphore(CALLS_MAX);
@@ -93,9 +95,7 @@ public final class Resident {
     private void answer(String request) {
         String[] parts = request.split(" ", -1);
         ProcessHandle owner = ProcessHandle.of(Long.parseLong(parts[0])).orElse(null);
-        if (owner == null) {
-            return;
-        }
+        if (owner == null) return;
         Path process = Path.of("/proc", parts[0]);
         try (Writer answers = Files.newBufferedWriter(process.resolve("fd/" + parts[2]), StandardCharsets.US_ASCII)) {
             answers.write("taken\n");
@@ -109,14 +109,20 @@ public final class Resident {
     /** What the process is told in the end. */
     private String run(ProcessHandle owner, Path process, int count, Writer answers) throws IOException {
         List<String> words = NativeLine.split(Files.readAllBytes(process.resolve("cmdline")), count);
-        if (isForItsOwnProcess(words)) {
-            return REFUSED;
-        }
+        if (isForItsOwnProcess(words)) return REFUSED;
         Path directory = Files.readSymbolicLink(process.resolve("cwd"));
         KeptOutput output = new KeptOutput(folder, KeptOutput.name(owner.pid()), answers);
-        try (output; BorrowedInput input = new BorrowedInput(owner, process.resolve("fd/0"), output::showAtOnce)) {
-            int exit = run(words, new Console(environment(process), directory, input, new Output(output.stream(false)),
-                    new Output(output.stream(true)), false));
+        try (output;
+                BorrowedInput input = new BorrowedInput(owner, process.resolve("fd/0"), output::showAtOnce)) {
+            int exit = run(
+                    words,
+                    new Console(
+                            environment(process),
+                            directory,
+                            input,
+                            new Output(output.stream(false)),
+                            new Output(output.stream(true)),
+                            false));
             output.tell();
             return "exit " + exit;
         } catch (BorrowedInput.Refused notFromHere) {
@@ -125,9 +131,7 @@ public final class Resident {
     }
 
     private static boolean isForItsOwnProcess(List<String> words) {
-        if (words.stream().anyMatch(ALONE::contains)) {
-            return true;
-        }
+        if (words.stream().anyMatch(ALONE::contains)) return true;
         // Before it deletes a range it waits two seconds for an interrupt.
         List<String> plain = FlagParser.withoutFlags(CommandTable.root(), words);
         return plain.size() > 2 && plain.getFirst().equals("del");

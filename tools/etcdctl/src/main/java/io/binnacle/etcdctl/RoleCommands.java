@@ -26,7 +26,8 @@ final class RoleCommands {
     static void add(Invocation call) throws CommandFailure {
         String role = role(call);
         try (Session session = Session.open(call)) {
-            var reply = session.ask(Rpc.roleAdd(), AuthRoleAddRequest.newBuilder().setName(role).build(), Client.FOREVER);
+            var reply = session.ask(
+                    Rpc.roleAdd(), AuthRoleAddRequest.newBuilder().setName(role).build(), Client.FOREVER);
             session.printer().printHeaded(reply, reply.getHeader(), "Role " + role + " created");
         }
     }
@@ -34,7 +35,10 @@ final class RoleCommands {
     static void delete(Invocation call) throws CommandFailure {
         String role = role(call);
         try (Session session = Session.open(call)) {
-            var reply = session.ask(Rpc.roleDelete(), AuthRoleDeleteRequest.newBuilder().setRole(role).build(), Client.FOREVER);
+            var reply = session.ask(
+                    Rpc.roleDelete(),
+                    AuthRoleDeleteRequest.newBuilder().setRole(role).build(),
+                    Client.FOREVER);
             session.printer().printHeaded(reply, reply.getHeader(), "Role " + role + " deleted");
         }
     }
@@ -42,7 +46,13 @@ final class RoleCommands {
     static void get(Invocation call) throws CommandFailure {
         String role = role(call);
         try (Session session = Session.open(call)) {
-            print(session.printer(), role, session.ask(Rpc.roleGet(), AuthRoleGetRequest.newBuilder().setRole(role).build(), Client.FOREVER));
+            print(
+                    session.printer(),
+                    role,
+                    session.ask(
+                            Rpc.roleGet(),
+                            AuthRoleGetRequest.newBuilder().setRole(role).build(),
+                            Client.FOREVER));
         }
     }
 
@@ -54,18 +64,18 @@ final class RoleCommands {
     }
 
     static void list(Invocation call) throws CommandFailure {
-        if (!call.arguments().isEmpty()) {
-            throw Exits.badArguments("role list command requires no arguments");
-        }
+        if (!call.arguments().isEmpty()) throw Exits.badArguments("role list command requires no arguments");
         try (Session session = Session.open(call)) {
-            AuthRoleListResponse reply = session.ask(Rpc.roleList(), AuthRoleListRequest.getDefaultInstance(), Client.FOREVER);
+            AuthRoleListResponse reply =
+                    session.ask(Rpc.roleList(), AuthRoleListRequest.getDefaultInstance(), Client.FOREVER);
             Printer printer = session.printer();
-            printer.print(reply, () -> reply.getRolesList().forEach(role -> call.out().line(role)), () -> {
-                printer.header(reply.getHeader());
-                StringBuilder roles = new StringBuilder("\"Roles\" :");
-                reply.getRolesList().forEach(role -> roles.append(' ').append(GoQuote.quote(role)));
-                call.out().line(roles.toString());
-            });
+            printer.print(
+                    reply, () -> reply.getRolesList().forEach(role -> call.out().line(role)), () -> {
+                        printer.header(reply.getHeader());
+                        StringBuilder roles = new StringBuilder("\"Roles\" :");
+                        reply.getRolesList().forEach(role -> roles.append(' ').append(GoQuote.quote(role)));
+                        call.out().line(roles.toString());
+                    });
         }
     }
 
@@ -83,9 +93,13 @@ final class RoleCommands {
 
     private static void simple(Output out, String role, List<Permission> permissions) {
         out.line("Role " + role).line("KV Read:");
-        permissions.stream().filter(p -> p.getPermType() != Permission.Type.WRITE).forEach(p -> simple(out, p));
+        permissions.stream()
+                .filter(p -> p.getPermType() != Permission.Type.WRITE)
+                .forEach(p -> simple(out, p));
         out.line("KV Write:");
-        permissions.stream().filter(p -> p.getPermType() != Permission.Type.READ).forEach(p -> simple(out, p));
+        permissions.stream()
+                .filter(p -> p.getPermType() != Permission.Type.READ)
+                .forEach(p -> simple(out, p));
     }
 
     private static void simple(Output out, Permission permission) {
@@ -110,7 +124,8 @@ final class RoleCommands {
     static void grantPermission(Invocation call) throws CommandFailure {
         List<String> arguments = call.arguments();
         if (arguments.size() < 3) {
-            throw Exits.badArguments("role grant command requires role name, permission type, and key [endkey] as its argument");
+            throw Exits.badArguments(
+                    "role grant command requires role name, permission type, and key [endkey] as its argument");
         }
         Permission.Type type = switch (arguments.get(1).toUpperCase(Locale.ROOT)) {
             case "READ" -> Permission.Type.READ;
@@ -119,10 +134,16 @@ final class RoleCommands {
             default -> throw Exits.badArguments("invalid permission type: " + arguments.get(1));
         };
         KeyRange range = range(call, arguments.subList(2, arguments.size()));
-        Permission permission = Permission.newBuilder().setPermType(type).setKey(range.key()).setRangeEnd(range.end()).build();
+        Permission permission = Permission.newBuilder()
+                .setPermType(type)
+                .setKey(range.key())
+                .setRangeEnd(range.end())
+                .build();
         try (Session session = Session.open(call)) {
-            AuthRoleGrantPermissionRequest request =
-                    AuthRoleGrantPermissionRequest.newBuilder().setName(arguments.getFirst()).setPerm(permission).build();
+            AuthRoleGrantPermissionRequest request = AuthRoleGrantPermissionRequest.newBuilder()
+                    .setName(arguments.getFirst())
+                    .setPerm(permission)
+                    .build();
             var reply = session.ask(Rpc.roleGrant(), request, Client.FOREVER);
             session.printer().printHeaded(reply, reply.getHeader(), "Role " + arguments.getFirst() + " updated");
         }
@@ -131,37 +152,40 @@ final class RoleCommands {
     static void revokePermission(Invocation call) throws CommandFailure {
         List<String> arguments = call.arguments();
         if (arguments.size() < 2) {
-            throw Exits.badArguments("role revoke-permission command requires role name and key [endkey] as its argument");
+            throw Exits.badArguments(
+                    "role revoke-permission command requires role name and key [endkey] as its argument");
         }
         KeyRange range = range(call, arguments.subList(1, arguments.size()));
         try (Session session = Session.open(call)) {
             AuthRoleRevokePermissionRequest request = AuthRoleRevokePermissionRequest.newBuilder()
-                    .setRole(arguments.getFirst()).setKey(range.key()).setRangeEnd(range.end()).build();
+                    .setRole(arguments.getFirst())
+                    .setKey(range.key())
+                    .setRangeEnd(range.end())
+                    .build();
             var reply = session.ask(Rpc.roleRevoke(), request, Client.FOREVER);
             String typed = arguments.get(1);
             String end = io.binnacle.base.command.RawText.of(range.end().toByteArray());
-            String what = range.end().isEmpty() ? "key " + typed
+            String what = range.end().isEmpty()
+                    ? "key " + typed
                     : "range [" + typed + ", " + (range.end().equals(KeyRanges.ZERO) ? "<open ended>" : end + ")");
-            session.printer().printHeaded(reply, reply.getHeader(), "Permission of " + what + " is revoked from role " + arguments.getFirst());
+            session.printer()
+                    .printHeaded(
+                            reply,
+                            reply.getHeader(),
+                            "Permission of " + what + " is revoked from role " + arguments.getFirst());
         }
     }
 
     private static KeyRange range(Invocation call, List<String> keys) throws CommandFailure {
         boolean prefix = call.flags().bool("prefix");
         boolean fromKey = call.flags().bool("from-key");
-        if (prefix && fromKey) {
-            throw Exits.badArguments("--from-key and --prefix flags are mutually exclusive");
-        }
+        if (prefix && fromKey) throw Exits.badArguments("--from-key and --prefix flags are mutually exclusive");
         if (keys.size() > 1 && (prefix || fromKey)) {
             throw Exits.badArguments("unexpected endkey argument with --" + (prefix ? "prefix" : "from-key") + " flag");
         }
         ByteString key = KeyRanges.bytes(keys.getFirst());
-        if (key.isEmpty()) {
-            return new KeyRange(KeyRanges.ZERO, prefix || fromKey ? KeyRanges.ZERO : ByteString.EMPTY);
-        }
-        if (prefix) {
-            return new KeyRange(key, KeyRanges.prefixEnd(key));
-        }
+        if (key.isEmpty()) return new KeyRange(KeyRanges.ZERO, prefix || fromKey ? KeyRanges.ZERO : ByteString.EMPTY);
+        if (prefix) return new KeyRange(key, KeyRanges.prefixEnd(key));
         ByteString end = keys.size() > 1 ? KeyRanges.bytes(keys.get(1)) : ByteString.EMPTY;
         return new KeyRange(key, fromKey ? KeyRanges.ZERO : end);
     }

@@ -82,7 +82,10 @@ import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 
-/** The methods of the API that the commands call. Functions, so that a run loads the messages of its own command and no others. */
+/**
+ * The methods of the API that the commands call. Functions, so that a run loads the messages of its own command and no
+ * others.
+ */
 final class Rpc {
     private Rpc() {}
 

@@ -46,10 +46,9 @@ final class RpcFailure extends Exception {
 
     /** What the user reads: a server's own words alone, the rest in gRPC's form. */
     String text() {
-        if (code == Code.DEADLINE_EXCEEDED) {
-            return "context deadline exceeded";
-        }
-        boolean known = description.startsWith("etcdserver: ") && !description.equals("etcdserver: permission not given");
+        if (code == Code.DEADLINE_EXCEEDED) return "context deadline exceeded";
+        boolean known =
+                description.startsWith("etcdserver: ") && !description.equals("etcdserver: permission not given");
         return known ? description : raw();
     }
 
@@ -58,23 +57,23 @@ final class RpcFailure extends Exception {
         return "rpc error: code = " + code.shown() + " desc = " + description;
     }
 
-    /** What the user could try next where there was no connection; empty where there was one. The error line itself is etcd's. */
+    /**
+     * What the user could try next where there was no connection; empty where there was one. The error line itself is
+     * etcd's.
+     */
     String hint() {
-        if (!description.startsWith("latest balancer error")) {
-            return "";
-        }
+        if (!description.startsWith("latest balancer error")) return "";
         if (description.contains("tls: certificate required")) {
             return "the member wants a certificate of its clients: name one with --cert and --key";
         }
         if (description.contains("use SANs instead") || description.contains("any IP SANs")) {
-            return "the member's certificate must name the host in --endpoints as a subject alternative name: make it with subjectAltName=DNS:… or IP:…";
+            return "the member's certificate must name the host in --endpoints as a subject alternative name: make it"
+                    + " with subjectAltName=DNS:… or IP:…";
         }
         if (description.contains("handshake failed")) {
             return "check --cacert, --cert and --key, and that the certificate is for the host in --endpoints";
         }
-        if (description.contains("no such host")) {
-            return "check the host names in --endpoints";
-        }
+        if (description.contains("no such host")) return "check the host names in --endpoints";
         if (description.contains("server preface")) {
             return "something else listens there: check the ports in --endpoints, and whether they want https://";
         }

@@ -43,18 +43,25 @@ final class Session implements AutoCloseable {
             JsonLog log = new JsonLog(call.err(), "");
             Environment.apply(call, log);
             FlagValues flags = call.flags();
-            if (flags.bool("debug")) {
-                Environment.dump(call);
-            }
+            if (flags.bool("debug")) Environment.dump(call);
             Printer printer = Printer.of(call);
             TlsSettings tls = tls(call);
             tls.check(call.console());
-            List<String> found = Discovery.endpoints(call); // the domain is asked, and may be unknown, where its answer does not count
+            // the domain is asked, and may be unknown, where its answer does not count
+            List<String> found = Discovery.endpoints(call);
             List<String> endpoints = discovery ? found : flags.strings("endpoints");
-            List<String> trimmed = discovery ? endpoints.stream().map(String::strip).toList() : endpoints;
-            ClientConfig config = new ClientConfig(trimmed, tls, credentials(call), flags.nanos("dial-timeout"),
-                    flags.nanos("keepalive-time"), flags.nanos("keepalive-timeout"),
-                    (int) flags.number("max-request-bytes"), (int) flags.number("max-recv-bytes"), ClientConfig::thread);
+            List<String> trimmed =
+                    discovery ? endpoints.stream().map(String::strip).toList() : endpoints;
+            ClientConfig config = new ClientConfig(
+                    trimmed,
+                    tls,
+                    credentials(call),
+                    flags.nanos("dial-timeout"),
+                    flags.nanos("keepalive-time"),
+                    flags.nanos("keepalive-timeout"),
+                    (int) flags.number("max-request-bytes"),
+                    (int) flags.number("max-recv-bytes"),
+                    ClientConfig::thread);
             return new Settings(printer, config);
         }
 
@@ -65,10 +72,19 @@ final class Session implements AutoCloseable {
                     throw Exits.badArguments("empty string is passed to --" + name + " option");
                 }
             }
-            boolean onlySecure = !flags.bool("insecure-discovery") && !flags.string("discovery-srv").isEmpty();
-            boolean configured = !flags.string("cert").isEmpty() || !flags.string("key").isEmpty() || !flags.string("cacert").isEmpty()
-                    || !flags.bool("insecure-transport") || flags.bool("insecure-skip-tls-verify") || onlySecure;
-            return new TlsSettings(configured, flags.string("cert"), flags.string("key"), flags.string("cacert"),
+            boolean onlySecure = !flags.bool("insecure-discovery")
+                    && !flags.string("discovery-srv").isEmpty();
+            boolean configured = !flags.string("cert").isEmpty()
+                    || !flags.string("key").isEmpty()
+                    || !flags.string("cacert").isEmpty()
+                    || !flags.bool("insecure-transport")
+                    || flags.bool("insecure-skip-tls-verify")
+                    || onlySecure;
+            return new TlsSettings(
+                    configured,
+                    flags.string("cert"),
+                    flags.string("key"),
+                    flags.string("cacert"),
                     flags.bool("insecure-skip-tls-verify"));
         }
 
@@ -82,12 +98,8 @@ final class Session implements AutoCloseable {
 
         /** A user as {@code name[:password]}; the password is asked for where it is nowhere. */
         static Credentials credentials(Invocation call, String user, String password, String prompt) {
-            if (user.isEmpty()) {
-                return Credentials.NOBODY;
-            }
-            if (!password.isEmpty()) {
-                return new Credentials("", user, password);
-            }
+            if (user.isEmpty()) return Credentials.NOBODY;
+            if (!password.isEmpty()) return new Credentials("", user, password);
             int colon = user.indexOf(':');
             return colon >= 0
                     ? new Credentials("", user.substring(0, colon), user.substring(colon + 1))
@@ -112,12 +124,14 @@ final class Session implements AutoCloseable {
     }
 
     /** One call; a failure ends the command with code 1. */
-    <Q extends MessageLite, R extends MessageLite> R ask(Method<Q, R> method, Q request, long nanos) throws CommandFailure {
+    <Q extends MessageLite, R extends MessageLite> R ask(Method<Q, R> method, Q request, long nanos)
+            throws CommandFailure {
         return ask(method, request, nanos, Exits.ERROR);
     }
 
     /** One call; a failure ends the command with this code. */
-    <Q extends MessageLite, R extends MessageLite> R ask(Method<Q, R> method, Q request, long nanos, int exit) throws CommandFailure {
+    <Q extends MessageLite, R extends MessageLite> R ask(Method<Q, R> method, Q request, long nanos, int exit)
+            throws CommandFailure {
         try {
             return client.unary(method, request, nanos);
         } catch (RpcFailure e) {

@@ -38,9 +38,7 @@ final class SnapshotCommand {
     }
 
     static void save(Invocation call) throws CommandFailure, InterruptedException {
-        if (call.arguments().size() != 1) {
-            throw Exits.badArguments("snapshot save expects one argument <filename>");
-        }
+        if (call.arguments().size() != 1) throw Exits.badArguments("snapshot save expects one argument <filename>");
         try (Session session = Session.open(call)) {
             new SnapshotCommand(session).save(call.arguments().getFirst());
         }
@@ -48,7 +46,8 @@ final class SnapshotCommand {
 
     private void save(String name) throws CommandFailure, InterruptedException {
         if (session.config().endpoints().size() != 1) {
-            throw failed("snapshot must be requested to one selected node, not multiple [" + String.join(" ", session.config().endpoints()) + "]");
+            throw failed("snapshot must be requested to one selected node, not multiple ["
+                    + String.join(" ", session.config().endpoints()) + "]");
         }
         Path part = call.console().file(name + ".part");
         boolean whole = false;
@@ -59,25 +58,26 @@ final class SnapshotCommand {
                 throw failed("sha256 checksum not found [bytes: " + file.size() + "]");
             }
             file.force(true);
-            Files.move(part, call.console().file(name), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            Files.move(
+                    part,
+                    call.console().file(name),
+                    StandardCopyOption.ATOMIC_MOVE,
+                    StandardCopyOption.REPLACE_EXISTING);
             whole = true;
             log.line("info", "saved", "path", name);
             call.out().line("Snapshot saved at " + name);
-            if (!version.isEmpty()) {
-                call.out().line("Server version " + version);
-            }
+            if (!version.isEmpty()) call.out().line("Server version " + version);
         } catch (IOException e) {
             throw failed("could not write " + name + ".part (" + e.getMessage() + ")");
         } finally {
-            if (!whole) {
-                remove(part);
-            }
+            if (!whole) remove(part);
         }
     }
 
     private static FileChannel create(Path part, String name) throws CommandFailure {
         try {
-            FileChannel file = FileChannel.open(part,
+            FileChannel file = FileChannel.open(
+                    part,
                     Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING),
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             return file;
@@ -101,20 +101,28 @@ final class SnapshotCommand {
             String version = part == null ? "" : part.getVersion();
             log.line("info", "fetching snapshot", "endpoint", endpoint);
             long total = part == null ? 0 : part.getBlob().size() + part.getRemainingBytes();
-            ProgressBar progress = new ProgressBar(call.console(), call.flags().string("progress"), "saving", total, System::nanoTime);
+            ProgressBar progress =
+                    new ProgressBar(call.console(), call.flags().string("progress"), "saving", total, System::nanoTime);
             for (; part != null; part = stream.next()) {
                 write(file, part.getBlob());
                 progress.add(part.getBlob().size());
             }
             progress.end();
             clientLog.line("info", "completed snapshot read; closing");
-            log.line("info", "fetched snapshot", "endpoint", endpoint, "size", HumanBytes.format(file.size()),
-                    "took", GoDuration.format(System.nanoTime() - began), "etcd-version", version);
+            log.line(
+                    "info",
+                    "fetched snapshot",
+                    "endpoint",
+                    endpoint,
+                    "size",
+                    HumanBytes.format(file.size()),
+                    "took",
+                    GoDuration.format(System.nanoTime() - began),
+                    "etcd-version",
+                    version);
             return version;
         } catch (RpcFailure e) {
-            if (opened) {
-                clientLog.line("warn", "failed to receive from snapshot stream; closing", "error", e.raw());
-            }
+            if (opened) clientLog.line("warn", "failed to receive from snapshot stream; closing", "error", e.raw());
             throw failed(e.code() == Code.DEADLINE_EXCEEDED ? e.text() : e.raw());
         }
     }
@@ -138,7 +146,8 @@ final class SnapshotCommand {
             return part;
         } catch (RpcFailure e) {
             if (e.code() == Code.DEADLINE_EXCEEDED) {
-                clientLog.line("error", "streamer failed to create ClientStream", "error", e.raw(), "stacktrace", "none");
+                clientLog.line(
+                        "error", "streamer failed to create ClientStream", "error", e.raw(), "stacktrace", "none");
             } else {
                 clientLog.line("info", "opened snapshot stream; downloading");
                 clientLog.line("warn", "failed to receive from snapshot stream; closing", "error", e.raw());
@@ -149,9 +158,7 @@ final class SnapshotCommand {
 
     private static void write(FileChannel file, ByteString blob) throws IOException {
         ByteBuffer bytes = blob.asReadOnlyByteBuffer();
-        while (bytes.hasRemaining()) {
-            file.write(bytes);
-        }
+        while (bytes.hasRemaining()) file.write(bytes);
     }
 
     private void remove(Path part) {

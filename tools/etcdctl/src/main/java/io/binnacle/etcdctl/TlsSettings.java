@@ -35,7 +35,8 @@ record TlsSettings(boolean configured, String certificate, String key, String au
     /** Checks what can be checked without a server. */
     void check(Console console) throws CommandFailure {
         if (certificate.isEmpty() != key.isEmpty()) {
-            throw Exits.badArguments("KeyFile and CertFile must both be present[key: " + key + ", cert: " + certificate + "]");
+            throw Exits.badArguments(
+                    "KeyFile and CertFile must both be present[key: " + key + ", cert: " + certificate + "]");
         }
         for (String file : new String[] {certificate, key, authority}) {
             if (!file.isEmpty() && !Files.isReadable(console.file(file))) {
@@ -65,7 +66,8 @@ record TlsSettings(boolean configured, String certificate, String key, String au
 
     private static KeyManager[] keys(Path certificate, Path key) throws IOException, CommandFailure {
         try {
-            return new KeyManager[] {new OwnKey(CertifiedKey.of(CertifiedKey.read(certificate), CertifiedKey.read(key)))};
+            return new KeyManager[] {new OwnKey(CertifiedKey.of(CertifiedKey.read(certificate), CertifiedKey.read(key)))
+            };
         } catch (GeneralSecurityException e) {
             throw Exits.badArguments(String.valueOf(e.getMessage()));
         }
@@ -76,13 +78,12 @@ record TlsSettings(boolean configured, String certificate, String key, String au
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);
         CertificateFactory certificates = CertificateFactory.getInstance("X.509");
-        Matcher pem = Pattern.compile("-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----").matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
+        Matcher pem = Pattern.compile("-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----")
+                .matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
         int count = 0;
         while (pem.find()) {
             Certificate one = certificate(certificates, pem.group());
-            if (one != null) {
-                store.setCertificateEntry("ca" + count++, one);
-            }
+            if (one != null) store.setCertificateEntry("ca" + count++, one);
         }
         TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         factory.init(store);
@@ -92,7 +93,8 @@ record TlsSettings(boolean configured, String certificate, String key, String au
     /** One certificate, null where it cannot be read: then it is not trusted. */
     private static @Nullable Certificate certificate(CertificateFactory certificates, String pem) {
         try {
-            return certificates.generateCertificate(new ByteArrayInputStream(pem.getBytes(StandardCharsets.ISO_8859_1)));
+            return certificates.generateCertificate(
+                    new ByteArrayInputStream(pem.getBytes(StandardCharsets.ISO_8859_1)));
         } catch (CertificateException e) {
             return null;
         }

@@ -27,47 +27,140 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the cache of classes is trained with: the commands that are run most, against a server that answers them, in each form of
- * output, and the refusals, so that all they need has been loaded and run once.
+ * What the cache of classes is trained with: the commands that are run most, against a server that answers them, in
+ * each form of output, and the refusals, so that all they need has been loaded and run once.
  */
 public final class Training {
-    private static final ResponseHeader HEADER =
-            ResponseHeader.newBuilder().setClusterId(1).setMemberId(2).setRevision(3).setRaftTerm(4).build();
-    private static final KeyValue PAIR = KeyValue.newBuilder().setKey(ByteString.copyFromUtf8("key")).setValue(ByteString.copyFromUtf8("value"))
-            .setCreateRevision(2).setModRevision(3).setVersion(2).build();
+    private static final ResponseHeader HEADER = ResponseHeader.newBuilder()
+            .setClusterId(1)
+            .setMemberId(2)
+            .setRevision(3)
+            .setRaftTerm(4)
+            .build();
+    private static final KeyValue PAIR = KeyValue.newBuilder()
+            .setKey(ByteString.copyFromUtf8("key"))
+            .setValue(ByteString.copyFromUtf8("value"))
+            .setCreateRevision(2)
+            .setModRevision(3)
+            .setVersion(2)
+            .build();
     private static final List<String> FORMS = List.of("simple", "json", "fields", "protobuf", "table");
     private static final String TRANSACTION = "mod(\"key\") > \"0\"\n\nput key value\n\nget key\n\n";
 
     private Training() {}
 
-    /** Runs them; the first argument is a folder for what is needed on the way, made if absent and left as it is then. */
+    /**
+     * Runs them; the first argument is a folder for what is needed on the way, made if absent and left as it is then.
+     */
     public static void main(String[] arguments) throws IOException, GeneralSecurityException, InterruptedException {
         try (TrainingServer server = new TrainingServer()) {
             for (String form : FORMS) {
-                RangeResponse range = RangeResponse.newBuilder().setHeader(HEADER).addKvs(PAIR).setCount(1).build();
+                RangeResponse range = RangeResponse.newBuilder()
+                        .setHeader(HEADER)
+                        .addKvs(PAIR)
+                        .setCount(1)
+                        .build();
                 run(server, range, "", "get", "key", "--prefix", "-w", form);
-                run(server, PutResponse.newBuilder().setHeader(HEADER).setPrevKv(PAIR).build(), "", "put", "key", "value", "-w", form);
-                run(server, DeleteRangeResponse.newBuilder().setHeader(HEADER).setDeleted(1).addPrevKvs(PAIR).build(), "", "del", "key", "-w", form);
-                run(server, TxnResponse.newBuilder().setHeader(HEADER).setSucceeded(true).build(), TRANSACTION, "txn", "-w", form);
-                run(server, StatusResponse.newBuilder().setHeader(HEADER).setVersion(Release.ETCD).setDbSize(1 << 20).setDbSizeInUse(1 << 19).build(), "",
-                        "endpoint", "status", "-w", form);
+                run(
+                        server,
+                        PutResponse.newBuilder()
+                                .setHeader(HEADER)
+                                .setPrevKv(PAIR)
+                                .build(),
+                        "",
+                        "put",
+                        "key",
+                        "value",
+                        "-w",
+                        form);
+                run(
+                        server,
+                        DeleteRangeResponse.newBuilder()
+                                .setHeader(HEADER)
+                                .setDeleted(1)
+                                .addPrevKvs(PAIR)
+                                .build(),
+                        "",
+                        "del",
+                        "key",
+                        "-w",
+                        form);
+                run(
+                        server,
+                        TxnResponse.newBuilder()
+                                .setHeader(HEADER)
+                                .setSucceeded(true)
+                                .build(),
+                        TRANSACTION,
+                        "txn",
+                        "-w",
+                        form);
+                run(
+                        server,
+                        StatusResponse.newBuilder()
+                                .setHeader(HEADER)
+                                .setVersion(Release.ETCD)
+                                .setDbSize(1 << 20)
+                                .setDbSizeInUse(1 << 19)
+                                .build(),
+                        "",
+                        "endpoint",
+                        "status",
+                        "-w",
+                        form);
                 run(server, RangeResponse.newBuilder().setHeader(HEADER).build(), "", "endpoint", "health", "-w", form);
-                Member member = Member.newBuilder().setID(2).setName("default").addPeerURLs("http://localhost:2380").build();
-                run(server, MemberListResponse.newBuilder().setHeader(HEADER).addMembers(member).build(), "", "member", "list", "-w", form);
+                Member member = Member.newBuilder()
+                        .setID(2)
+                        .setName("default")
+                        .addPeerURLs("http://localhost:2380")
+                        .build();
+                run(
+                        server,
+                        MemberListResponse.newBuilder()
+                                .setHeader(HEADER)
+                                .addMembers(member)
+                                .build(),
+                        "",
+                        "member",
+                        "list",
+                        "-w",
+                        form);
             }
             run(server, RangeResponse.getDefaultInstance(), "", "version");
             run(server, RangeResponse.getDefaultInstance(), "", "--help");
             run(server, RangeResponse.getDefaultInstance(), "", "get", "--help");
             run(server, RangeResponse.getDefaultInstance(), "", "get", "--no-such-flag");
-            run(server, RangeResponse.getDefaultInstance(), "", "get", "a", "--endpoints=127.0.0.1:1", "--command-timeout=100ms");
+            run(
+                    server,
+                    RangeResponse.getDefaultInstance(),
+                    "",
+                    "get",
+                    "a",
+                    "--endpoints=127.0.0.1:1",
+                    "--command-timeout=100ms");
         }
         TrainingTls tls = TrainingTls.make(Path.of(arguments[0]));
         if (tls == null) return;
         try (TrainingServer server = new TrainingServer(tls.listen())) {
-            RangeResponse range = RangeResponse.newBuilder().setHeader(HEADER).addKvs(PAIR).setCount(1).build();
+            RangeResponse range = RangeResponse.newBuilder()
+                    .setHeader(HEADER)
+                    .addKvs(PAIR)
+                    .setCount(1)
+                    .build();
             server.answer(range.toByteArray());
-            run(Map.of("ETCDCTL_ENDPOINTS", "https://localhost:" + server.port(), "ETCDCTL_CACERT", tls.authority().toString(),
-                    "ETCDCTL_CERT", tls.certificate().toString(), "ETCDCTL_KEY", tls.key().toString()), "", "get", "key");
+            run(
+                    Map.of(
+                            "ETCDCTL_ENDPOINTS",
+                            "https://localhost:" + server.port(),
+                            "ETCDCTL_CACERT",
+                            tls.authority().toString(),
+                            "ETCDCTL_CERT",
+                            tls.certificate().toString(),
+                            "ETCDCTL_KEY",
+                            tls.key().toString()),
+                    "",
+                    "get",
+                    "key");
         }
     }
 
@@ -78,7 +171,14 @@ public final class Training {
 
     private static void run(Map<String, String> environment, String input, String... words) {
         Output nowhere = new Output(OutputStream.nullOutputStream());
-        Etcdctl.run(NativeLine.of(words), new Console(environment, Path.of(""),
-                new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)), nowhere, nowhere, false));
+        Etcdctl.run(
+                NativeLine.of(words),
+                new Console(
+                        environment,
+                        Path.of(""),
+                        new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
+                        nowhere,
+                        nowhere,
+                        false));
     }
 }

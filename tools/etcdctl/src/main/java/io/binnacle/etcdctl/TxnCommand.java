@@ -28,9 +28,7 @@ final class TxnCommand {
     }
 
     static void run(Invocation call) throws CommandFailure, InterruptedException {
-        if (!call.arguments().isEmpty()) {
-            throw Exits.badArguments("txn command does not accept argument");
-        }
+        if (!call.arguments().isEmpty()) throw Exits.badArguments("txn command does not accept argument");
         TxnCommand txn = new TxnCommand(call);
         boolean prompts = call.flags().bool("interactive");
         try (Session session = Session.open(call)) {
@@ -40,25 +38,17 @@ final class TxnCommand {
                 request.addCompare(Comparison.parse(line, call.err()));
             }
             txn.prompt(prompts, "success requests (get, put, del):");
-            for (String line = txn.line(); line != null; line = txn.line()) {
-                request.addSuccess(txn.operation(line));
-            }
+            for (String line = txn.line(); line != null; line = txn.line()) request.addSuccess(txn.operation(line));
             txn.prompt(prompts, "failure requests (get, put, del):");
-            for (String line = txn.line(); line != null; line = txn.line()) {
-                request.addFailure(txn.operation(line));
-            }
+            for (String line = txn.line(); line != null; line = txn.line()) request.addFailure(txn.operation(line));
             session.printer().txn(session.ask(Rpc.txn(), request.build(), Client.FOREVER));
         }
     }
 
     private void prompt(boolean prompts, String text) throws CommandFailure {
-        if (!prompts) {
-            return;
-        }
+        if (!prompts) return;
         try {
-            if (call.console().in() instanceof BorrowedInput borrowed) {
-                borrowed.converse();
-            }
+            if (call.console().in() instanceof BorrowedInput borrowed) borrowed.converse();
         } catch (IOException closed) {
             throw CommandFailure.of(Exits.INVALID_INPUT, "EOF");
         }
@@ -68,21 +58,15 @@ final class TxnCommand {
     /** The next line of a block without blanks around it; null at its end, which is an empty line. */
     private @Nullable String line() throws CommandFailure {
         String line = lines.next();
-        if (line == null) {
-            throw CommandFailure.of(Exits.INVALID_INPUT, "EOF");
-        }
+        if (line == null) throw CommandFailure.of(Exits.INVALID_INPUT, "EOF");
         return line.isBlank() ? null : line.strip();
     }
 
     private RequestOp operation(String line) throws CommandFailure, InterruptedException {
         List<String> words = Words.split(line);
-        if (words.size() < 2) {
-            throw CommandFailure.of(Exits.INVALID_INPUT, "invalid txn compare request: " + line);
-        }
+        if (words.size() < 2) throw CommandFailure.of(Exits.INVALID_INPUT, "invalid txn compare request: " + line);
         Command command = CommandTable.operation(operations, words.getFirst());
-        if (command == null) {
-            throw CommandFailure.of(Exits.INVALID_INPUT, "invalid txn request: " + line);
-        }
+        if (command == null) throw CommandFailure.of(Exits.INVALID_INPUT, "invalid txn request: " + line);
         Invocation operation;
         try {
             operation = Program.parse(command, words.subList(1, words.size()), call.console());
@@ -92,13 +76,24 @@ final class TxnCommand {
         }
         if (operation.flags().bool("help")) { // etcd prints the help and then waits for ever, which Go ends
             call.out().print(program.help(command)).flush();
-            call.err().line("fatal error: all goroutines are asleep - deadlock!").line("an operation of a transaction has no help");
+            call.err()
+                    .line("fatal error: all goroutines are asleep - deadlock!")
+                    .line("an operation of a transaction has no help");
             throw CommandFailure.silent(CRASH_EXIT);
         }
         return switch (command.name()) {
-            case "put" -> RequestOp.newBuilder().setRequestPut(PutCommand.request(operation)).build();
-            case "get" -> RequestOp.newBuilder().setRequestRange(GetCommand.request(operation)).build();
-            default -> RequestOp.newBuilder().setRequestDeleteRange(DelCommand.request(operation)).build();
+            case "put" ->
+                RequestOp.newBuilder()
+                        .setRequestPut(PutCommand.request(operation))
+                        .build();
+            case "get" ->
+                RequestOp.newBuilder()
+                        .setRequestRange(GetCommand.request(operation))
+                        .build();
+            default ->
+                RequestOp.newBuilder()
+                        .setRequestDeleteRange(DelCommand.request(operation))
+                        .build();
         };
     }
 }

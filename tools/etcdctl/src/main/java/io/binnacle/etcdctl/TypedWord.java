@@ -12,7 +12,9 @@ final class TypedWord {
 
     private TypedWord() {}
 
-    /** Reads no further than the blank after the word: on a terminal, or from a pipe that stays open, no end would come. */
+    /**
+     * Reads no further than the blank after the word: on a terminal, or from a pipe that stays open, no end would come.
+     */
     static String read(InputStream in) throws IOException {
         ByteArrayOutputStream word = new ByteArrayOutputStream();
         for (int next = in.read(); next >= 0 && next != '\n' && word.size() < BYTES_MAX; next = in.read()) {

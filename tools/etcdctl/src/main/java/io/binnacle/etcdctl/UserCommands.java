@@ -35,34 +35,25 @@ final class UserCommands {
             if (colon >= 0) {
                 password = name.substring(colon + 1);
                 name = name.substring(0, colon);
-                if (name.isEmpty()) {
-                    throw Exits.badArguments("empty user name is not allowed");
-                }
+                if (name.isEmpty()) throw Exits.badArguments("empty user name is not allowed");
             } else {
                 password = password(call, name);
             }
         }
-        if (!request.hasOptions()) {
-            request.setOptions(UserAddOptions.getDefaultInstance());
-        }
+        if (!request.hasOptions()) request.setOptions(UserAddOptions.getDefaultInstance());
         try (Session session = Session.open(call)) {
-            var reply = session.ask(Rpc.userAdd(), request.setName(name).setPassword(password).build(), Client.FOREVER);
+            var reply = session.ask(
+                    Rpc.userAdd(), request.setName(name).setPassword(password).build(), Client.FOREVER);
             session.printer().printHeaded(reply, reply.getHeader(), "User " + name + " created");
         }
     }
 
     private static String password(Invocation call, String name) throws CommandFailure {
-        if (!call.flags().bool("interactive")) {
-            return firstWord(call);
-        }
+        if (!call.flags().bool("interactive")) return firstWord(call);
         String first = PasswordPrompt.ask(call.console(), "Password of " + name + ": ");
-        if (first.isEmpty()) {
-            throw Exits.badArguments("empty password");
-        }
+        if (first.isEmpty()) throw Exits.badArguments("empty password");
         String second = PasswordPrompt.ask(call.console(), "Type password of " + name + " again for confirmation: ");
-        if (!first.equals(second)) {
-            throw Exits.badArguments("given passwords are different");
-        }
+        if (!first.equals(second)) throw Exits.badArguments("given passwords are different");
         return first;
     }
 
@@ -77,7 +68,10 @@ final class UserCommands {
     static void delete(Invocation call) throws CommandFailure {
         String name = name(call, "user delete command requires user name as its argument");
         try (Session session = Session.open(call)) {
-            var reply = session.ask(Rpc.userDelete(), AuthUserDeleteRequest.newBuilder().setName(name).build(), Client.FOREVER);
+            var reply = session.ask(
+                    Rpc.userDelete(),
+                    AuthUserDeleteRequest.newBuilder().setName(name).build(),
+                    Client.FOREVER);
             session.printer().printHeaded(reply, reply.getHeader(), "User " + name + " deleted");
         }
     }
@@ -85,29 +79,39 @@ final class UserCommands {
     static void get(Invocation call) throws CommandFailure {
         String name = name(call, "user get command requires user name as its argument");
         try (Session session = Session.open(call)) {
-            AuthUserGetResponse reply = session.ask(Rpc.userGet(), AuthUserGetRequest.newBuilder().setName(name).build(), Client.FOREVER);
+            AuthUserGetResponse reply = session.ask(
+                    Rpc.userGet(), AuthUserGetRequest.newBuilder().setName(name).build(), Client.FOREVER);
             if (!call.flags().bool("detail")) {
                 StringBuilder roles = new StringBuilder("Roles:");
                 reply.getRolesList().forEach(role -> roles.append(' ').append(role));
-                session.printer().print(reply, () -> call.out().line("User: " + name).line(roles.toString()));
+                session.printer()
+                        .print(reply, () -> call.out().line("User: " + name).line(roles.toString()));
                 return;
             }
             call.out().line("User: " + name);
             for (String role : reply.getRolesList()) {
                 call.out().line("");
-                RoleCommands.print(session.printer(), role,
-                        session.ask(Rpc.roleGet(), AuthRoleGetRequest.newBuilder().setRole(role).build(), Client.FOREVER));
+                RoleCommands.print(
+                        session.printer(),
+                        role,
+                        session.ask(
+                                Rpc.roleGet(),
+                                AuthRoleGetRequest.newBuilder().setRole(role).build(),
+                                Client.FOREVER));
             }
         }
     }
 
     static void list(Invocation call) throws CommandFailure {
-        if (!call.arguments().isEmpty()) {
-            throw Exits.badArguments("user list command requires no arguments");
-        }
+        if (!call.arguments().isEmpty()) throw Exits.badArguments("user list command requires no arguments");
         try (Session session = Session.open(call)) {
-            AuthUserListResponse reply = session.ask(Rpc.userList(), AuthUserListRequest.getDefaultInstance(), Client.FOREVER);
-            session.printer().print(reply, () -> reply.getUsersList().forEach(user -> call.out().line(user)));
+            AuthUserListResponse reply =
+                    session.ask(Rpc.userList(), AuthUserListRequest.getDefaultInstance(), Client.FOREVER);
+            session.printer()
+                    .print(
+                            reply,
+                            () -> reply.getUsersList()
+                                    .forEach(user -> call.out().line(user)));
         }
     }
 
@@ -115,7 +119,10 @@ final class UserCommands {
         String name = name(call, "user passwd command requires user name as its argument");
         String password = password(call, name);
         try (Session session = Session.open(call)) {
-            AuthUserChangePasswordRequest request = AuthUserChangePasswordRequest.newBuilder().setName(name).setPassword(password).build();
+            AuthUserChangePasswordRequest request = AuthUserChangePasswordRequest.newBuilder()
+                    .setName(name)
+                    .setPassword(password)
+                    .build();
             var reply = session.ask(Rpc.userPassword(), request, Client.FOREVER);
             session.printer().printHeaded(reply, reply.getHeader(), "Password updated");
         }
@@ -124,32 +131,38 @@ final class UserCommands {
     static void grantRole(Invocation call) throws CommandFailure {
         List<String> names = two(call, "user grant command requires user name and role name as its argument");
         try (Session session = Session.open(call)) {
-            AuthUserGrantRoleRequest request = AuthUserGrantRoleRequest.newBuilder().setUser(names.get(0)).setRole(names.get(1)).build();
+            AuthUserGrantRoleRequest request = AuthUserGrantRoleRequest.newBuilder()
+                    .setUser(names.get(0))
+                    .setRole(names.get(1))
+                    .build();
             var reply = session.ask(Rpc.userGrant(), request, Client.FOREVER);
-            session.printer().printHeaded(reply, reply.getHeader(), "Role " + names.get(1) + " is granted to user " + names.get(0));
+            session.printer()
+                    .printHeaded(
+                            reply, reply.getHeader(), "Role " + names.get(1) + " is granted to user " + names.get(0));
         }
     }
 
     static void revokeRole(Invocation call) throws CommandFailure {
         List<String> names = two(call, "user revoke-role requires user name and role name as its argument");
         try (Session session = Session.open(call)) {
-            AuthUserRevokeRoleRequest request = AuthUserRevokeRoleRequest.newBuilder().setName(names.get(0)).setRole(names.get(1)).build();
+            AuthUserRevokeRoleRequest request = AuthUserRevokeRoleRequest.newBuilder()
+                    .setName(names.get(0))
+                    .setRole(names.get(1))
+                    .build();
             var reply = session.ask(Rpc.userRevoke(), request, Client.FOREVER);
-            session.printer().printHeaded(reply, reply.getHeader(), "Role " + names.get(1) + " is revoked from user " + names.get(0));
+            session.printer()
+                    .printHeaded(
+                            reply, reply.getHeader(), "Role " + names.get(1) + " is revoked from user " + names.get(0));
         }
     }
 
     private static String name(Invocation call, String complaint) throws CommandFailure {
-        if (call.arguments().size() != 1) {
-            throw Exits.badArguments(complaint);
-        }
+        if (call.arguments().size() != 1) throw Exits.badArguments(complaint);
         return call.arguments().getFirst();
     }
 
     private static List<String> two(Invocation call, String complaint) throws CommandFailure {
-        if (call.arguments().size() != 2) {
-            throw Exits.badArguments(complaint);
-        }
+        if (call.arguments().size() != 2) throw Exits.badArguments(complaint);
         return call.arguments();
     }
 }

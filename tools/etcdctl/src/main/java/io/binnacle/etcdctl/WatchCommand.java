@@ -25,7 +25,8 @@ final class WatchCommand {
         Map<String, String> environment = call.console().environment();
         String end = environment.getOrDefault(Environment.WATCH_RANGE_END, "");
         if (environment.getOrDefault(Environment.WATCH_KEY, "").isEmpty() && !end.isEmpty()) {
-            throw Exits.badArguments(Environment.WATCH_KEY + " is empty but got " + Environment.WATCH_RANGE_END + "=" + GoQuote.quote(end));
+            throw Exits.badArguments(Environment.WATCH_KEY + " is empty but got " + Environment.WATCH_RANGE_END + "="
+                    + GoQuote.quote(end));
         }
         if (call.flags().bool("interactive")) {
             try (Session session = Session.open(call)) {
@@ -36,7 +37,8 @@ final class WatchCommand {
         }
         WatchWords words = WatchWords.of(call.line(), call.arguments(), environment);
         WatchCreateRequest request = words.request(call);
-        try (Session session = Session.open(call); Watcher watcher = Watcher.impatient(session.client(), request)) {
+        try (Session session = Session.open(call);
+                Watcher watcher = Watcher.impatient(session.client(), request)) {
             Interrupts.endAtOnce();
             deliver(watcher, new WatchPrinter(call, session.printer(), words.child()));
             throw CommandFailure.of(Exits.INTERRUPTED, "watch is canceled by the server");
@@ -45,22 +47,21 @@ final class WatchCommand {
 
     private static void deliver(Watcher watcher, WatchPrinter printer) throws CommandFailure, InterruptedException {
         try (ReadAhead ahead = ReadAhead.of(watcher)) {
-            for (WatchResponse reply = ahead.next(); reply != null; reply = ahead.next()) {
-                printer.print(reply);
-            }
+            for (WatchResponse reply = ahead.next(); reply != null; reply = ahead.next()) printer.print(reply);
         } catch (RpcFailure e) {
             if (e.is("context canceled")) {
                 return; // by this side, which is at its end
             }
-            printer.print(WatchResponse.newBuilder().setCanceled(true).setCancelReason(e.text()).build());
+            printer.print(WatchResponse.newBuilder()
+                    .setCanceled(true)
+                    .setCancelReason(e.text())
+                    .build());
         }
     }
 
     private void converse() throws CommandFailure, InterruptedException {
         InputLines lines = new InputLines(call.console().in());
-        for (String line = lines.next(); line != null; line = lines.next()) {
-            handle(line);
-        }
+        for (String line = lines.next(); line != null; line = lines.next()) handle(line);
         throw CommandFailure.of(Exits.INVALID_INPUT, "error reading watch request line: EOF");
     }
 
@@ -73,9 +74,7 @@ final class WatchCommand {
         switch (words.getFirst()) {
             case "watch" -> watch(line, words);
             case "progress" -> {
-                for (Watcher watcher : watchers) {
-                    watcher.askProgress();
-                }
+                for (Watcher watcher : watchers) watcher.askProgress();
             }
             default -> complain("Invalid command " + line + " (only support watch)");
         }
@@ -87,7 +86,8 @@ final class WatchCommand {
 
     private void watch(String line, List<String> words) throws CommandFailure, InterruptedException {
         Map<String, String> environment = call.console().environment();
-        if (words.size() < 2 && environment.getOrDefault(Environment.WATCH_KEY, "").isEmpty()) {
+        if (words.size() < 2
+                && environment.getOrDefault(Environment.WATCH_KEY, "").isEmpty()) {
             complain("Invalid command " + line + " (command type or key is not provided)");
             return;
         }
@@ -121,9 +121,7 @@ final class WatchCommand {
         try {
             deliver(watcher, printer);
         } catch (CommandFailure e) {
-            if (e.getMessage() != null) {
-                complain("Error: " + e.getMessage());
-            }
+            if (e.getMessage() != null) complain("Error: " + e.getMessage());
             call.out().flush();
             call.err().flush();
             Interrupts.ended(e.exit());

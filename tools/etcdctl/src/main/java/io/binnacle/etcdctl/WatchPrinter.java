@@ -15,8 +15,10 @@ import java.util.Map;
 final class WatchPrinter {
     private static final String COMPACTED = "etcdserver: mvcc: required revision has been compacted";
 
-    private static final WatchResponse REFUSED =
-            WatchResponse.newBuilder().setHeader(ResponseHeader.getDefaultInstance()).setCanceled(true).build();
+    private static final WatchResponse REFUSED = WatchResponse.newBuilder()
+            .setHeader(ResponseHeader.getDefaultInstance())
+            .setCanceled(true)
+            .build();
 
     private final Invocation call;
     private final Printer printer;
@@ -33,7 +35,9 @@ final class WatchPrinter {
         synchronized (printer) {
             boolean refused = reply.getCanceled() && reply.getCompactRevision() == 0;
             if (reply.getCanceled()) {
-                call.err().line("watch was canceled (" + (refused ? reason(reply) : COMPACTED) + ")").flush();
+                call.err()
+                        .line("watch was canceled (" + (refused ? reason(reply) : COMPACTED) + ")")
+                        .flush();
             } else if (reply.getEventsCount() == 0) {
                 call.out().line("progress notify: " + reply.getHeader().getRevision());
             }
@@ -58,29 +62,31 @@ final class WatchPrinter {
                 printer.header(reply.getHeader());
                 for (Event event : reply.getEventsList()) {
                     printer.field("Type", event.getType());
-                    if (event.hasPrevKv()) {
-                        printer.pair("Prev", event.getPrevKv());
-                    }
+                    if (event.hasPrevKv()) printer.pair("Prev", event.getPrevKv());
                     printer.pair("", event.getKv());
                 }
             }
             case JSON -> json(reply);
-            case PROTOBUF -> printer.protobuf(reply.toBuilder().clearWatchId().clearCancelReason().clearFragment().build());
+            case PROTOBUF ->
+                printer.protobuf(reply.toBuilder()
+                        .clearWatchId()
+                        .clearCancelReason()
+                        .clearFragment()
+                        .build());
             case TABLE -> throw printer.unsupported();
         }
     }
 
     private void simple(Event event) {
         call.out().line(event.getType().name());
-        if (event.hasPrevKv()) {
-            printer.simplePair(event.getPrevKv());
-        }
+        if (event.hasPrevKv()) printer.simplePair(event.getPrevKv());
         printer.simplePair(event.getKv());
     }
 
     private void json(WatchResponse reply) {
         Output out = printer.out();
-        out.print("{\"Header\":" + JsonForm.of(reply.getHeader()) + ",\"Events\":" + (reply.getEventsCount() == 0 ? "null" : ""));
+        out.print("{\"Header\":" + JsonForm.of(reply.getHeader()) + ",\"Events\":"
+                + (reply.getEventsCount() == 0 ? "null" : ""));
         String before = "[";
         for (Event event : reply.getEventsList()) {
             out.print(before);
@@ -88,7 +94,8 @@ final class WatchPrinter {
             before = ",";
         }
         out.line((reply.getEventsCount() == 0 ? "" : "]") + ",\"CompactRevision\":" + reply.getCompactRevision()
-                + ",\"Canceled\":" + reply.getCanceled() + ",\"Created\":" + reply.getCreated() + ",\"CancelReason\":\"\"}");
+                + ",\"Canceled\":" + reply.getCanceled() + ",\"Created\":" + reply.getCreated()
+                + ",\"CancelReason\":\"\"}");
     }
 
     private void run(Event event, long revision) throws CommandFailure, InterruptedException {
@@ -96,7 +103,8 @@ final class WatchPrinter {
         environment.put("ETCD_WATCH_REVISION", Long.toString(revision));
         environment.put("ETCD_WATCH_EVENT_TYPE", "\"" + event.getType() + "\"");
         environment.put("ETCD_WATCH_KEY", GoQuote.quote(event.getKv().getKey().toByteArray()));
-        environment.put("ETCD_WATCH_VALUE", GoQuote.quote(event.getKv().getValue().toByteArray()));
+        environment.put(
+                "ETCD_WATCH_VALUE", GoQuote.quote(event.getKv().getValue().toByteArray()));
         ChildCommand run = ChildCommand.run(child, environment, call.console());
         if (run.exit() != 0) {
             String words = String.join(" ", child.stream().map(GoQuote::quote).toList());

@@ -21,7 +21,8 @@ record WatchWords(List<String> keys, List<String> child) {
     }
 
     /** Takes a command line apart: {@code line} is all of it, since only there the separator can be seen. */
-    static WatchWords of(List<String> line, List<String> positionals, Map<String, String> environment) throws CommandFailure {
+    static WatchWords of(List<String> line, List<String> positionals, Map<String, String> environment)
+            throws CommandFailure {
         int word = line.indexOf("watch");
         int separator = word < 0 ? -1 : line.subList(word, line.size()).indexOf("--");
         List<String> child = separator < 0 ? List.of() : line.subList(word + separator + 1, line.size());
@@ -29,7 +30,9 @@ record WatchWords(List<String> keys, List<String> child) {
             throw Exits.badArguments("bad number of arguments (found separator --, but no commands)");
         }
         // Cut at the last such word, as etcd does.
-        List<String> keys = child.isEmpty() ? positionals : positionals.subList(0, Math.max(0, positionals.lastIndexOf(child.getFirst())));
+        List<String> keys = child.isEmpty()
+                ? positionals
+                : positionals.subList(0, Math.max(0, positionals.lastIndexOf(child.getFirst())));
         String key = environment.getOrDefault(Environment.WATCH_KEY, "");
         if (!key.isEmpty()) {
             if (!keys.isEmpty()) {
@@ -38,9 +41,7 @@ record WatchWords(List<String> keys, List<String> child) {
             String end = environment.getOrDefault(Environment.WATCH_RANGE_END, "");
             return new WatchWords(end.isEmpty() ? List.of(key) : List.of(key, end), child);
         }
-        if (keys.isEmpty()) {
-            throw Exits.badArguments("bad number of arguments");
-        }
+        if (keys.isEmpty()) throw Exits.badArguments("bad number of arguments");
         return new WatchWords(keys, child);
     }
 
@@ -48,12 +49,12 @@ record WatchWords(List<String> keys, List<String> child) {
     WatchCreateRequest request(Invocation call) throws CommandFailure {
         FlagValues flags = call.flags();
         ByteString key = KeyRanges.bytes(keys.getFirst());
-        WatchCreateRequest.Builder request = WatchCreateRequest.newBuilder().setStartRevision(flags.number("rev"))
-                .setPrevKv(flags.bool("prev-kv")).setProgressNotify(flags.bool("progress-notify"));
+        WatchCreateRequest.Builder request = WatchCreateRequest.newBuilder()
+                .setStartRevision(flags.number("rev"))
+                .setPrevKv(flags.bool("prev-kv"))
+                .setProgressNotify(flags.bool("progress-notify"));
         if (keys.size() == 2) {
-            if (flags.bool("prefix")) {
-                throw Exits.badArguments("`range_end` and `--prefix` are mutually exclusive");
-            }
+            if (flags.bool("prefix")) throw Exits.badArguments("`range_end` and `--prefix` are mutually exclusive");
             request.setRangeEnd(KeyRanges.bytes(keys.get(1)));
         } else if (flags.bool("prefix")) {
             request.setRangeEnd(key.isEmpty() ? KeyRanges.ZERO : KeyRanges.prefixEnd(key));

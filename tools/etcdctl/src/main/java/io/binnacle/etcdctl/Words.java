@@ -24,9 +24,7 @@ final class Words {
             String word = matcher.group();
             if (word.startsWith("\"")) {
                 String decoded = unquote(word);
-                if (decoded == null) {
-                    throw CommandFailure.of(Exits.INVALID_INPUT, "invalid syntax");
-                }
+                if (decoded == null) throw CommandFailure.of(Exits.INVALID_INPUT, "invalid syntax");
                 words.add(decoded);
             } else {
                 words.add(word.startsWith("'") ? word.substring(1, word.length() - 1) : word);
@@ -37,12 +35,8 @@ final class Words {
 
     /** Where the quoted string that begins a text ends, behind its closing quote; -1 where none begins. */
     static int quotedEnd(String text) {
-        if (text.startsWith("`")) {
-            return text.indexOf('`', 1) + 1 == 0 ? -1 : text.indexOf('`', 1) + 1;
-        }
-        if (!text.startsWith("\"")) {
-            return -1;
-        }
+        if (text.startsWith("`")) return text.indexOf('`', 1) + 1 == 0 ? -1 : text.indexOf('`', 1) + 1;
+        if (!text.startsWith("\"")) return -1;
         for (int at = 1; at < text.length(); at++) {
             if (text.charAt(at) == '\\') {
                 at++;
@@ -69,17 +63,13 @@ final class Words {
                 continue;
             }
             at = escape(quoted, at, end, bytes);
-            if (at < 0) {
-                return null;
-            }
+            if (at < 0) return null;
         }
         return RawText.of(bytes.toByteArray());
     }
 
     private static int escape(String text, int from, int end, ByteArrayOutputStream bytes) {
-        if (from >= end) {
-            return -1;
-        }
+        if (from >= end) return -1;
         char c = text.charAt(from);
         int simple = "abfnrtv\\\"".indexOf(c);
         if (simple >= 0) {
@@ -94,9 +84,7 @@ final class Words {
         };
         boolean octal = c >= '0' && c <= '7';
         int begin = octal ? from : from + 1;
-        if (digits == 0 || begin + digits > end) {
-            return -1;
-        }
+        if (digits == 0 || begin + digits > end) return -1;
         int value;
         try {
             value = Integer.parseInt(text.substring(begin, begin + digits), octal ? 8 : 16);
@@ -104,9 +92,7 @@ final class Words {
             return -1; // not digits
         }
         if (c == 'u' || c == 'U') {
-            if (!Character.isValidCodePoint(value) || (value >= 0xd800 && value < 0xe000)) {
-                return -1;
-            }
+            if (!Character.isValidCodePoint(value) || (value >= 0xd800 && value < 0xe000)) return -1;
             bytes.writeBytes(Character.toString(value).getBytes(StandardCharsets.UTF_8));
         } else if (value > 255) {
             return -1;

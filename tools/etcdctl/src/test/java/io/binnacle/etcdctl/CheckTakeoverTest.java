@@ -15,7 +15,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class CheckTakeoverTest {
 
-    private static final Member MEMBER = Member.newBuilder().setID(0x1a).setName("infra1").build();
+    private static final Member MEMBER =
+            Member.newBuilder().setID(0x1a).setName("infra1").build();
 
     private static List<String> obstacles(StatusResponse.Builder status) {
         return CheckTakeover.obstacles(List.of(new Asked(MEMBER, status.build(), "")), List.of());
@@ -28,23 +29,45 @@ class CheckTakeoverTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"3.4.37|to 3.5 first", "3.5.4|to 3.5.33 first", "3.6.0|to 3.6.14 first", "3.7.0|to 3.7.1 first", "3.8.0|newer than",
-        "4.0.0|not known", "x|not known"})
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "3.4.37|to 3.5 first",
+                "3.5.4|to 3.5.33 first",
+                "3.6.0|to 3.6.14 first",
+                "3.7.0|to 3.7.1 first",
+                "3.8.0|newer than",
+                "4.0.0|not known",
+                "x|not known"
+            })
     void othersAreBroughtToAnotherFirst(String version, String told) {
-        assertThat(obstacles(StatusResponse.newBuilder().setVersion(version))).singleElement().asString().startsWith("infra1 runs ").contains(told);
+        assertThat(obstacles(StatusResponse.newBuilder().setVersion(version)))
+                .singleElement()
+                .asString()
+                .startsWith("infra1 runs ")
+                .contains(told);
     }
 
     @Test
     void whoeverIsMissingOrHalfwayStandsInTheWay() {
         Asked unstarted = new Asked(Member.newBuilder().setID(0x2b).build(), null, "it has no client URL");
         Asked silent = new Asked(MEMBER, null, "http://127.0.0.1:1: connection refused");
-        AlarmMember alarm = AlarmMember.newBuilder().setMemberID(0x1a).setAlarm(AlarmType.NOSPACE).build();
+        AlarmMember alarm = AlarmMember.newBuilder()
+                .setMemberID(0x1a)
+                .setAlarm(AlarmType.NOSPACE)
+                .build();
 
-        assertThat(CheckTakeover.obstacles(List.of(unstarted, silent), List.of(alarm))).satisfiesExactly(
-                first -> assertThat(first).startsWith("member 2b has never started"),
-                second -> assertThat(second).startsWith("infra1 does not answer (http://127.0.0.1:1: connection refused)"),
-                third -> assertThat(third).startsWith("the alarm NOSPACE of member 1a"));
-        assertThat(obstacles(StatusResponse.newBuilder().setVersion("3.7.3").setIsLearner(true)
-                .setDowngradeInfo(DowngradeInfo.newBuilder().setEnabled(true).setTargetVersion("3.6.0")))).hasSize(2);
+        assertThat(CheckTakeover.obstacles(List.of(unstarted, silent), List.of(alarm)))
+                .satisfiesExactly(
+                        first -> assertThat(first).startsWith("member 2b has never started"),
+                        second -> assertThat(second)
+                                .startsWith("infra1 does not answer (http://127.0.0.1:1: connection refused)"),
+                        third -> assertThat(third).startsWith("the alarm NOSPACE of member 1a"));
+        assertThat(obstacles(StatusResponse.newBuilder()
+                        .setVersion("3.7.3")
+                        .setIsLearner(true)
+                        .setDowngradeInfo(
+                                DowngradeInfo.newBuilder().setEnabled(true).setTargetVersion("3.6.0"))))
+                .hasSize(2);
     }
 }

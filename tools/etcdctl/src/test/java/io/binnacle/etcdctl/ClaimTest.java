@@ -20,10 +20,14 @@ import org.junit.jupiter.api.Test;
 /** A claim that was made at revision 5, behind an older one that goes at revision 8. */
 class ClaimTest {
 
-    private static final KeyValue OLDER = KeyValue.newBuilder().setKey(ByteString.copyFromUtf8("l/1")).setCreateRevision(3).build();
+    private static final KeyValue OLDER = KeyValue.newBuilder()
+            .setKey(ByteString.copyFromUtf8("l/1"))
+            .setCreateRevision(3)
+            .build();
 
     /** When the own key was created as the member has it at the end; 0 if it is gone. */
     private long ownCreated = 5;
+
     private volatile boolean olderGone;
     /** Whether a compaction overtakes the next watch. */
     private volatile boolean overtaken;
@@ -37,26 +41,52 @@ class ClaimTest {
         RangeResponse.Builder response = RangeResponse.newBuilder().setHeader(header(olderGone ? 8 : 6));
         boolean queue = request.getMaxCreateRevision() > 0;
         if (queue && !olderGone) response.addKvs(OLDER).setCount(1);
-        if (!queue && ownCreated > 0) response.addKvs(KeyValue.newBuilder().setKey(request.getKey()).setCreateRevision(ownCreated)).setCount(1);
+        if (!queue && ownCreated > 0) {
+            response.addKvs(KeyValue.newBuilder().setKey(request.getKey()).setCreateRevision(ownCreated))
+                    .setCount(1);
+        }
         call.reply(Bytes.of(response.build().toByteArray()));
     }
 
     private void watch(Call call) {
-        call.send(Bytes.of(WatchResponse.newBuilder().setHeader(header(6)).setCreated(true).build().toByteArray()));
+        call.send(Bytes.of(WatchResponse.newBuilder()
+                .setHeader(header(6))
+                .setCreated(true)
+                .build()
+                .toByteArray()));
         if (overtaken) {
             overtaken = false;
-            call.send(Bytes.of(WatchResponse.newBuilder().setHeader(header(7)).setCanceled(true).setCompactRevision(7).build().toByteArray()));
+            call.send(Bytes.of(WatchResponse.newBuilder()
+                    .setHeader(header(7))
+                    .setCanceled(true)
+                    .setCompactRevision(7)
+                    .build()
+                    .toByteArray()));
             return;
         }
         olderGone = true;
-        Event gone = Event.newBuilder().setType(Event.EventType.DELETE).setKv(OLDER.toBuilder().setModRevision(8)).build();
-        call.send(Bytes.of(WatchResponse.newBuilder().setHeader(header(8)).addEvents(gone).build().toByteArray()));
+        Event gone = Event.newBuilder()
+                .setType(Event.EventType.DELETE)
+                .setKv(OLDER.toBuilder().setModRevision(8))
+                .build();
+        call.send(Bytes.of(WatchResponse.newBuilder()
+                .setHeader(header(8))
+                .addEvents(gone)
+                .build()
+                .toByteArray()));
     }
 
     private boolean acquires(Claim[] made) throws Exception {
         try (ScriptedMember member = new ScriptedMember(List.of(
-                ScriptedMember.method("KV", "Txn", CallKind.UNARY, (call, message) ->
-                        call.reply(Bytes.of(TxnResponse.newBuilder().setHeader(header(5)).setSucceeded(true).build().toByteArray()))),
+                ScriptedMember.method(
+                        "KV",
+                        "Txn",
+                        CallKind.UNARY,
+                        (call, message) -> call.reply(Bytes.of(TxnResponse.newBuilder()
+                                .setHeader(header(5))
+                                .setSucceeded(true)
+                                .build()
+                                .toByteArray()))),
                 ScriptedMember.method("KV", "Range", CallKind.UNARY, this::range),
                 ScriptedMember.method("Watch", "Watch", CallKind.BIDI, (call, message) -> watch(call))))) {
             made[0] = new Claim(member.client, "l", 7);
@@ -70,7 +100,9 @@ class ClaimTest {
 
         assertThat(acquires(claim)).isTrue();
 
-        assertThat(claim[0].revision()).as("behind all that was done under the older claim").isEqualTo(8);
+        assertThat(claim[0].revision())
+                .as("behind all that was done under the older claim")
+                .isEqualTo(8);
     }
 
     @Test

@@ -47,7 +47,9 @@ class ClientTest {
         loops = RpcLoops.start(1, "member", failures::add);
         RpcMethod put = new RpcMethod("etcdserverpb.KV", "Put", CallKind.UNARY, this::answer);
         RpcMethod range = new RpcMethod("etcdserverpb.KV", "Range", CallKind.UNARY, this::answer);
-        server = RpcServer.builder(loops).methods(List.of(put, range)).bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
+        server = RpcServer.builder(loops)
+                .methods(List.of(put, range))
+                .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
         server.serve();
     }
 
@@ -80,8 +82,16 @@ class ClientTest {
 
     private <Q extends MessageLite> void call(Credentials who, Method<Q, ?> method, Q request) throws Exception {
         Output err = new Output(new ByteArrayOutputStream());
-        ClientConfig config = new ClientConfig(List.of("127.0.0.1:" + server.port()), new TlsSettings(false, "", "", "", false), who,
-                TimeUnit.SECONDS.toNanos(2), TimeUnit.SECONDS.toNanos(2), TimeUnit.SECONDS.toNanos(6), 0, 0, ClientConfig::thread);
+        ClientConfig config = new ClientConfig(
+                List.of("127.0.0.1:" + server.port()),
+                new TlsSettings(false, "", "", "", false),
+                who,
+                TimeUnit.SECONDS.toNanos(2),
+                TimeUnit.SECONDS.toNanos(2),
+                TimeUnit.SECONDS.toNanos(6),
+                0,
+                0,
+                ClientConfig::thread);
         Console console = new Console(Map.of(), Path.of(""), new ByteArrayInputStream(new byte[0]), err, err, false);
         try (Client client = Client.connect(config, console, new JsonLog(err, "etcd-client"))) {
             client.unary(method, request, TimeUnit.SECONDS.toNanos(10));
@@ -97,7 +107,8 @@ class ClientTest {
 
     @Test
     void aTokenGivenReadyCannotBeRenewed() {
-        assertThatThrownBy(() -> put(new Credentials("token", "", ""))).hasMessageContaining("revision of auth store is old");
+        assertThatThrownBy(() -> put(new Credentials("token", "", "")))
+                .hasMessageContaining("revision of auth store is old");
 
         assertThat(calls).hasValue(1);
     }

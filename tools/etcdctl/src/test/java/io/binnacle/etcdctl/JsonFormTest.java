@@ -22,7 +22,10 @@ class JsonFormTest {
         for (int length : new int[] {0, 1, 2, 12_287, 12_288, 12_289, 100_000}) {
             byte[] value = new byte[length];
             random.nextBytes(value);
-            reply.addKvs(KeyValue.newBuilder().setKey(ByteString.copyFromUtf8("k" + length)).setValue(ByteString.copyFrom(value)).setLease(-1));
+            reply.addKvs(KeyValue.newBuilder()
+                    .setKey(ByteString.copyFromUtf8("k" + length))
+                    .setValue(ByteString.copyFrom(value))
+                    .setLease(-1));
         }
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         Output out = new Output(printed);
@@ -32,12 +35,17 @@ class JsonFormTest {
 
         String whole = printed.toString(StandardCharsets.US_ASCII);
         assertThat(whole).isEqualTo(JsonForm.of(reply.build()));
-        assertThat(whole).contains("\"" + Base64.getEncoder().encodeToString(reply.getKvs(6).getValue().toByteArray()) + "\"");
+        assertThat(whole)
+                .contains("\""
+                        + Base64.getEncoder()
+                                .encodeToString(reply.getKvs(6).getValue().toByteArray()) + "\"");
     }
 
     @Test
     void aLargeValueIsPrintedInSmallPieces() {
-        KeyValue pair = KeyValue.newBuilder().setValue(ByteString.copyFrom(new byte[1 << 20])).build();
+        KeyValue pair = KeyValue.newBuilder()
+                .setValue(ByteString.copyFrom(new byte[1 << 20]))
+                .build();
         int[] longest = {0};
         Output out = new Output(new OutputStream() {
             @Override

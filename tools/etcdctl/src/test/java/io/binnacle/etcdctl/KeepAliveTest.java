@@ -28,17 +28,27 @@ class KeepAliveTest {
     private volatile boolean silent;
 
     private ScriptedMember member(Credentials who) throws Exception {
-        return new ScriptedMember(List.of(
-                ScriptedMember.method("Auth", "Authenticate", CallKind.UNARY, (call, message) -> call.reply(Bytes.of(
-                        AuthenticateResponse.newBuilder().setToken("t" + logins.incrementAndGet()).build().toByteArray()))),
-                ScriptedMember.method("Lease", "LeaseKeepAlive", CallKind.BIDI, (call, message) -> renew(call))), who);
+        return new ScriptedMember(
+                List.of(
+                        ScriptedMember.method(
+                                "Auth",
+                                "Authenticate",
+                                CallKind.UNARY,
+                                (call, message) -> call.reply(Bytes.of(AuthenticateResponse.newBuilder()
+                                        .setToken("t" + logins.incrementAndGet())
+                                        .build()
+                                        .toByteArray()))),
+                        ScriptedMember.method(
+                                "Lease", "LeaseKeepAlive", CallKind.BIDI, (call, message) -> renew(call))),
+                who);
     }
 
     private void renew(Call call) {
         if (asked.incrementAndGet() <= refusals) {
             call.finish(refusal);
         } else if (!silent) {
-            call.send(Bytes.of(LeaseKeepAliveResponse.newBuilder().setTTL(7).build().toByteArray()));
+            call.send(Bytes.of(
+                    LeaseKeepAliveResponse.newBuilder().setTTL(7).build().toByteArray()));
             call.request(1);
         }
     }
@@ -50,8 +60,11 @@ class KeepAliveTest {
     @Test
     void renewalsGoOnAfterARefusalWithALoginOfTheirOwn() throws Exception {
         refusals = 1;
-        try (ScriptedMember member = member(USER); KeepAlive renewals = lease(member, 60)) {
-            assertThat(renewals.renew()).extracting(LeaseKeepAliveResponse::getTTL).isEqualTo(7L);
+        try (ScriptedMember member = member(USER);
+                KeepAlive renewals = lease(member, 60)) {
+            assertThat(renewals.renew())
+                    .extracting(LeaseKeepAliveResponse::getTTL)
+                    .isEqualTo(7L);
         }
 
         assertThat(logins).as("one to connect, one for the second stream").hasValue(2);
@@ -61,7 +74,8 @@ class KeepAliveTest {
     void renewalsGoOnWhereAFormerLeaderIsUnsure() throws Exception {
         refusals = 1;
         refusal = new Status(Code.UNKNOWN, "not a primary lessor");
-        try (ScriptedMember member = member(Credentials.NOBODY); KeepAlive renewals = lease(member, 60)) {
+        try (ScriptedMember member = member(Credentials.NOBODY);
+                KeepAlive renewals = lease(member, 60)) {
             assertThat(renewals.renew()).isNotNull();
         }
     }
@@ -70,7 +84,8 @@ class KeepAliveTest {
     void aLeaseIsOverOnceItsTimeIsAndNobodyWasAskedWithoutAPause() throws Exception {
         refusals = Integer.MAX_VALUE;
         refusal = new Status(Code.UNAVAILABLE, "nobody behind the proxy");
-        try (ScriptedMember member = member(Credentials.NOBODY); KeepAlive renewals = lease(member, 1)) {
+        try (ScriptedMember member = member(Credentials.NOBODY);
+                KeepAlive renewals = lease(member, 1)) {
             assertThat(renewals.renew()).isNull();
         }
 
@@ -80,7 +95,8 @@ class KeepAliveTest {
     @Test
     void aLeaseIsOverOnceItsTimeIsThoughTheMemberIsSilent() throws Exception {
         silent = true;
-        try (ScriptedMember member = member(Credentials.NOBODY); KeepAlive renewals = lease(member, 1)) {
+        try (ScriptedMember member = member(Credentials.NOBODY);
+                KeepAlive renewals = lease(member, 1)) {
             assertThat(renewals.renew()).isNull();
         }
     }
@@ -89,7 +105,8 @@ class KeepAliveTest {
     void aSingleRenewalIsRefusedOnceButWaitsForAMember() throws Exception {
         refusals = 1;
         refusal = new Status(Code.UNAVAILABLE, "etcdserver: leader changed");
-        try (ScriptedMember member = member(Credentials.NOBODY); KeepAlive renewals = lease(member, 1)) {
+        try (ScriptedMember member = member(Credentials.NOBODY);
+                KeepAlive renewals = lease(member, 1)) {
             assertThat(renewals.renewOnce().getTTL()).isEqualTo(7);
 
             refusals = Integer.MAX_VALUE;

@@ -18,10 +18,15 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A leader whose proposal is of revision 3 at a member that has compacted what is before revision 8 and stands at 9. */
+/**
+ * A leader whose proposal is of revision 3 at a member that has compacted what is before revision 8 and stands at 9.
+ */
 class LeaderWatchTest {
 
-    private static final KeyValue LEADER = KeyValue.newBuilder().setKey(ByteString.copyFromUtf8("e/1")).setModRevision(3).build();
+    private static final KeyValue LEADER = KeyValue.newBuilder()
+            .setKey(ByteString.copyFromUtf8("e/1"))
+            .setModRevision(3)
+            .build();
 
     private volatile long compactRevision = 8;
     private volatile long revision = 9;
@@ -31,22 +36,36 @@ class LeaderWatchTest {
     }
 
     private static Event event(Event.EventType type, long revision) {
-        return Event.newBuilder().setType(type).setKv(LEADER.toBuilder().setModRevision(revision)).build();
+        return Event.newBuilder()
+                .setType(type)
+                .setKv(LEADER.toBuilder().setModRevision(revision))
+                .build();
     }
 
     private void range(Call call) {
-        call.reply(encoded(RangeResponse.newBuilder().setHeader(ResponseHeader.newBuilder().setRevision(revision)).addKvs(LEADER).build()));
+        call.reply(encoded(RangeResponse.newBuilder()
+                .setHeader(ResponseHeader.newBuilder().setRevision(revision))
+                .addKvs(LEADER)
+                .build()));
     }
 
     private void watch(Call call, Bytes message) throws IOException {
-        long start = WatchRequest.parseFrom(message.toByteArray()).getCreateRequest().getStartRevision();
+        long start =
+                WatchRequest.parseFrom(message.toByteArray()).getCreateRequest().getStartRevision();
         call.send(encoded(WatchResponse.newBuilder().setCreated(true).build()));
         if (start < compactRevision) {
-            call.send(encoded(WatchResponse.newBuilder().setCanceled(true).setCompactRevision(compactRevision).build()));
+            call.send(encoded(WatchResponse.newBuilder()
+                    .setCanceled(true)
+                    .setCompactRevision(compactRevision)
+                    .build()));
             revision = compactRevision;
         } else {
-            call.send(encoded(WatchResponse.newBuilder().addEvents(event(Event.EventType.PUT, start)).build()));
-            call.send(encoded(WatchResponse.newBuilder().addEvents(event(Event.EventType.DELETE, start + 1)).build()));
+            call.send(encoded(WatchResponse.newBuilder()
+                    .addEvents(event(Event.EventType.PUT, start))
+                    .build()));
+            call.send(encoded(WatchResponse.newBuilder()
+                    .addEvents(event(Event.EventType.DELETE, start + 1))
+                    .build()));
         }
     }
 
@@ -56,7 +75,8 @@ class LeaderWatchTest {
         try (ScriptedMember member = new ScriptedMember(List.of(
                 ScriptedMember.method("KV", "Range", CallKind.UNARY, (call, message) -> range(call)),
                 ScriptedMember.method("Watch", "Watch", CallKind.BIDI, this::watch)))) {
-            LeaderWatch leaders = new LeaderWatch(member.client, "e", (header, leader) -> told.add(leader.getModRevision()));
+            LeaderWatch leaders =
+                    new LeaderWatch(member.client, "e", (header, leader) -> told.add(leader.getModRevision()));
             for (int round = 0; round < rounds; round++) leaders.next();
         }
         return told;

@@ -37,13 +37,18 @@ import org.junit.jupiter.api.Test;
 class MirrorCommandTest {
     private static final int KEYS = 20;
     private static final int VALUE_BYTES = 30_000;
-    private static final ResponseHeader HEADER = ResponseHeader.newBuilder().setRevision(21).build();
+    private static final ResponseHeader HEADER =
+            ResponseHeader.newBuilder().setRevision(21).build();
 
     private final List<String> mirrored = Collections.synchronizedList(new ArrayList<>());
     private final ByteArrayOutputStream said = new ByteArrayOutputStream();
 
     private static KeyValue pair(int number) {
-        return KeyValue.newBuilder().setKey(key(number)).setValue(ByteString.copyFrom(new byte[VALUE_BYTES])).setModRevision(22).build();
+        return KeyValue.newBuilder()
+                .setKey(key(number))
+                .setValue(ByteString.copyFrom(new byte[VALUE_BYTES]))
+                .setModRevision(22)
+                .build();
     }
 
     private static ByteString key(int number) {
@@ -57,18 +62,34 @@ class MirrorCommandTest {
                     RangeRequest request = RangeRequest.parseFrom(message.toByteArray());
                     RangeResponse.Builder reply = RangeResponse.newBuilder().setHeader(HEADER);
                     for (int number = 0; number < KEYS && request.getLimit() > 0; number++) {
-                        if (ByteString.unsignedLexicographicalComparator().compare(key(number), request.getKey()) < 0) continue;
-                        if (reply.getKvsCount() < request.getLimit()) reply.addKvs(pair(number));
-                        else reply.setMore(true);
+                        if (ByteString.unsignedLexicographicalComparator().compare(key(number), request.getKey()) < 0) {
+                            continue;
+                        }
+                        if (reply.getKvsCount() < request.getLimit()) {
+                            reply.addKvs(pair(number));
+                        } else {
+                            reply.setMore(true);
+                        }
                     }
                     call.reply(Bytes.of(reply.build().toByteArray()));
                 }),
                 ScriptedMember.method("Watch", "Watch", CallKind.BIDI, (call, _) -> {
                     WatchResponse.Builder events = WatchResponse.newBuilder().setHeader(HEADER);
-                    for (int number = 0; number < KEYS; number++) events.addEvents(Event.newBuilder().setKv(pair(number)));
-                    call.send(Bytes.of(WatchResponse.newBuilder().setHeader(HEADER).setCreated(true).build().toByteArray()));
+                    for (int number = 0; number < KEYS; number++) {
+                        events.addEvents(Event.newBuilder().setKv(pair(number)));
+                    }
+                    call.send(Bytes.of(WatchResponse.newBuilder()
+                            .setHeader(HEADER)
+                            .setCreated(true)
+                            .build()
+                            .toByteArray()));
                     call.send(Bytes.of(events.build().toByteArray()));
-                    call.send(Bytes.of(WatchResponse.newBuilder().setHeader(HEADER).setCanceled(true).setCompactRevision(30).build().toByteArray()));
+                    call.send(Bytes.of(WatchResponse.newBuilder()
+                            .setHeader(HEADER)
+                            .setCanceled(true)
+                            .setCompactRevision(30)
+                            .build()
+                            .toByteArray()));
                 }));
     }
 
@@ -77,14 +98,24 @@ class MirrorCommandTest {
         return List.of(
                 ScriptedMember.method("KV", "Put", CallKind.UNARY, (call, message) -> {
                     if (refused(call, message.length() > bytesMax, "etcdserver: request is too large")) return;
-                    mirrored.add("put " + PutRequest.parseFrom(message.toByteArray()).getKey().toStringUtf8());
+                    mirrored.add("put "
+                            + PutRequest.parseFrom(message.toByteArray())
+                                    .getKey()
+                                    .toStringUtf8());
                     call.reply(Bytes.of(PutResponse.getDefaultInstance().toByteArray()));
                 }),
                 ScriptedMember.method("KV", "Txn", CallKind.UNARY, (call, message) -> {
                     TxnRequest request = TxnRequest.parseFrom(message.toByteArray());
-                    if (refused(call, request.getSuccessCount() > opsMax, "etcdserver: too many operations in txn request")
-                            || refused(call, message.length() > bytesMax, "etcdserver: request is too large")) return;
-                    request.getSuccessList().forEach(op -> mirrored.add("txn " + op.getRequestPut().getKey().toStringUtf8()));
+                    if (refused(
+                                    call,
+                                    request.getSuccessCount() > opsMax,
+                                    "etcdserver: too many operations in txn request")
+                            || refused(call, message.length() > bytesMax, "etcdserver: request is too large")) {
+                        return;
+                    }
+                    request.getSuccessList()
+                            .forEach(op -> mirrored.add(
+                                    "txn " + op.getRequestPut().getKey().toStringUtf8()));
                     call.reply(Bytes.of(TxnResponse.getDefaultInstance().toByteArray()));
                 }));
     }
@@ -95,11 +126,14 @@ class MirrorCommandTest {
     }
 
     private int mirror(int bytesMax, int opsMax, String... flags) throws Exception {
-        try (ScriptedMember from = new ScriptedMember(source()); ScriptedMember to = new ScriptedMember(target(bytesMax, opsMax))) {
-            List<String> line = new ArrayList<>(List.of("make-mirror", "--endpoints=" + from.address(), "--dest-insecure-transport", to.address()));
+        try (ScriptedMember from = new ScriptedMember(source());
+                ScriptedMember to = new ScriptedMember(target(bytesMax, opsMax))) {
+            List<String> line = new ArrayList<>(
+                    List.of("make-mirror", "--endpoints=" + from.address(), "--dest-insecure-transport", to.address()));
             line.addAll(Arrays.asList(flags));
             Output output = new Output(said);
-            int exit = Etcdctl.run(line, new Console(Map.of(), Path.of(""), InputStream.nullInputStream(), output, output, false));
+            int exit = Etcdctl.run(
+                    line, new Console(Map.of(), Path.of(""), InputStream.nullInputStream(), output, output, false));
             output.flush();
             return exit;
         }
@@ -107,7 +141,9 @@ class MirrorCommandTest {
 
     private static List<String> all(String how) throws IOException {
         List<String> all = new ArrayList<>();
-        for (int number = 0; number < KEYS; number++) all.add(how + " " + key(number).toStringUtf8());
+        for (int number = 0; number < KEYS; number++) {
+            all.add(how + " " + key(number).toStringUtf8());
+        }
         return all;
     }
 
@@ -118,7 +154,8 @@ class MirrorCommandTest {
         List<String> expected = all("put");
         expected.addAll(all("txn"));
         assertThat(mirrored).isEqualTo(expected);
-        assertThat(said.toString(StandardCharsets.UTF_8)).endsWith("Error: etcdserver: mvcc: required revision has been compacted\n");
+        assertThat(said.toString(StandardCharsets.UTF_8))
+                .endsWith("Error: etcdserver: mvcc: required revision has been compacted\n");
     }
 
     @Test
@@ -133,7 +170,8 @@ class MirrorCommandTest {
         assertThat(mirror(VALUE_BYTES, 128)).isEqualTo(1);
 
         assertThat(mirrored).isEmpty();
-        assertThat(said.toString(StandardCharsets.UTF_8)).contains("bytes of \"ka\": raise its --max-request-bytes")
+        assertThat(said.toString(StandardCharsets.UTF_8))
+                .contains("bytes of \"ka\": raise its --max-request-bytes")
                 .endsWith("Error: etcdserver: request is too large\n");
     }
 }

@@ -30,10 +30,15 @@ class PasswordPromptTest {
     @Test
     void whatIsTypedIsNotShownWhereverErrorsGo(@TempDir Path folder) throws Exception {
         Assumptions.assumeTrue(Files.isExecutable(SCRIPT), "needs util-linux");
-        String tool = Path.of(System.getProperty("java.home"), "bin/java") + " -XX:TieredStopAtLevel=1 -cp '" + System.getProperty("java.class.path")
-                + "' io.binnacle.etcdctl.Etcdctl --endpoints=127.0.0.1:1 --dial-timeout=1ms --user=root get x 2>'" + folder.resolve("errors") + "'; stty -a";
-        Process process = new ProcessBuilder(SCRIPT.toString(), "-qec", tool, "/dev/null").redirectErrorStream(true).start();
-        try (InputStream out = process.getInputStream(); OutputStream in = process.getOutputStream()) {
+        String tool = Path.of(System.getProperty("java.home"), "bin/java") + " -XX:TieredStopAtLevel=1 -cp '"
+                + System.getProperty("java.class.path")
+                + "' io.binnacle.etcdctl.Etcdctl --endpoints=127.0.0.1:1 --dial-timeout=1ms --user=root get x 2>'"
+                + folder.resolve("errors") + "'; stty -a";
+        Process process = new ProcessBuilder(SCRIPT.toString(), "-qec", tool, "/dev/null")
+                .redirectErrorStream(true)
+                .start();
+        try (InputStream out = process.getInputStream();
+                OutputStream in = process.getOutputStream()) {
             assertThat(until(out, "Password: ")).endsWith("Password: ");
             in.write("hidden\n".getBytes(StandardCharsets.US_ASCII));
             in.flush();

@@ -28,9 +28,16 @@ class ReadAheadTest {
     private final CompletableFuture<Void> drained = new CompletableFuture<>();
 
     private static Bytes change(int revision) {
-        KeyValue pair = KeyValue.newBuilder().setKey(ByteString.copyFromUtf8("k")).setValue(VALUE).setModRevision(revision).build();
-        return Bytes.of(WatchResponse.newBuilder().setHeader(ResponseHeader.newBuilder().setRevision(revision))
-                .addEvents(Event.newBuilder().setKv(pair)).build().toByteArray());
+        KeyValue pair = KeyValue.newBuilder()
+                .setKey(ByteString.copyFromUtf8("k"))
+                .setValue(VALUE)
+                .setModRevision(revision)
+                .build();
+        return Bytes.of(WatchResponse.newBuilder()
+                .setHeader(ResponseHeader.newBuilder().setRevision(revision))
+                .addEvents(Event.newBuilder().setKv(pair))
+                .build()
+                .toByteArray());
     }
 
     private CallReceiver watch(Call call) {
@@ -56,12 +63,15 @@ class ReadAheadTest {
     void theMemberIsRidOfTheChangesBeforeAnybodyLooksAtThem() throws Exception {
         RpcMethod method = new RpcMethod("etcdserverpb.Watch", "Watch", CallKind.BIDI, this::watch);
         try (ScriptedMember member = new ScriptedMember(List.of(method));
-                Watcher watcher = Watcher.patient(member.client, WatchCreateRequest.newBuilder().setStartRevision(1).build());
+                Watcher watcher = Watcher.patient(
+                        member.client,
+                        WatchCreateRequest.newBuilder().setStartRevision(1).build());
                 ReadAhead ahead = ReadAhead.of(watcher)) {
             drained.get(20, TimeUnit.SECONDS);
 
             for (int revision = 1; revision <= CHANGES; revision++) {
-                assertThat(Objects.requireNonNull(ahead.next()).getHeader().getRevision()).isEqualTo(revision);
+                assertThat(Objects.requireNonNull(ahead.next()).getHeader().getRevision())
+                        .isEqualTo(revision);
             }
         }
     }

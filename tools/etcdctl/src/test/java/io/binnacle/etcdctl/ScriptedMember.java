@@ -41,11 +41,21 @@ final class ScriptedMember implements AutoCloseable {
     }
 
     ScriptedMember(List<RpcMethod> methods, Credentials who) throws Exception {
-        server = RpcServer.builder(loops).methods(methods).bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
+        server = RpcServer.builder(loops)
+                .methods(methods)
+                .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
         server.serve();
         Output err = new Output(new ByteArrayOutputStream());
-        ClientConfig config = new ClientConfig(List.of("127.0.0.1:" + server.port()), new TlsSettings(false, "", "", "", false), who,
-                TimeUnit.SECONDS.toNanos(2), TimeUnit.SECONDS.toNanos(2), TimeUnit.SECONDS.toNanos(6), 0, 0, ClientConfig::thread);
+        ClientConfig config = new ClientConfig(
+                List.of("127.0.0.1:" + server.port()),
+                new TlsSettings(false, "", "", "", false),
+                who,
+                TimeUnit.SECONDS.toNanos(2),
+                TimeUnit.SECONDS.toNanos(2),
+                TimeUnit.SECONDS.toNanos(6),
+                0,
+                0,
+                ClientConfig::thread);
         Console console = new Console(Map.of(), Path.of(""), new ByteArrayInputStream(new byte[0]), err, err, false);
         client = Client.connect(config, console, new JsonLog(err, "etcd-client"));
     }

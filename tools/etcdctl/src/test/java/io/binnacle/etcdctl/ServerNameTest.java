@@ -39,11 +39,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** Whom the certificate of a member is good for, and what is said of one that is not: as by etcd's own tool. */
 @Timeout(60)
 class ServerNameTest {
-    private static final String REFUSED = "latest balancer error: connection error: desc = \"transport: authentication handshake failed: "
-            + "tls: failed to verify certificate: x509: ";
+    private static final String REFUSED =
+            "latest balancer error: connection error: desc = \"transport: authentication handshake failed: "
+                    + "tls: failed to verify certificate: x509: ";
 
     private final Path folder;
-    private final RpcLoops loops = RpcLoops.start(1, "member", failure -> { throw new AssertionError(failure); });
+    private final RpcLoops loops = RpcLoops.start(1, "member", failure -> {
+        throw new AssertionError(failure);
+    });
     private final Made authority;
 
     ServerNameTest(@TempDir Path folder) throws Exception {
@@ -68,31 +71,63 @@ class ServerNameTest {
 
     private static Made make(Subject subject, @Nullable Made issuer, Duration left) throws GeneralSecurityException {
         Instant now = Instant.now();
-        return CertificateMaker.make(subject, "secp256r1", now.minus(Duration.ofHours(2)), now.plus(left), issuer, new SecureRandom());
+        return CertificateMaker.make(
+                subject, "secp256r1", now.minus(Duration.ofHours(2)), now.plus(left), issuer, new SecureRandom());
     }
 
     /** What comes of a call to a member with a certificate of these names. */
     private String call(String host, String commonName, String... names) throws Exception {
-        return call(host, 1, make(new Subject("", commonName, List.of(names), false, List.of(Subject.SERVER)), authority, Duration.ofHours(1)));
+        return call(
+                host,
+                1,
+                make(
+                        new Subject("", commonName, List.of(names), false, List.of(Subject.SERVER)),
+                        authority,
+                        Duration.ofHours(1)));
     }
 
     /** What comes of each of so many calls; if they are several, to a member that wants to see a certificate. */
     private String call(String host, int runs, Made own) throws Exception {
         Path certificate = Files.writeString(folder.resolve("server.crt"), own.certificatePem());
         Path key = Files.writeString(folder.resolve("server.key"), own.keyPem());
-        TlsSettings tls = new TlsSettings(certificate, key, runs > 1, List.of(authority.certificate()), null, List.of(), List.of(), false,
-                List.of(), List.of("TLSv1.2", "TLSv1.3"), List.of("h2"), false);
+        TlsSettings tls = new TlsSettings(
+                certificate,
+                key,
+                runs > 1,
+                List.of(authority.certificate()),
+                null,
+                List.of(),
+                List.of(),
+                false,
+                List.of(),
+                List.of("TLSv1.2", "TLSv1.3"),
+                List.of("h2"),
+                false);
         Console console = console();
         try (RpcServer server = RpcServer.builder(loops)
-                .methods(List.of(ScriptedMember.method("KV", "Range", CallKind.UNARY,
-                        (call, _) -> call.reply(Bytes.of(RangeResponse.getDefaultInstance().toByteArray())))))
+                .methods(List.of(ScriptedMember.method(
+                        "KV",
+                        "Range",
+                        CallKind.UNARY,
+                        (call, _) -> call.reply(
+                                Bytes.of(RangeResponse.getDefaultInstance().toByteArray())))))
                 .encryption(new TlsEncryption(tls, Thread::startVirtualThread, (_, _, _, _) -> {}))
                 .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))) {
             server.serve();
-            ClientConfig config = new ClientConfig(List.of("https://" + host + ":" + server.port()),
-                    new io.binnacle.etcdctl.TlsSettings(true, "", "", "ca.crt", false), Credentials.NOBODY, 0, 0, 0, 0, 0, ClientConfig::thread);
+            ClientConfig config = new ClientConfig(
+                    List.of("https://" + host + ":" + server.port()),
+                    new io.binnacle.etcdctl.TlsSettings(true, "", "", "ca.crt", false),
+                    Credentials.NOBODY,
+                    0,
+                    0,
+                    0,
+                    0,
+                    0,
+                    ClientConfig::thread);
             String first = outcome(config, console);
-            for (int run = 1; run < runs; run++) assertThat(outcome(config, console)).isEqualTo(first);
+            for (int run = 1; run < runs; run++) {
+                assertThat(outcome(config, console)).isEqualTo(first);
+            }
             return first;
         }
     }
@@ -104,7 +139,8 @@ class ServerNameTest {
                     client.unary(Rpc.range(), RangeRequest.getDefaultInstance(), TimeUnit.MILLISECONDS.toNanos(100));
                     return "served";
                 } catch (RpcFailure refused) {
-                    if (refused.description().startsWith("latest")) return refused.description(); // else there was no outcome yet
+                    // else there was no outcome yet
+                    if (refused.description().startsWith("latest")) return refused.description();
                 }
             }
         }
@@ -112,7 +148,8 @@ class ServerNameTest {
 
     @Test
     void aCommonNameIsNoName() throws Exception {
-        assertThat(call("localhost", "localhost")).isEqualTo(REFUSED + "certificate relies on legacy Common Name field, use SANs instead\"");
+        assertThat(call("localhost", "localhost"))
+                .isEqualTo(REFUSED + "certificate relies on legacy Common Name field, use SANs instead\"");
         assertThat(call("localhost", "localhost", "127.0.0.1"))
                 .isEqualTo(REFUSED + "certificate is not valid for any names, but wanted to match localhost\"");
     }
@@ -121,39 +158,69 @@ class ServerNameTest {
     void anAddressIsAnAddressOnly() throws Exception {
         assertThat(call("127.0.0.1", "member", "127.0.0.1")).isEqualTo("served");
         assertThat(call("127.0.0.1", "127.0.0.1", "localhost"))
-                .isEqualTo(REFUSED + "cannot validate certificate for 127.0.0.1 because it doesn't contain any IP SANs\"");
+                .isEqualTo(
+                        REFUSED + "cannot validate certificate for 127.0.0.1 because it doesn't contain any IP SANs\"");
     }
 
     @Test
     void whatElseIsWrongIsSaidInTheSameWords() throws Exception {
         Subject subject = new Subject("", "member", List.of("localhost"), false, List.of(Subject.SERVER));
 
-        assertThat(call("localhost", 1, make(subject, null, Duration.ofHours(1)))).isEqualTo(REFUSED + "certificate signed by unknown authority\"");
+        assertThat(call("localhost", 1, make(subject, null, Duration.ofHours(1))))
+                .isEqualTo(REFUSED + "certificate signed by unknown authority\"");
         assertThat(call("localhost", 1, make(subject, authority, Duration.ofHours(-1))))
                 .startsWith(REFUSED + "certificate has expired or is not yet valid: ");
     }
 
     @Test
     void aForgottenCertificateIsAskedForEachTime() throws Exception {
-        Made own = make(new Subject("", "member", List.of("localhost"), false, List.of(Subject.SERVER)), authority, Duration.ofHours(1));
+        Made own = make(
+                new Subject("", "member", List.of("localhost"), false, List.of(Subject.SERVER)),
+                authority,
+                Duration.ofHours(1));
 
         assertThat(call("localhost", 10, own)).contains("remote error: tls: certificate required");
     }
 
     @Test
     void theMemoryOfAMemberIsAskedForWithTheSameCertificates() throws Exception {
-        Made own = make(new Subject("", "member", List.of("localhost"), false, List.of(Subject.SERVER, Subject.CLIENT)), authority, Duration.ofHours(1));
+        Made own = make(
+                new Subject("", "member", List.of("localhost"), false, List.of(Subject.SERVER, Subject.CLIENT)),
+                authority,
+                Duration.ofHours(1));
         Path certificate = Files.writeString(folder.resolve("server.crt"), own.certificatePem());
         Path key = Files.writeString(folder.resolve("server.key"), own.keyPem());
-        TlsSettings tls = new TlsSettings(certificate, key, true, List.of(authority.certificate()), null, List.of(), List.of(), false,
-                List.of(), List.of("TLSv1.3"), List.of("h2", "http/1.1"), false);
+        TlsSettings tls = new TlsSettings(
+                certificate,
+                key,
+                true,
+                List.of(authority.certificate()),
+                null,
+                List.of(),
+                List.of(),
+                false,
+                List.of(),
+                List.of("TLSv1.3"),
+                List.of("h2", "http/1.1"),
+                false);
         try (RpcServer server = RpcServer.builder(loops)
-                .http(exchange -> exchange.respond(200, Metadata.EMPTY, Bytes.utf8("a 1\nprocess_resident_memory_bytes 1.5e+06\n")))
+                .http(exchange -> exchange.respond(
+                        200, Metadata.EMPTY, Bytes.utf8("a 1\nprocess_resident_memory_bytes 1.5e+06\n")))
                 .encryption(new TlsEncryption(tls, Thread::startVirtualThread, (_, _, _, _) -> {}))
                 .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))) {
             server.serve();
-            io.binnacle.etcdctl.TlsSettings shown = new io.binnacle.etcdctl.TlsSettings(true, "server.crt", "server.key", "ca.crt", false);
-            ClientConfig config = new ClientConfig(List.of("localhost:" + server.port()), shown, Credentials.NOBODY, 0, 0, 0, 0, 0, ClientConfig::thread);
+            io.binnacle.etcdctl.TlsSettings shown =
+                    new io.binnacle.etcdctl.TlsSettings(true, "server.crt", "server.key", "ca.crt", false);
+            ClientConfig config = new ClientConfig(
+                    List.of("localhost:" + server.port()),
+                    shown,
+                    Credentials.NOBODY,
+                    0,
+                    0,
+                    0,
+                    0,
+                    0,
+                    ClientConfig::thread);
 
             assertThat(CheckDatascale.resident(console(), config)).isEqualTo(1.5e6);
         }

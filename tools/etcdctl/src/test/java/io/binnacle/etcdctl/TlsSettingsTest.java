@@ -29,7 +29,8 @@ class TlsSettingsTest {
         for (String name : new String[] {"one", "other"}) {
             Subject subject = new Subject("", name, List.of(), false, List.of(Subject.CLIENT));
             Instant now = Instant.now();
-            Made made = CertificateMaker.make(subject, "secp256r1", now, now.plus(Duration.ofHours(1)), null, new SecureRandom());
+            Made made = CertificateMaker.make(
+                    subject, "secp256r1", now, now.plus(Duration.ofHours(1)), null, new SecureRandom());
             Files.writeString(folder.resolve(name + ".crt"), made.certificatePem());
             Files.writeString(folder.resolve(name + ".key"), made.keyPem());
         }
@@ -49,8 +50,11 @@ class TlsSettingsTest {
 
     @Test
     void whatIsWrongWithTheFilesIsSaid() {
-        assertThatThrownBy(() -> context("junk", "one.key")).hasMessage("tls: failed to find any PEM data in certificate input");
-        assertThatThrownBy(() -> context("one.crt", "junk")).hasMessage("tls: failed to find any PEM data in key input");
-        assertThatThrownBy(() -> context("one.crt", "other.key")).hasMessage("tls: private key does not match public key");
+        assertThatThrownBy(() -> context("junk", "one.key"))
+                .hasMessage("tls: failed to find any PEM data in certificate input");
+        assertThatThrownBy(() -> context("one.crt", "junk"))
+                .hasMessage("tls: failed to find any PEM data in key input");
+        assertThatThrownBy(() -> context("one.crt", "other.key"))
+                .hasMessage("tls: private key does not match public key");
     }
 }

@@ -31,16 +31,26 @@ class WatcherTest {
 
     private final List<Long> starts = new CopyOnWriteArrayList<>();
 
-    /** Two events at a time of a key that was put in each revision; headers name the newest revision, as members' do. */
+    /**
+     * Two events at a time of a key that was put in each revision; headers name the newest revision, as members' do.
+     */
     private void serve(Call call, Bytes message) throws IOException {
-        long start = WatchRequest.parseFrom(message.toByteArray()).getCreateRequest().getStartRevision();
+        long start =
+                WatchRequest.parseFrom(message.toByteArray()).getCreateRequest().getStartRevision();
         starts.add(start);
         ResponseHeader header = ResponseHeader.newBuilder().setRevision(NEWEST).build();
         WatchResponse.Builder events = WatchResponse.newBuilder().setHeader(header);
         for (long revision = start; revision < start + 2 && revision <= NEWEST; revision++) {
-            events.addEvents(Event.newBuilder().setKv(KeyValue.newBuilder().setKey(ByteString.copyFromUtf8("k")).setModRevision(revision)));
+            events.addEvents(Event.newBuilder()
+                    .setKv(KeyValue.newBuilder()
+                            .setKey(ByteString.copyFromUtf8("k"))
+                            .setModRevision(revision)));
         }
-        call.send(Bytes.of(WatchResponse.newBuilder().setHeader(header).setCreated(true).build().toByteArray()));
+        call.send(Bytes.of(WatchResponse.newBuilder()
+                .setHeader(header)
+                .setCreated(true)
+                .build()
+                .toByteArray()));
         call.send(Bytes.of(events.build().toByteArray()));
         call.finish(new Status(Code.UNAVAILABLE, "the member goes away"));
     }
@@ -48,10 +58,15 @@ class WatcherTest {
     @Test
     void itGoesOnBehindTheLastEventSoThatNoneComesTwiceAndNoneIsMissing() throws Exception {
         List<Long> seen = new ArrayList<>();
-        try (ScriptedMember member = new ScriptedMember(List.of(ScriptedMember.method("Watch", "Watch", CallKind.BIDI, this::serve)));
-                Watcher watcher = Watcher.patient(member.client, WatchCreateRequest.newBuilder().setStartRevision(4).build())) {
+        try (ScriptedMember member = new ScriptedMember(
+                        List.of(ScriptedMember.method("Watch", "Watch", CallKind.BIDI, this::serve)));
+                Watcher watcher = Watcher.patient(
+                        member.client,
+                        WatchCreateRequest.newBuilder().setStartRevision(4).build())) {
             while (seen.size() < 6) {
-                for (Event event : Objects.requireNonNull(watcher.next()).getEventsList()) seen.add(event.getKv().getModRevision());
+                for (Event event : Objects.requireNonNull(watcher.next()).getEventsList()) {
+                    seen.add(event.getKv().getModRevision());
+                }
             }
         }
 
@@ -60,24 +75,42 @@ class WatcherTest {
     }
 
     private static void refused(Call call, String why) {
-        call.send(Bytes.of(WatchResponse.newBuilder().setCreated(true).setCanceled(true).setCancelReason(why).build().toByteArray()));
+        call.send(Bytes.of(WatchResponse.newBuilder()
+                .setCreated(true)
+                .setCanceled(true)
+                .setCancelReason(why)
+                .build()
+                .toByteArray()));
     }
 
     @Test
     void aWatchWhoseTokenGrewOldGoesOnAfterALogin() throws Exception {
         AtomicInteger logins = new AtomicInteger();
         AtomicInteger watches = new AtomicInteger();
-        try (ScriptedMember member = new ScriptedMember(List.of(
-                        ScriptedMember.method("Auth", "Authenticate", CallKind.UNARY, (call, message) -> call.reply(Bytes.of(
-                                AuthenticateResponse.newBuilder().setToken("t" + logins.incrementAndGet()).build().toByteArray()))),
-                        ScriptedMember.method("Watch", "Watch", CallKind.BIDI, (call, message) -> {
-                            if (watches.incrementAndGet() == 1) {
-                                refused(call, "rpc error: code = Unauthenticated desc = etcdserver: invalid auth token");
-                            } else {
-                                serve(call, message);
-                            }
-                        })), new Credentials("", "u", "pw"));
-                Watcher watcher = Watcher.patient(member.client, WatchCreateRequest.newBuilder().setStartRevision(4).build())) {
+        try (ScriptedMember member = new ScriptedMember(
+                        List.of(
+                                ScriptedMember.method(
+                                        "Auth",
+                                        "Authenticate",
+                                        CallKind.UNARY,
+                                        (call, message) -> call.reply(Bytes.of(AuthenticateResponse.newBuilder()
+                                                .setToken("t" + logins.incrementAndGet())
+                                                .build()
+                                                .toByteArray()))),
+                                ScriptedMember.method("Watch", "Watch", CallKind.BIDI, (call, message) -> {
+                                    if (watches.incrementAndGet() == 1) {
+                                        refused(
+                                                call,
+                                                "rpc error: code = Unauthenticated desc = etcdserver: invalid auth"
+                                                        + " token");
+                                    } else {
+                                        serve(call, message);
+                                    }
+                                })),
+                        new Credentials("", "u", "pw"));
+                Watcher watcher = Watcher.patient(
+                        member.client,
+                        WatchCreateRequest.newBuilder().setStartRevision(4).build())) {
             assertThat(Objects.requireNonNull(watcher.next()).getEventsCount()).isEqualTo(2);
         }
 
@@ -86,7 +119,10 @@ class WatcherTest {
 
     @Test
     void aWatchThatIsRefusedForGoodEnds() throws Exception {
-        try (ScriptedMember member = new ScriptedMember(List.of(ScriptedMember.method("Watch", "Watch", CallKind.BIDI,
+        try (ScriptedMember member = new ScriptedMember(List.of(ScriptedMember.method(
+                        "Watch",
+                        "Watch",
+                        CallKind.BIDI,
                         (call, message) -> refused(call, "etcdserver: invalid auth token"))));
                 Watcher watcher = Watcher.patient(member.client, WatchCreateRequest.getDefaultInstance())) {
             assertThat(Objects.requireNonNull(watcher.next()).getCanceled()).isTrue();
@@ -97,14 +133,16 @@ class WatcherTest {
     @Test
     void theImpatientEndWhereNobodyHasALeaderAndOthersWait() throws Exception {
         AtomicInteger watches = new AtomicInteger();
-        try (ScriptedMember member = new ScriptedMember(List.of(ScriptedMember.method("Watch", "Watch", CallKind.BIDI, (call, message) -> {
-            if (watches.incrementAndGet() < 4) {
-                call.finish(new Status(Code.UNAVAILABLE, "etcdserver: no leader"));
-            } else {
-                serve(call, message);
-            }
-        })))) {
-            WatchCreateRequest request = WatchCreateRequest.newBuilder().setStartRevision(4).build();
+        try (ScriptedMember member =
+                new ScriptedMember(List.of(ScriptedMember.method("Watch", "Watch", CallKind.BIDI, (call, message) -> {
+                    if (watches.incrementAndGet() < 4) {
+                        call.finish(new Status(Code.UNAVAILABLE, "etcdserver: no leader"));
+                    } else {
+                        serve(call, message);
+                    }
+                })))) {
+            WatchCreateRequest request =
+                    WatchCreateRequest.newBuilder().setStartRevision(4).build();
             try (Watcher watcher = Watcher.impatient(member.client, request)) {
                 assertThatThrownBy(watcher::next).hasMessage("etcdserver: no leader");
             }

@@ -8,7 +8,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
-/** One piece of work at a time beside what its owner does, which is one thread. A failure is told once, at the next call that waits. */
+/**
+ * One piece of work at a time beside what its owner does, which is one thread. A failure is told once, at the next call
+ * that waits.
+ */
 final class Beside implements AutoCloseable {
 
     /** What is done beside. */
@@ -21,7 +24,8 @@ final class Beside implements AutoCloseable {
     private @Nullable Future<?> last;
 
     Beside(String name) {
-        thread = Executors.newSingleThreadExecutor(Thread.ofPlatform().name(name).daemon().factory());
+        thread = Executors.newSingleThreadExecutor(
+                Thread.ofPlatform().name(name).daemon().factory());
     }
 
     /** Whether what was begun goes on. */
@@ -41,9 +45,7 @@ final class Beside implements AutoCloseable {
     /** Waits for what was begun, and fails if that did. */
     void await() throws IOException {
         Future<?> begun = last;
-        if (begun == null) {
-            return;
-        }
+        if (begun == null) return;
         last = null;
         try {
             begun.get();
@@ -51,9 +53,7 @@ final class Beside implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while a copy was made");
         } catch (ExecutionException e) {
-            if (e.getCause() instanceof IOException failed) {
-                throw failed;
-            }
+            if (e.getCause() instanceof IOException failed) throw failed;
             throw new IllegalStateException(e.getCause());
         }
     }

@@ -15,7 +15,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code check takeover}: whether Binnacle can go on with the directory of a stopped member, and what stands in the way. Nothing is changed. */
+/**
+ * {@code check takeover}: whether Binnacle can go on with the directory of a stopped member, and what stands in the
+ * way. Nothing is changed.
+ */
 final class CheckTakeover {
 
     private CheckTakeover() {}
@@ -33,9 +36,12 @@ final class CheckTakeover {
             applied = meta == null ? 0 : MetaKeys.number(meta.get(MetaKeys.CONSISTENT_INDEX));
             version = StorageVersion.of(snapshot);
             if (version == null) {
-                found.add("the database has no term, so etcd 3.4 or older wrote it last: start the member once with etcd 3.5");
+                found.add(
+                        "the database has no term, so etcd 3.4 or older wrote it last: start the member once with etcd"
+                                + " 3.5");
             } else if (version.compareTo(StorageVersion.NEWEST) > 0) {
-                found.add("the database is of version " + version.shown() + ", newer than " + StorageVersion.NEWEST.shown());
+                found.add("the database is of version " + version.shown() + ", newer than "
+                        + StorageVersion.NEWEST.shown());
             }
             BoltBucket alarms = snapshot.bucket(Bucket.ALARM.bucketName());
             if (alarms != null && alarms.cursor().first()) {
@@ -49,18 +55,22 @@ final class CheckTakeover {
         checkLog(wal, applied, name, found);
         found.forEach(obstacle -> call.out().line("in the way: " + obstacle));
         if (!found.isEmpty() || version == null) throw CommandFailure.silent(1);
-        call.out().line("this directory can be taken over: storage version " + version.shown() + ", applied up to index " + applied);
+        call.out()
+                .line("this directory can be taken over: storage version " + version.shown() + ", applied up to index "
+                        + applied);
     }
 
     /** What the database holds must be in the log, or numbers would be given out twice. */
     private static void checkLog(Path wal, long applied, String db, List<String> found) {
         SystemDisk disk = new SystemDisk();
         try {
-            long last = WalReading.readOnly(disk, wal, WalReading.newestSnapshot(disk, wal)).lastIndex();
+            long last = WalReading.readOnly(disk, wal, WalReading.newestSnapshot(disk, wal))
+                    .lastIndex();
             if (last >= applied) return;
             found.add("the log ends at index " + last + " and the database at " + applied
-                    + ": start the member once with the etcd that wrote them, beside the others; if this is a copy of a running member, found a"
-                    + " new cluster with etcdutl snapshot restore --skip-hash-check --data-dir NEW_DIRECTORY " + db);
+                    + ": start the member once with the etcd that wrote them, beside the others; if this is a copy of"
+                    + " a running member, found a new cluster with etcdutl snapshot restore --skip-hash-check"
+                    + " --data-dir NEW_DIRECTORY " + db);
         } catch (IOException unreadable) {
             found.add("the log cannot be read: " + unreadable.getMessage());
         }

@@ -22,9 +22,7 @@ final class Database {
     /** The file of a name, which must exist. */
     static Path existing(Invocation call, String name) throws CommandFailure {
         Path path = call.console().file(name);
-        if (!Files.exists(path)) {
-            throw CommandFailure.of(1, "stat " + name + ": no such file or directory");
-        }
+        if (!Files.exists(path)) throw CommandFailure.of(1, "stat " + name + ": no such file or directory");
         return path;
     }
 
@@ -33,7 +31,8 @@ final class Database {
      *
      * @throws BoltException if a page that opening reads breaks the format
      */
-    static BoltFile open(Invocation call, Path path, String name, boolean readOnly, UtlLog log) throws CommandFailure, InterruptedException {
+    static BoltFile open(Invocation call, Path path, String name, boolean readOnly, UtlLog log)
+            throws CommandFailure, InterruptedException {
         return open(new SystemDisk(), call, path, name, readOnly, log);
     }
 
@@ -48,11 +47,10 @@ final class Database {
             } catch (BoltException e) {
                 switch (e.kind()) {
                     case LOCKED -> {
-                        if (nanos > 0 && System.nanoTime() > end) {
-                            throw locked(call, name, log);
-                        }
+                        if (nanos > 0 && System.nanoTime() > end) throw locked(call, name, log);
                     }
-                    case INVALID_DATABASE, CHECKSUM_ERROR, VERSION_MISMATCH -> throw CommandFailure.of(1, String.valueOf(e.getMessage()));
+                    case INVALID_DATABASE, CHECKSUM_ERROR, VERSION_MISMATCH ->
+                        throw CommandFailure.of(1, String.valueOf(e.getMessage()));
                     case CORRUPT_PAGE -> throw e;
                     case TRUNCATED, DISK_FAILED, CLOSED -> throw CommandFailure.of(1, name + ": " + e.getMessage());
                 }
@@ -63,7 +61,10 @@ final class Database {
 
     private static CommandFailure locked(Invocation call, String name, UtlLog log) {
         log.line("panic", "failed to open database", "path", name, "error", "timeout");
-        call.err().line("panic: failed to open database").line("").line(name + " is held by a running member: stop it first");
+        call.err()
+                .line("panic: failed to open database")
+                .line("")
+                .line(name + " is held by a running member: stop it first");
         return CommandFailure.silent(CRASH_EXIT);
     }
 

@@ -23,6 +23,7 @@ import java.util.Objects;
 final class Defrag {
     /** A transaction of the new file ends after this many pairs or bytes: it lives in memory. */
     private static final int PAIRS_MAX = 10_000;
+
     private static final long BYTES_MAX = 16L << 20;
     /** Rewritten pages are filled as etcd fills them: little will be put between old revisions. */
     private static final double FILL = 0.9;
@@ -35,26 +36,52 @@ final class Defrag {
         Path path = call.console().file(name);
         UtlLog log = new UtlLog(call.err(), "backend/defrag");
         if (!Files.exists(path)) {
-            throw CommandFailure.of(1, "Failed to defragment etcd data[" + dir + "] (stat " + name + ": no such file or directory)");
+            throw CommandFailure.of(
+                    1, "Failed to defragment etcd data[" + dir + "] (stat " + name + ": no such file or directory)");
         }
         long began = System.nanoTime();
         Path scratch = path.resolveSibling("db.tmp." + ProcessHandle.current().pid());
         try (BoltFile file = Database.open(call, path, name, false, log)) {
             long size = file.sizeBytes();
             long inUse = file.sizeInUseBytes();
-            log.info("defragmenting", "path", name, "current-db-size-bytes", size, "current-db-size", HumanBytes.format(size),
-                    "current-db-size-in-use-bytes", inUse, "current-db-size-in-use", HumanBytes.format(inUse));
-            ProgressBar progress = new ProgressBar(call.console(), call.flags().string("progress"), "defragmenting", inUse, System::nanoTime);
+            log.info(
+                    "defragmenting",
+                    "path",
+                    name,
+                    "current-db-size-bytes",
+                    size,
+                    "current-db-size",
+                    HumanBytes.format(size),
+                    "current-db-size-in-use-bytes",
+                    inUse,
+                    "current-db-size-in-use",
+                    HumanBytes.format(inUse));
+            ProgressBar progress = new ProgressBar(
+                    call.console(), call.flags().string("progress"), "defragmenting", inUse, System::nanoTime);
             long[] after = rewrite(file, scratch, progress);
             inherit(path, scratch);
             SystemDisk disk = new SystemDisk();
             disk.rename(scratch, path);
             disk.syncDirectory(Objects.requireNonNull(path.getParent()));
             progress.end();
-            log.info("finished defragmenting directory", "path", name, "current-db-size-bytes-diff", after[0] - size,
-                    "current-db-size-bytes", after[0], "current-db-size", HumanBytes.format(after[0]),
-                    "current-db-size-in-use-bytes-diff", after[1] - inUse, "current-db-size-in-use-bytes", after[1],
-                    "current-db-size-in-use", HumanBytes.format(after[1]), "took", GoDuration.format(System.nanoTime() - began));
+            log.info(
+                    "finished defragmenting directory",
+                    "path",
+                    name,
+                    "current-db-size-bytes-diff",
+                    after[0] - size,
+                    "current-db-size-bytes",
+                    after[0],
+                    "current-db-size",
+                    HumanBytes.format(after[0]),
+                    "current-db-size-in-use-bytes-diff",
+                    after[1] - inUse,
+                    "current-db-size-in-use-bytes",
+                    after[1],
+                    "current-db-size-in-use",
+                    HumanBytes.format(after[1]),
+                    "took",
+                    GoDuration.format(System.nanoTime() - began));
         } catch (IOException | BoltException e) {
             throw CommandFailure.of(1, "Failed to defragment etcd data[" + dir + "] (" + e.getMessage() + ")");
         } finally {
@@ -64,19 +91,22 @@ final class Defrag {
 
     /** The new file belongs to whom the old one did: who defragments may be root, the member another user. */
     private static void inherit(Path old, Path made) throws IOException {
-        for (String attribute : new String[] {"unix:uid", "unix:gid", "unix:mode"}) { // the mode last: a new owner takes bits of it away
+        // the mode last: a new owner takes bits of it away
+        for (String attribute : new String[] {"unix:uid", "unix:gid", "unix:mode"}) {
             Object value = Files.getAttribute(old, attribute);
-            if (!value.equals(Files.getAttribute(made, attribute))) {
-                Files.setAttribute(made, attribute, value);
-            }
+            if (!value.equals(Files.getAttribute(made, attribute))) Files.setAttribute(made, attribute, value);
         }
     }
 
     /** Copies all pairs; gives the size of the new file and how much of it is in use. */
     private static long[] rewrite(BoltFile from, Path scratch, ProgressBar progress) throws IOException {
         Files.deleteIfExists(scratch); // left by a process of the same id that was killed
-        BoltOptions options = BoltOptions.defaults().withPageSize(from.pageSize()).withFillPercent(FILL).withNoSync(true);
-        try (BoltFile to = BoltFile.open(new SystemDisk(), scratch, options); BoltSnapshot snapshot = from.snapshot()) {
+        BoltOptions options = BoltOptions.defaults()
+                .withPageSize(from.pageSize())
+                .withFillPercent(FILL)
+                .withNoSync(true);
+        try (BoltFile to = BoltFile.open(new SystemDisk(), scratch, options);
+                BoltSnapshot snapshot = from.snapshot()) {
             for (Bytes bucket : snapshot.bucketNames()) {
                 copy(Objects.requireNonNull(snapshot.bucket(bucket)), to, bucket, progress);
             }

@@ -4,8 +4,8 @@ import io.binnacle.io.DiskFile;
 import java.io.IOException;
 
 /**
- * Has a growing file written out beside the writing: the system alone would begin when the memory is full of it, or at the last sync. One
- * thread at a time.
+ * Has a growing file written out beside the writing: the system alone would begin when the memory is full of it, or at
+ * the last sync. One thread at a time.
  */
 final class EarlySync implements AutoCloseable {
     private static final long BYTES = 64 << 20;
@@ -19,11 +19,11 @@ final class EarlySync implements AutoCloseable {
         this.file = file;
     }
 
-    /** The file is that long now. Fails if an earlier sync did: a later one may hold good again, without what was lost. */
+    /**
+     * The file is that long now. Fails if an earlier sync did: a later one may hold good again, without what was lost.
+     */
     void grown(long bytes) throws IOException {
-        if (bytes - begun < BYTES || syncs.isBusy()) {
-            return;
-        }
+        if (bytes - begun < BYTES || syncs.isBusy()) return;
         syncs.begin(file::datasync);
         begun = bytes;
     }

@@ -26,21 +26,27 @@ final class HashKv {
         String name = call.arguments().getFirst();
         Path path = Database.existing(call, name);
         // The store's own opening waits for the lock without end; this one does not.
-        try (var _ = Database.open(call, path, name, false, new UtlLog(new Output(java.io.OutputStream.nullOutputStream()), ""))) {
+        try (var _ = Database.open(
+                call, path, name, false, new UtlLog(new Output(java.io.OutputStream.nullOutputStream()), ""))) {
             call.err().flush();
         } catch (BoltException e) {
             throw Database.damaged(call, e);
         }
         HashAnswer answer = hash(path, name, call.flags().number("rev"));
         switch (answer) {
-            case HashAnswer.Refused(KvRefusal why) -> throw CommandFailure.of(1, why == KvRefusal.COMPACTED
-                    ? "mvcc: required revision has been compacted" : "mvcc: required revision is a future revision");
+            case HashAnswer.Refused(KvRefusal why) ->
+                throw CommandFailure.of(
+                        1,
+                        why == KvRefusal.COMPACTED
+                                ? "mvcc: required revision has been compacted"
+                                : "mvcc: required revision is a future revision");
             case HashAnswer.Hash hash -> print(call.out(), format, hash);
         }
     }
 
     private static HashAnswer hash(Path path, String name, long revision) throws CommandFailure, InterruptedException {
-        BackendConfig config = BackendConfig.defaults(() -> {}, () -> {}, _ -> {}); // nothing is written, so nobody need be woken
+        // nothing is written, so nobody need be woken
+        BackendConfig config = BackendConfig.defaults(() -> {}, () -> {}, _ -> {});
         try (BoltBackend backend = BoltBackend.open(new SystemDisk(), path, config, new SystemClock(), () -> {})) {
             MvccStore store = MvccStore.restore(backend, MvccConfig.DEFAULT, (_, _) -> {});
             MvccView view = store.view();
@@ -60,9 +66,16 @@ final class HashKv {
         String compacted = Long.toString(hash.compactRevision());
         switch (format) {
             case SIMPLE -> out.line(sum + ", " + at + ", " + compacted);
-            case JSON -> out.line("{\"hash\":" + sum + ",\"hashRevision\":" + at + ",\"compactRevision\":" + compacted + "}");
-            case FIELDS -> out.line("\"Hash\" : " + sum).line("\"Hash revision\" : " + at).line("\"Compact revision\" : " + compacted);
-            case TABLE -> out.print(new TextTable("hash", "hash revision", "compact revision").row(sum, at, compacted).text());
+            case JSON ->
+                out.line("{\"hash\":" + sum + ",\"hashRevision\":" + at + ",\"compactRevision\":" + compacted + "}");
+            case FIELDS ->
+                out.line("\"Hash\" : " + sum)
+                        .line("\"Hash revision\" : " + at)
+                        .line("\"Compact revision\" : " + compacted);
+            case TABLE ->
+                out.print(new TextTable("hash", "hash revision", "compact revision")
+                        .row(sum, at, compacted)
+                        .text());
             case PROTOBUF -> throw OutputFormat.noProtobuf();
         }
     }

@@ -25,7 +25,9 @@ record InitialCluster(List<Founder> members, long clusterId) {
     record Founder(long id, String name, List<String> peerUrls) {
         /** What the log and the database hold of it. */
         String json() {
-            StringBuilder json = new StringBuilder("{\"id\":").append(Long.toUnsignedString(id)).append(",\"peerURLs\":[");
+            StringBuilder json = new StringBuilder("{\"id\":")
+                    .append(Long.toUnsignedString(id))
+                    .append(",\"peerURLs\":[");
             for (int at = 0; at < peerUrls.size(); at++) {
                 GoJson.quote(at == 0 ? json : json.append(','), peerUrls.get(at));
             }
@@ -48,7 +50,8 @@ record InitialCluster(List<Founder> members, long clusterId) {
         Map<String, List<String>> byName = parsed(text);
         List<String> listed = byName.get(name);
         if (listed == null) {
-            throw CommandFailure.of(1, "couldn't find local name " + GoQuote.quote(name) + " in the initial cluster configuration");
+            throw CommandFailure.of(
+                    1, "couldn't find local name " + GoQuote.quote(name) + " in the initial cluster configuration");
         }
         checkSame(name, listed, own);
         Set<String> seen = new HashSet<>();
@@ -62,7 +65,8 @@ record InitialCluster(List<Founder> members, long clusterId) {
         List<Founder> founders = new ArrayList<>();
         byName.forEach((each, urls) -> founders.add(new Founder(MemberIds.member(urls, token), each, urls)));
         founders.sort((a, b) -> Long.compareUnsigned(a.id(), b.id()));
-        return new InitialCluster(founders, MemberIds.cluster(founders.stream().map(Founder::id).toList()));
+        return new InitialCluster(
+                founders, MemberIds.cluster(founders.stream().map(Founder::id).toList()));
     }
 
     private static Map<String, List<String>> parsed(String text) throws CommandFailure {
@@ -81,10 +85,9 @@ record InitialCluster(List<Founder> members, long clusterId) {
     }
 
     private static void checkSame(String name, List<String> listed, List<String> own) throws CommandFailure {
-        if (listed.equals(own)) {
-            return;
-        }
-        String start = "--initial-cluster has " + String.join(",", listed.stream().map(u -> name + "=" + u).toList())
+        if (listed.equals(own)) return;
+        String start = "--initial-cluster has "
+                + String.join(",", listed.stream().map(u -> name + "=" + u).toList())
                 + " but missing from --initial-advertise-peer-urls=" + String.join(",", own);
         if (listed.size() != own.size()) {
             throw CommandFailure.of(1, start + " (len(" + quoted(own) + ") != len(" + quoted(listed) + "))");
@@ -93,7 +96,8 @@ record InitialCluster(List<Founder> members, long clusterId) {
         List<String> there = resolved(listed);
         for (int i = 0; i < own.size(); i++) {
             if (!here.get(i).equals(there.get(i))) {
-                throw CommandFailure.of(1, start + " (resolved urls: \"" + here.get(i) + "\" != \"" + there.get(i) + "\")");
+                throw CommandFailure.of(
+                        1, start + " (resolved urls: \"" + here.get(i) + "\" != \"" + there.get(i) + "\")");
             }
         }
     }

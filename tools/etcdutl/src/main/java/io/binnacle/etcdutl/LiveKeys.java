@@ -7,8 +7,8 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * Counts which keys there are after all their changes. Of each key it keeps 128 bits of its SHA-256, a fraction of what the key itself would
- * take; that two have the same ones does not happen. One thread.
+ * Counts which keys there are after all their changes. Of each key it keeps 128 bits of its SHA-256, a fraction of what
+ * the key itself would take; that two have the same ones does not happen. One thread.
  */
 final class LiveKeys {
     private static final int SUM_BYTES = 32;
@@ -16,8 +16,11 @@ final class LiveKeys {
     private final MessageDigest digest;
     private final byte[] sum = new byte[SUM_BYTES];
     private final ByteBuffer numbers = ByteBuffer.wrap(sum);
-    /** Pairs: half a sum, and the other half whose lowest bit says whether the key is there. Zeros are an empty place. */
+    /**
+     * Pairs: half a sum, and the other half whose lowest bit says whether the key is there. Zeros are an empty place.
+     */
     private long[] table = new long[1 << 12];
+
     private int known;
     private int live;
 

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 final class LogVersion {
     /** The oldest that this project has anything to do with. */
     private static final StorageVersion BASE = new StorageVersion(3, 0);
+
     private static final StorageVersion CHECKPOINTS = new StorageVersion(3, 4);
     private static final StorageVersion VERSION_TEST = new StorageVersion(3, 6);
     private static final int NORMAL = 0;
@@ -22,7 +23,8 @@ final class LogVersion {
     static StorageVersion of(Path wal) throws IOException {
         SystemDisk disk = new SystemDisk();
         StorageVersion needed = BASE;
-        for (Entry entry : WalReading.readOnly(disk, wal, WalReading.newestSnapshot(disk, wal)).entries()) {
+        for (Entry entry : WalReading.readOnly(disk, wal, WalReading.newestSnapshot(disk, wal))
+                .entries()) {
             StorageVersion version = of(entry);
             needed = version.compareTo(needed) > 0 ? version : needed;
         }
@@ -30,20 +32,20 @@ final class LogVersion {
     }
 
     private static StorageVersion of(Entry entry) throws InvalidProtocolBufferException {
-        if (entry.type() == CONF_CHANGE_V2) {
-            return CHECKPOINTS;
-        }
-        if (entry.type() != NORMAL || entry.data() == null || entry.data().isEmpty()) {
-            return BASE;
-        }
+        if (entry.type() == CONF_CHANGE_V2) return CHECKPOINTS;
+        if (entry.type() != NORMAL || entry.data() == null || entry.data().isEmpty()) return BASE;
         InternalRaftRequest request = InternalRaftRequest.parseFrom(entry.data().asByteBuffer());
         if (request.hasDowngradeVersionTest()) {
             String[] parts = request.getDowngradeVersionTest().getVer().split("\\.", -1);
             boolean carries = parts.length >= 2 && parts[0].matches("[0-9]{1,4}") && parts[1].matches("[0-9]{1,4}");
-            StorageVersion carried = carries ? new StorageVersion(Long.parseLong(parts[0]), Long.parseLong(parts[1])) : VERSION_TEST;
+            StorageVersion carried =
+                    carries ? new StorageVersion(Long.parseLong(parts[0]), Long.parseLong(parts[1])) : VERSION_TEST;
             return carried.compareTo(VERSION_TEST) > 0 ? carried : VERSION_TEST;
         }
-        if (request.hasAuthStatus() || request.hasClusterVersionSet() || request.hasClusterMemberAttrSet() || request.hasDowngradeInfoSet()) {
+        if (request.hasAuthStatus()
+                || request.hasClusterVersionSet()
+                || request.hasClusterMemberAttrSet()
+                || request.hasDowngradeInfoSet()) {
             return StorageVersion.UNSTORED;
         }
         return request.hasLeaseCheckpoint() ? CHECKPOINTS : BASE;

@@ -9,7 +9,10 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A disk on which a file that was cut off is read as if there were zeros up to where it ended once. Nothing is copied or written. */
+/**
+ * A disk on which a file that was cut off is read as if there were zeros up to where it ended once. Nothing is copied
+ * or written.
+ */
 final class LostEnd implements Disk {
     private final Disk disk;
     private final long wholeBytes;
@@ -113,13 +116,12 @@ final class LostEnd implements Disk {
             if (offset < 0 || length < 0 || offset > committed - length) {
                 throw new IOException(length + " bytes at " + offset + " reach past " + committed);
             }
-            if (offset + length <= bytes) {
-                return pages.read(offset, length);
-            }
+            if (offset + length <= bytes) return pages.read(offset, length);
             missed = true;
             MemorySegment mended = MemorySegment.ofArray(new byte[Math.toIntExact(length)]);
             long left = Math.max(0, bytes - offset);
-            return mended.copyFrom(left == 0 ? MemorySegment.NULL : pages.read(offset, left)).asReadOnly();
+            return mended.copyFrom(left == 0 ? MemorySegment.NULL : pages.read(offset, left))
+                    .asReadOnly();
         }
 
         @Override

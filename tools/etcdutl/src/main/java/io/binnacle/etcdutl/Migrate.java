@@ -12,7 +12,9 @@ import io.binnacle.bolt.BoltWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** {@code migrate}: moves the form of a stopped member's database to that of another minor version, a step at a time. */
+/**
+ * {@code migrate}: moves the form of a stopped member's database to that of another minor version, a step at a time.
+ */
 final class Migrate {
     private static final int BAD_ARGUMENTS = 128;
 
@@ -30,7 +32,10 @@ final class Migrate {
                 current = StorageVersion.of(snapshot);
             }
             if (current == null) {
-                log.line("error", "failed to detect storage version. Please make sure you are using data dir from etcd v3.5 and older");
+                log.line(
+                        "error",
+                        "failed to detect storage version. Please make sure you are using data dir from etcd v3.5 and"
+                                + " older");
                 throw CommandFailure.of(1, "missing term information");
             }
             if (current.equals(target)) {
@@ -40,14 +45,10 @@ final class Migrate {
             try {
                 checkPlan(target);
                 checkPlan(current);
-                if (target.compareTo(current) < 0) {
-                    checkLog(call.console().file(dir + "/member/wal"), target);
-                }
+                if (target.compareTo(current) < 0) checkLog(call.console().file(dir + "/member/wal"), target);
                 move(file, current, target, log);
             } catch (CommandFailure failed) {
-                if (!call.flags().bool("force")) {
-                    throw failed;
-                }
+                if (!call.flags().bool("force")) throw failed;
                 log.info("normal migrate failed, trying with force", "error", String.valueOf(failed.getMessage()));
                 force(file, target, log);
             }
@@ -59,12 +60,15 @@ final class Migrate {
     private static StorageVersion target(String text) throws CommandFailure {
         String[] parts = text.split("\\.", -1);
         if (parts.length != 2) {
-            throw CommandFailure.of(BAD_ARGUMENTS, "wrong target version format, expected \"X.Y\", got \"" + text + "\"");
+            throw CommandFailure.of(
+                    BAD_ARGUMENTS, "wrong target version format, expected \"X.Y\", got \"" + text + "\"");
         }
         try {
-            StorageVersion version = new StorageVersion(GoNumbers.parseInt(parts[0], 10), GoNumbers.parseInt(parts[1], 10));
+            StorageVersion version =
+                    new StorageVersion(GoNumbers.parseInt(parts[0], 10), GoNumbers.parseInt(parts[1], 10));
             if (version.compareTo(StorageVersion.UNSTORED) < 0) {
-                throw CommandFailure.of(BAD_ARGUMENTS, "target version \"" + version.shown() + "\" not supported. Minimal \"3.5\"");
+                throw CommandFailure.of(
+                        BAD_ARGUMENTS, "target version \"" + version.shown() + "\" not supported. Minimal \"3.5\"");
             }
             return version;
         } catch (GoNumbers.Malformed e) {
@@ -74,7 +78,8 @@ final class Migrate {
 
     private static void checkPlan(StorageVersion version) throws CommandFailure {
         if (version.compareTo(StorageVersion.UNSTORED) < 0 || version.compareTo(StorageVersion.NEWEST) > 0) {
-            throw CommandFailure.of(1, "cannot create migration plan: version \"" + version.stored() + "\" is not supported");
+            throw CommandFailure.of(
+                    1, "cannot create migration plan: version \"" + version.stored() + "\" is not supported");
         }
     }
 
@@ -82,8 +87,10 @@ final class Migrate {
     private static void checkLog(Path wal, StorageVersion target) throws CommandFailure, IOException {
         StorageVersion needed = LogVersion.of(wal);
         if (target.compareTo(needed) < 0) {
-            throw CommandFailure.of(1, "cannot downgrade storage, WAL contains newer entries, as the target version (" + target.stored()
-                    + ") is lower than the version (" + needed.stored() + ") detected from WAL logs");
+            throw CommandFailure.of(
+                    1,
+                    "cannot downgrade storage, WAL contains newer entries, as the target version (" + target.stored()
+                            + ") is lower than the version (" + needed.stored() + ") detected from WAL logs");
         }
     }
 

@@ -30,12 +30,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Makes the files of a member that begins with a database instead of an empty one: its cluster is new, with ids of its own, and its
- * log begins with the addition of each member. The steps and their transactions are etcd's, so that the files come out alike.
+ * Makes the files of a member that begins with a database instead of an empty one: its cluster is new, with ids of its
+ * own, and its log begins with the addition of each member. The steps and their transactions are etcd's, so that the
+ * files come out alike.
  */
 final class RestoredMember {
     /** {@code raftpb.EntryType} of a change of membership. */
     private static final int CONF_CHANGE = 1;
+
     private static final int ADD_NODE = 0;
     private static final long TERM = 1;
     private static final Bytes SCHEDULED_COMPACTION = Bytes.utf8("scheduledCompactRev");
@@ -63,15 +65,23 @@ final class RestoredMember {
                 writer.createBucket(bucket.bucketName());
             }
         });
-        if (bump != 0) {
-            twice(db, (file, writer) -> bump(file, writer, bump));
-        }
+        if (bump != 0) twice(db, (file, writer) -> bump(file, writer, bump));
         transaction(db, (_, writer) -> {
             for (InitialCluster.Founder member : cluster.members()) {
-                Database.put(writer, Bucket.MEMBERS, Bytes.utf8(Long.toHexString(member.id())), Bytes.utf8(member.json()));
-                log.info("added member", "cluster-id", Long.toHexString(cluster.clusterId()), "local-member-id", "0",
-                        "added-peer-id", Long.toHexString(member.id()), "added-peer-peer-urls", member.peerUrls(),
-                        "added-peer-is-learner", false);
+                Database.put(
+                        writer, Bucket.MEMBERS, Bytes.utf8(Long.toHexString(member.id())), Bytes.utf8(member.json()));
+                log.info(
+                        "added member",
+                        "cluster-id",
+                        Long.toHexString(cluster.clusterId()),
+                        "local-member-id",
+                        "0",
+                        "added-peer-id",
+                        Long.toHexString(member.id()),
+                        "added-peer-peer-urls",
+                        member.peerUrls(),
+                        "added-peer-is-learner",
+                        false);
             }
         });
     }
@@ -94,8 +104,14 @@ final class RestoredMember {
 
     /** Writes the log and the snapshot file that stand for the additions of all members. */
     void writeLog(Path wal, Path snap) throws IOException {
-        InitialCluster.Founder self = cluster.members().stream().filter(m -> m.name().equals(name)).findFirst().orElseThrow();
-        Metadata metadata = Metadata.newBuilder().setNodeID(self.id()).setClusterID(cluster.clusterId()).build();
+        InitialCluster.Founder self = cluster.members().stream()
+                .filter(m -> m.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+        Metadata metadata = Metadata.newBuilder()
+                .setNodeID(self.id())
+                .setClusterID(cluster.clusterId())
+                .build();
         List<Entry> entries = new ArrayList<>();
         List<Long> voters = new ArrayList<>();
         List<MembershipDocument.Member> documented = new ArrayList<>();
@@ -103,7 +119,8 @@ final class RestoredMember {
             ConfChange change = new ConfChange(0, ADD_NODE, member.id(), Bytes.utf8(member.json()));
             entries.add(new Entry(CONF_CHANGE, true, TERM, entries.size() + 1L, change.encoded()));
             voters.add(member.id());
-            documented.add(new MembershipDocument.Member(member.id(), member.name(), member.peerUrls(), List.of(), false));
+            documented.add(
+                    new MembershipDocument.Member(member.id(), member.name(), member.peerUrls(), List.of(), false));
         }
         long last = entries.size();
         ConfState voting = new ConfState(voters, List.of(), List.of(), List.of(), false, false);
@@ -119,7 +136,11 @@ final class RestoredMember {
     /** Lets the database cover exactly the entries of the new log. */
     void setIndex(Path db) throws CommandFailure, InterruptedException {
         transaction(db, (_, writer) -> {
-            Database.put(writer, Bucket.META, MetaKeys.CONSISTENT_INDEX, MetaKeys.number(cluster.members().size()));
+            Database.put(
+                    writer,
+                    Bucket.META,
+                    MetaKeys.CONSISTENT_INDEX,
+                    MetaKeys.number(cluster.members().size()));
             Database.put(writer, Bucket.META, MetaKeys.TERM, MetaKeys.number(TERM));
         });
     }
@@ -128,7 +149,9 @@ final class RestoredMember {
         void apply(BoltFile file, BoltWriter writer);
     }
 
-    /** With a second commit of nothing behind it, as etcd makes one here: it moves the transaction id and nothing else. */
+    /**
+     * With a second commit of nothing behind it, as etcd makes one here: it moves the transaction id and nothing else.
+     */
     private void twice(Path db, Change change) throws CommandFailure, InterruptedException {
         transaction(db, change);
         transaction(db, (_, _) -> {});

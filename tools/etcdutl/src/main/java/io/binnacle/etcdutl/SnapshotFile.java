@@ -15,11 +15,14 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.StringJoiner;
 
-/** A file made by {@code snapshot save}: a database, and behind it the SHA-256 of it; or a plain database without that. */
+/**
+ * A file made by {@code snapshot save}: a database, and behind it the SHA-256 of it; or a plain database without that.
+ */
 final class SnapshotFile implements AutoCloseable {
     private static final int SUM_BYTES = 32;
     /** Databases are made of pages, so only a sum leaves this remainder. */
     private static final int BLOCK_BYTES = 512;
+
     private static final int COPY_BYTES = 1 << 20;
 
     private final FileChannel file;
@@ -54,12 +57,8 @@ final class SnapshotFile implements AutoCloseable {
 
     /** Refuses what cannot be a snapshot, before anything is made. */
     void check(boolean skipSum) throws CommandFailure {
-        if (bytes < SUM_BYTES) {
-            throw CommandFailure.of(1, "seek " + name + ": invalid argument");
-        }
-        if (!hasSum() && !skipSum) {
-            throw CommandFailure.of(1, "snapshot missing hash but --skip-hash-check=false");
-        }
+        if (bytes < SUM_BYTES) throw CommandFailure.of(1, "seek " + name + ": invalid argument");
+        if (!hasSum() && !skipSum) throw CommandFailure.of(1, "snapshot missing hash but --skip-hash-check=false");
     }
 
     /** Copies the database and compares its sum, in pieces of bounded size; the copy is durable then. */
@@ -75,9 +74,7 @@ final class SnapshotFile implements AutoCloseable {
             for (long at = 0; at < content; ) {
                 piece.clear().limit((int) Math.min(COPY_BYTES, content - at));
                 int read = file.read(piece, at);
-                if (read < 0) {
-                    throw new IOException(name + " became shorter while it was read");
-                }
+                if (read < 0) throw new IOException(name + " became shorter while it was read");
                 piece.flip();
                 if (compared) {
                     ByteBuffer bytes = piece.duplicate();
@@ -111,9 +108,7 @@ final class SnapshotFile implements AutoCloseable {
 
     private static String decimals(byte[] sum) {
         StringJoiner text = new StringJoiner(" ", "[", "]");
-        for (byte b : sum) {
-            text.add(Integer.toString(b & 0xff));
-        }
+        for (byte b : sum) text.add(Integer.toString(b & 0xff));
         return text.toString();
     }
 

@@ -17,7 +17,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** {@code snapshot restore}: makes the directory of a new member out of a snapshot. What fails leaves nothing behind. */
+/**
+ * {@code snapshot restore}: makes the directory of a new member out of a snapshot. What fails leaves nothing behind.
+ */
 final class SnapshotRestore {
     private static final int BAD_ARGUMENTS = 128;
 
@@ -47,13 +49,26 @@ final class SnapshotRestore {
         }
         String name = flags.string("name");
         InitialCluster cluster = InitialCluster.of(
-                flags.string("initial-cluster"), flags.string("initial-cluster-token"), name, flags.string("initial-advertise-peer-urls"));
+                flags.string("initial-cluster"),
+                flags.string("initial-cluster-token"),
+                name,
+                flags.string("initial-advertise-peer-urls"));
         String dataDir = flags.string("data-dir").isEmpty() ? name + ".etcd" : flags.string("data-dir");
         String walDir = flags.string("wal-dir").isEmpty() ? joined(dataDir, "member/wal") : flags.string("wal-dir");
         checkAbsent(dataDir, walDir);
         String source = call.arguments().getFirst();
-        Object[] fields = {"path", source, "wal-dir", walDir, "data-dir", dataDir, "snap-dir", joined(dataDir, "member/snap"),
-            "initial-memory-map-size", Long.toUnsignedString(flags.number("initial-memory-map-size")).transform(RawNumber::new)};
+        Object[] fields = {
+            "path",
+            source,
+            "wal-dir",
+            walDir,
+            "data-dir",
+            dataDir,
+            "snap-dir",
+            joined(dataDir, "member/snap"),
+            "initial-memory-map-size",
+            Long.toUnsignedString(flags.number("initial-memory-map-size")).transform(RawNumber::new)
+        };
         log.info("restoring snapshot", fields);
         boolean done = false;
         try {
@@ -64,9 +79,7 @@ final class SnapshotRestore {
         } catch (IOException | BoltException | WalFailure e) {
             throw CommandFailure.of(1, reason(dataDir, String.valueOf(e.getMessage())));
         } finally {
-            if (!done) {
-                removeMade();
-            }
+            if (!done) removeMade();
         }
         log.info("restored snapshot", fields);
     }
@@ -102,9 +115,7 @@ final class SnapshotRestore {
         Path data = call.console().file(dataDir);
         if (Files.exists(data)) {
             try (Stream<Path> entries = Files.list(data)) {
-                if (entries.findAny().isPresent()) {
-                    throw notEmpty(dataDir);
-                }
+                if (entries.findAny().isPresent()) throw notEmpty(dataDir);
             } catch (IOException e) {
                 throw notEmpty(dataDir);
             }
@@ -125,7 +136,8 @@ final class SnapshotRestore {
             SystemDisk disk = new SystemDisk();
             Path snap = directory(disk, call.console().file(joined(dataDir, "member/snap")));
             Path db = snap.resolve("db");
-            ProgressBar progress = new ProgressBar(call.console(), flags.string("progress"), "restoring", file.contentBytes(), System::nanoTime);
+            ProgressBar progress = new ProgressBar(
+                    call.console(), flags.string("progress"), "restoring", file.contentBytes(), System::nanoTime);
             file.copyTo(disk, db, flags.bool("skip-hash-check"), progress);
             progress.end();
             Path wal = call.console().file(walDir).toAbsolutePath();
@@ -145,12 +157,8 @@ final class SnapshotRestore {
     private Path directory(SystemDisk disk, Path directory) throws IOException {
         Path absolute = directory.toAbsolutePath();
         Path top = null;
-        for (Path at = absolute; at != null && !Files.exists(at); at = at.getParent()) {
-            top = at;
-        }
-        if (top != null) {
-            made.add(top);
-        }
+        for (Path at = absolute; at != null && !Files.exists(at); at = at.getParent()) top = at;
+        if (top != null) made.add(top);
         disk.createDirectories(absolute);
         return absolute;
     }

@@ -25,11 +25,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.zip.CRC32C;
 
-/** {@code snapshot status}: checks a file and says what is in it. The file is not changed; memory follows the number of keys. */
+/**
+ * {@code snapshot status}: checks a file and says what is in it. The file is not changed; memory follows the number of
+ * keys.
+ */
 final class SnapshotStatus {
     private static final int BAD_ARGUMENTS = 128;
     /** Where a meta page holds its page size and its page count. */
     private static final int META_PAGE_SIZE_AT = 24;
+
     private static final int META_PAGES_AT = 56;
 
     private record Status(int hash, long revision, int keys, long size, String version) {}
@@ -51,19 +55,16 @@ final class SnapshotStatus {
         UtlLog log = new UtlLog(call.err(), "etcdutl/snapshot");
         try {
             long bytes = Files.size(path);
-            if (bytes == 0) {
-                throw CommandFailure.of(1, "write " + name + ": bad file descriptor");
-            }
+            if (bytes == 0) throw CommandFailure.of(1, "write " + name + ": bad file descriptor");
             long whole = Math.max(bytes, wholeBytes(path));
             LostEnd disk = new LostEnd(new SystemDisk(), whole); // which does no harm where no page there is in use
-            try (BoltFile file = Database.open(disk, call, path, name, true, log); BoltSnapshot snapshot = file.snapshot()) {
+            try (BoltFile file = Database.open(disk, call, path, name, true, log);
+                    BoltSnapshot snapshot = file.snapshot()) {
                 List<String> findings = file.check(snapshot);
                 if (!disk.missed()) {
                     check(call, findings);
                     Status status = status(snapshot);
-                    if (!disk.missed()) {
-                        return status;
-                    }
+                    if (!disk.missed()) return status;
                 }
                 throw fault(call, bytes, whole);
             } catch (BoltException e) {
@@ -75,26 +76,30 @@ final class SnapshotStatus {
     }
 
     private static void check(Invocation call, List<String> findings) throws CommandFailure {
-        if (!findings.isEmpty()) {
-            throw findings.size() > 1 ? integrity(findings) : damaged(call, findings.getFirst());
-        }
+        if (!findings.isEmpty()) throw findings.size() > 1 ? integrity(findings) : damaged(call, findings.getFirst());
     }
 
-    /** What is wrong inside a page is a finding; a page that is none stops etcd's check with a panic, whose exit code is kept. */
+    /**
+     * What is wrong inside a page is a finding; a page that is none stops etcd's check with a panic, whose exit code is
+     * kept.
+     */
     private static CommandFailure damaged(Invocation call, String finding) {
-        if (finding.contains("out of order")) {
-            return integrity(List.of(finding));
-        }
+        if (finding.contains("out of order")) return integrity(List.of(finding));
         call.err().line("panic: " + finding);
         return CommandFailure.silent(2);
     }
 
     private static CommandFailure integrity(List<String> findings) {
-        return CommandFailure.of(1, "snapshot file integrity check failed. " + findings.size() + " errors found.\n" + String.join("\n", findings));
+        return CommandFailure.of(
+                1,
+                "snapshot file integrity check failed. " + findings.size() + " errors found.\n"
+                        + String.join("\n", findings));
     }
 
     private static CommandFailure fault(Invocation call, long bytes, long whole) {
-        call.err().line("unexpected fault: the file ends at byte " + bytes + " of " + whole + ": it was not copied to its end");
+        call.err()
+                .line("unexpected fault: the file ends at byte " + bytes + " of " + whole
+                        + ": it was not copied to its end");
         return CommandFailure.silent(2);
     }
 
@@ -108,12 +113,12 @@ final class SnapshotStatus {
                 return 0; // too short to be a database, which opening it will say
             }
             int pageSize = head.getInt(META_PAGE_SIZE_AT);
-            if (pageSize < 512 || pageSize > 65_536) {
-                return 0;
-            }
+            if (pageSize < 512 || pageSize > 65_536) return 0;
             for (long at : new long[] {0, pageSize}) {
                 head.clear();
-                if (file.read(head, at) == head.capacity() && head.getInt(16) == 0xED0CDAED && head.getLong(META_PAGES_AT) < Integer.MAX_VALUE) {
+                if (file.read(head, at) == head.capacity()
+                        && head.getInt(16) == 0xED0CDAED
+                        && head.getLong(META_PAGES_AT) < Integer.MAX_VALUE) {
                     needed = Math.max(needed, head.getLong(META_PAGES_AT) * pageSize);
                 }
             }
@@ -129,9 +134,7 @@ final class SnapshotStatus {
         for (Bytes name : snapshot.bucketNames()) {
             take(sum, name);
             BoltBucket bucket = snapshot.bucket(name);
-            if (bucket == null) {
-                continue;
-            }
+            if (bucket == null) continue;
             boolean keys = name.equals(Bucket.KEY.bucketName());
             BoltCursor cursor = bucket.cursor();
             for (boolean more = cursor.first(); more; more = cursor.next()) {
@@ -160,13 +163,27 @@ final class SnapshotStatus {
         String hex = String.format(Locale.ROOT, "%x", s.hash());
         String number = Integer.toUnsignedString(s.hash());
         switch (format) {
-            case SIMPLE -> out.line(hex + ", " + s.revision() + ", " + s.keys() + ", " + HumanBytes.format(s.size()) + ", " + s.version());
-            case JSON -> out.line("{\"hash\":" + number + ",\"revision\":" + s.revision() + ",\"totalKey\":" + s.keys()
-                    + ",\"totalSize\":" + s.size() + ",\"version\":\"" + s.version() + "\"}");
-            case FIELDS -> out.line("\"Hash\" : " + number).line("\"Revision\" : " + s.revision()).line("\"Keys\" : " + s.keys())
-                    .line("\"Size\" : " + s.size()).line("\"Version\" : " + s.version());
-            case TABLE -> out.print(new TextTable("hash", "revision", "total keys", "total size", "version")
-                    .row(hex, Long.toString(s.revision()), Integer.toString(s.keys()), HumanBytes.format(s.size()), s.version()).text());
+            case SIMPLE ->
+                out.line(hex + ", " + s.revision() + ", " + s.keys() + ", " + HumanBytes.format(s.size()) + ", "
+                        + s.version());
+            case JSON ->
+                out.line("{\"hash\":" + number + ",\"revision\":" + s.revision() + ",\"totalKey\":" + s.keys()
+                        + ",\"totalSize\":" + s.size() + ",\"version\":\"" + s.version() + "\"}");
+            case FIELDS ->
+                out.line("\"Hash\" : " + number)
+                        .line("\"Revision\" : " + s.revision())
+                        .line("\"Keys\" : " + s.keys())
+                        .line("\"Size\" : " + s.size())
+                        .line("\"Version\" : " + s.version());
+            case TABLE ->
+                out.print(new TextTable("hash", "revision", "total keys", "total size", "version")
+                        .row(
+                                hex,
+                                Long.toString(s.revision()),
+                                Integer.toString(s.keys()),
+                                HumanBytes.format(s.size()),
+                                s.version())
+                        .text());
             case PROTOBUF -> throw OutputFormat.noProtobuf();
         }
     }

@@ -24,9 +24,7 @@ record StorageVersion(long major, long minor) implements Comparable<StorageVersi
     /** What a database says of itself; null if it does not even have a term. */
     static @Nullable StorageVersion of(BoltSnapshot snapshot) {
         BoltBucket meta = snapshot.bucket(Bucket.META.bucketName());
-        if (meta == null) {
-            return null;
-        }
+        if (meta == null) return null;
         Bytes stored = meta.get(KEY);
         if (stored != null) {
             String[] parts = stored.toUtf8().split("\\.", -1);

@@ -16,7 +16,9 @@ public final class Training {
     public static void main(String[] arguments) {
         for (String line : new String[] {"version", "snapshot restore --help", "snapshot status /dev/null"}) {
             Output nowhere = new Output(OutputStream.nullOutputStream());
-            Etcdutl.run(NativeLine.of(line.split(" ")), new Console(Map.of(), Path.of(""), InputStream.nullInputStream(), nowhere, nowhere, false));
+            Etcdutl.run(
+                    NativeLine.of(line.split(" ")),
+                    new Console(Map.of(), Path.of(""), InputStream.nullInputStream(), nowhere, nowhere, false));
         }
     }
 }

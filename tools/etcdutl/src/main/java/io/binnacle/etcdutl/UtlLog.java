@@ -18,15 +18,16 @@ final class UtlLog {
         this.from = from;
     }
 
-    /** Fields come in pairs of a name and a value; a value is a string, a number, a truth value or a list of strings. */
+    /**
+     * Fields come in pairs of a name and a value; a value is a string, a number, a truth value or a list of strings.
+     */
     void line(String level, String message, Object... fields) {
-        StringBuilder line = new StringBuilder(TIME.format(OffsetDateTime.now(ZoneId.systemDefault()).truncatedTo(ChronoUnit.SECONDS)));
+        StringBuilder line = new StringBuilder(
+                TIME.format(OffsetDateTime.now(ZoneId.systemDefault()).truncatedTo(ChronoUnit.SECONDS)));
         line.append('\t').append(level).append('\t').append(from).append('\t').append(message);
         if (fields.length > 0) {
             StringJoiner json = new StringJoiner(", ", "\t{", "}");
-            for (int i = 0; i < fields.length; i += 2) {
-                json.add("\"" + fields[i] + "\": " + value(fields[i + 1]));
-            }
+            for (int i = 0; i < fields.length; i += 2) json.add("\"" + fields[i] + "\": " + value(fields[i + 1]));
             line.append(json);
         }
         err.line(line.toString());

@@ -14,24 +14,28 @@ class BesideTest {
     @Test
     void whatFailedIsToldOnceAndNotCoveredByItsOwnEnd() {
         assertThatThrownBy(() -> {
-            try (Beside syncs = new Beside("syncs")) {
-                syncs.begin(() -> {
-                    throw new IOException("the disk lost a page");
-                });
-                syncs.begin(() -> {});
-            }
-        }).isInstanceOf(IOException.class).hasMessage("the disk lost a page");
+                    try (Beside syncs = new Beside("syncs")) {
+                        syncs.begin(() -> {
+                            throw new IOException("the disk lost a page");
+                        });
+                        syncs.begin(() -> {});
+                    }
+                })
+                .isInstanceOf(IOException.class)
+                .hasMessage("the disk lost a page");
     }
 
     @Test
     void theEndWaitsAndFailsIfTheLastWorkDid() {
         assertThatThrownBy(() -> {
-            try (Beside syncs = new Beside("syncs")) {
-                syncs.begin(() -> {
-                    throw new IOException("the disk lost a page");
-                });
-            }
-        }).isInstanceOf(IOException.class).hasMessage("the disk lost a page");
+                    try (Beside syncs = new Beside("syncs")) {
+                        syncs.begin(() -> {
+                            throw new IOException("the disk lost a page");
+                        });
+                    }
+                })
+                .isInstanceOf(IOException.class)
+                .hasMessage("the disk lost a page");
     }
 
     @Test

@@ -45,12 +45,14 @@ class DefragTest {
         Object before = Files.getAttribute(file, "unix:ino");
         Output out = new Output(new ByteArrayOutputStream());
 
-        int exit = Etcdutl.run(List.of("defrag", "--data-dir", directory.toString()),
+        int exit = Etcdutl.run(
+                List.of("defrag", "--data-dir", directory.toString()),
                 new Console(Map.of(), Path.of(""), new ByteArrayInputStream(new byte[0]), out, out, false));
 
         assertThat(exit).isZero();
         assertThat(Files.getAttribute(file, "unix:ino")).isNotEqualTo(before);
         assertThat(Files.getAttribute(file, "unix:uid")).isEqualTo(owner);
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file))).isEqualTo("rw-r-----");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                .isEqualTo("rw-r-----");
     }
 }

@@ -18,8 +18,11 @@ class LiveKeysTest {
         for (int change = 0; change < 60_000; change++) {
             int key = random.nextInt(15_000);
             boolean there = random.nextInt(3) > 0;
-            if (there) expected.add(key);
-            else expected.remove(key);
+            if (there) {
+                expected.add(key);
+            } else {
+                expected.remove(key);
+            }
             keys.change(Bytes.utf8("key" + key), there);
             if (change % 1_000 == 0) assertThat(keys.count()).isEqualTo(expected.size());
         }

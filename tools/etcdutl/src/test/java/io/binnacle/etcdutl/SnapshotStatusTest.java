@@ -29,7 +29,8 @@ class SnapshotStatusTest {
     private static Said status(Path file) {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         Output out = new Output(said);
-        int exit = Etcdutl.run(List.of("snapshot", "status", file.toString()),
+        int exit = Etcdutl.run(
+                List.of("snapshot", "status", file.toString()),
                 new Console(Map.of(), Path.of(""), InputStream.nullInputStream(), out, out, false));
         out.flush();
         return new Said(exit, said.toString(StandardCharsets.UTF_8));

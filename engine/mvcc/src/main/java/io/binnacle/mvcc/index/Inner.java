@@ -39,8 +39,8 @@ final class Inner extends Node {
 
     @Override
     Inner copy(long newBatch) {
-        return new Inner(newBatch, live, count, Arrays.copyOf(children, count), Arrays.copyOf(lives, count),
-                separators, true);
+        return new Inner(
+                newBatch, live, count, Arrays.copyOf(children, count), Arrays.copyOf(lives, count), separators, true);
     }
 
     /** The place of the child that holds the key or would hold it. */
@@ -49,8 +49,11 @@ final class Inner extends Node {
         int high = count - 1;
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (compare(separators[middle], key) <= 0) low = middle + 1;
-            else high = middle;
+            if (compare(separators[middle], key) <= 0) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
         }
         return low;
     }
@@ -96,8 +99,14 @@ final class Inner extends Node {
     /** A node of this one's children followed by those of its right neighbour. */
     Inner joined(long newBatch, byte[] separator, Inner right) {
         int total = count + right.count;
-        Inner both = new Inner(newBatch, live + right.live, total, Arrays.copyOf(children, total),
-                Arrays.copyOf(lives, total), Arrays.copyOf(separators, total), false);
+        Inner both = new Inner(
+                newBatch,
+                live + right.live,
+                total,
+                Arrays.copyOf(children, total),
+                Arrays.copyOf(lives, total),
+                Arrays.copyOf(separators, total),
+                false);
         System.arraycopy(right.children, 0, both.children, count, right.count);
         System.arraycopy(right.lives, 0, both.lives, count, right.count);
         both.separators[count - 1] = separator;
@@ -123,8 +132,14 @@ final class Inner extends Node {
         int[] rightLives = Arrays.copyOfRange(lives, kept, count);
         int rightLive = 0;
         for (int of : rightLives) rightLive += of;
-        Inner right = new Inner(newBatch, rightLive, count - kept, rightChildren, rightLives,
-                Arrays.copyOfRange(separators, kept, count), false);
+        Inner right = new Inner(
+                newBatch,
+                rightLive,
+                count - kept,
+                rightChildren,
+                rightLives,
+                Arrays.copyOfRange(separators, kept, count),
+                false);
         children = Arrays.copyOf(children, kept);
         lives = Arrays.copyOf(lives, kept);
         separators = Arrays.copyOf(separators, kept);

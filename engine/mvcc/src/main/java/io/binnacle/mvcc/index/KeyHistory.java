@@ -101,8 +101,11 @@ final class KeyHistory {
         int high = chunk == tail ? used : chunk.capacity();
         while (high - low > 1) {
             int middle = (low + high) >>> 1;
-            if (KeyRevision.main(chunk.revisions, middle) <= at) low = middle;
-            else high = middle;
+            if (KeyRevision.main(chunk.revisions, middle) <= at) {
+                low = middle;
+            } else {
+                high = middle;
+            }
         }
         return low;
     }
@@ -112,12 +115,12 @@ final class KeyHistory {
      * ones. This history itself if nothing goes, null if nothing stays. Costs the chunk that is cut, and a link for
      * each later one; older versions keep theirs.
      */
-    @Nullable KeyHistory trimmed(long compactRevision) {
+    @Nullable
+    KeyHistory trimmed(long compactRevision) {
         Chunk cut = chunkOf(compactRevision);
         if (cut == null) return this;
         int from = placeIn(cut, compactRevision);
-        if (KeyRevision.tombstone(cut.revisions, from)
-                && KeyRevision.main(cut.revisions, from) < compactRevision) {
+        if (KeyRevision.tombstone(cut.revisions, from) && KeyRevision.main(cut.revisions, from) < compactRevision) {
             from++;
         }
         if (from == 0 && cut.previous == null) return this;
@@ -126,7 +129,8 @@ final class KeyHistory {
         int size = cut == tail ? used : cut.capacity();
         Chunk last = null;
         if (from < size) {
-            last = new Chunk(Arrays.copyOfRange(cut.revisions, from * KeyRevision.LONGS, size * KeyRevision.LONGS), null);
+            last = new Chunk(
+                    Arrays.copyOfRange(cut.revisions, from * KeyRevision.LONGS, size * KeyRevision.LONGS), null);
         }
         for (Chunk chunk : later) last = new Chunk(chunk.revisions, last);
         if (last == null) return null;

@@ -158,7 +158,9 @@ public final class KeyIndex {
         Node both = null;
         if (left instanceof Leaf l && right instanceof Leaf r && l.joins(r, leafKeys)) {
             both = l.joined(batch, r);
-        } else if (left instanceof Inner l && right instanceof Inner r && l.count + r.count <= Inner.CHILDREN_MAX * 3 / 4) {
+        } else if (left instanceof Inner l
+                && right instanceof Inner r
+                && l.count + r.count <= Inner.CHILDREN_MAX * 3 / 4) {
             both = l.joined(batch, parent.separators[at - 1], r);
         }
         if (both == null) return;

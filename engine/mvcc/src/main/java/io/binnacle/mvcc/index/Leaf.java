@@ -26,7 +26,13 @@ final class Leaf extends Node {
     /** Older revisions of each key; null while no key of the leaf has any. */
     private @Nullable KeyHistory @Nullable [] older;
 
-    private Leaf(long batch, int live, int count, byte[] keys, int[] ends, long[] newest,
+    private Leaf(
+            long batch,
+            int live,
+            int count,
+            byte[] keys,
+            int[] ends,
+            long[] newest,
             @Nullable KeyHistory @Nullable [] older) {
         super(batch, live);
         this.count = count;
@@ -42,7 +48,13 @@ final class Leaf extends Node {
 
     @Override
     Leaf copy(long newBatch) {
-        return new Leaf(newBatch, live, count, keys, ends, Arrays.copyOf(newest, count * KeyRevision.LONGS),
+        return new Leaf(
+                newBatch,
+                live,
+                count,
+                keys,
+                ends,
+                Arrays.copyOf(newest, count * KeyRevision.LONGS),
                 grown(older, count));
     }
 
@@ -64,15 +76,18 @@ final class Leaf extends Node {
         int high = count;
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (Arrays.compareUnsigned(keys, start(middle), ends[middle], array, from, to) < 0) low = middle + 1;
-            else high = middle;
+            if (Arrays.compareUnsigned(keys, start(middle), ends[middle], array, from, to) < 0) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
         }
         return low;
     }
 
     boolean holds(int slot, Bytes key) {
-        return slot < count && Arrays.equals(keys, start(slot), ends[slot],
-                key.array(), key.offset(), key.offset() + key.length());
+        return slot < count
+                && Arrays.equals(keys, start(slot), ends[slot], key.array(), key.offset(), key.offset() + key.length());
     }
 
     boolean live(int slot) {
@@ -82,7 +97,9 @@ final class Leaf extends Node {
     int live(int fromSlot, int toSlot) {
         if (live == count) return toSlot - fromSlot;
         int found = 0;
-        for (int slot = fromSlot; slot < toSlot; slot++) if (live(slot)) found++;
+        for (int slot = fromSlot; slot < toSlot; slot++) {
+            if (live(slot)) found++;
+        }
         return found;
     }
 
@@ -114,7 +131,9 @@ final class Leaf extends Node {
         System.arraycopy(keys, at, moreKeys, at + key.length(), keys.length - at);
         int[] moreEnds = new int[count + 1];
         System.arraycopy(ends, 0, moreEnds, 0, slot);
-        for (int next = slot; next <= count; next++) moreEnds[next] = (next == slot ? at : ends[next - 1]) + key.length();
+        for (int next = slot; next <= count; next++) {
+            moreEnds[next] = (next == slot ? at : ends[next - 1]) + key.length();
+        }
         keys = moreKeys;
         ends = moreEnds;
 
@@ -164,7 +183,12 @@ final class Leaf extends Node {
         int base = start(from);
         int[] partEnds = Arrays.copyOfRange(ends, from, to);
         for (int slot = 0; slot < partEnds.length; slot++) partEnds[slot] -= base;
-        return new Leaf(newBatch, live(from, to), to - from, Arrays.copyOfRange(keys, base, start(to)), partEnds,
+        return new Leaf(
+                newBatch,
+                live(from, to),
+                to - from,
+                Arrays.copyOfRange(keys, base, start(to)),
+                partEnds,
                 Arrays.copyOfRange(newest, from * KeyRevision.LONGS, to * KeyRevision.LONGS),
                 older == null ? null : Arrays.copyOfRange(older, from, to));
     }

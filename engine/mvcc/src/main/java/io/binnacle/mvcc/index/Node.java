@@ -45,14 +45,14 @@ abstract sealed class Node permits Leaf, Inner {
     static byte[] separator(Bytes left, Bytes right) {
         byte[] l = left.array();
         byte[] r = right.array();
-        int common = Arrays.mismatch(l, left.offset(), left.offset() + left.length(),
-                r, right.offset(), right.offset() + right.length());
+        int common = Arrays.mismatch(
+                l, left.offset(), left.offset() + left.length(), r, right.offset(), right.offset() + right.length());
         return Arrays.copyOfRange(r, right.offset(), right.offset() + common + 1);
     }
 
     static int compare(byte[] left, Bytes right) {
-        return Arrays.compareUnsigned(left, 0, left.length,
-                right.array(), right.offset(), right.offset() + right.length());
+        return Arrays.compareUnsigned(
+                left, 0, left.length, right.array(), right.offset(), right.offset() + right.length());
     }
 
     /** Replaces an optional array by one of another length with a hole or a removed place. */

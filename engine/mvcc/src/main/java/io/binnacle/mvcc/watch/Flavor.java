@@ -2,7 +2,9 @@ package io.binnacle.mvcc.watch;
 
 import io.binnacle.api.kv.WatchRequest;
 
-/** What makes the events of two watchers of the same range differ: a set of bits, so that it can be an array's index. */
+/**
+ * What makes the events of two watchers of the same range differ: a set of bits, so that it can be an array's index.
+ */
 final class Flavor {
 
     /** The number of flavors. */
@@ -15,7 +17,9 @@ final class Flavor {
     private Flavor() {}
 
     static int of(WatchRequest.Create request) {
-        return (request.noPut() ? NO_PUT : 0) | (request.noDelete() ? NO_DELETE : 0) | (request.prevKv() ? PREVIOUS : 0);
+        return (request.noPut() ? NO_PUT : 0)
+                | (request.noDelete() ? NO_DELETE : 0)
+                | (request.prevKv() ? PREVIOUS : 0);
     }
 
     static boolean noPut(int flavor) {

@@ -14,7 +14,8 @@ import java.util.Map;
 /**
  * Reads the changes from the lowest revision that a round's watchers need, all of a revision or nothing of it, up to
  * the round's bounds, and makes their responses. Watchers of one range share the matching, those that also have the
- * same flavor and needs share everything. Of a revision that is too long for that it is only found out where its events are.
+ * same flavor and needs share everything. Of a revision that is too long for that it is only found out where its events
+ * are.
  */
 final class HistoryScan {
 
@@ -39,6 +40,7 @@ final class HistoryScan {
         private final List<WatchEvent> events = new ArrayList<>();
         /** The places of the newest revision's events. */
         private final Runs places = new Runs();
+
         private long newest;
 
         void add(WatchEvent event, boolean held) {
@@ -102,7 +104,8 @@ final class HistoryScan {
         return served;
     }
 
-    private CatchUpRound.Served serve(CatchUpRound.Entry entry, Map<Share, CatchUpRound.Found> shared, Bytes header, PreviousPairs pairs) {
+    private CatchUpRound.Served serve(
+            CatchUpRound.Entry entry, Map<Share, CatchUpRound.Found> shared, Bytes header, PreviousPairs pairs) {
         if (compacted(entry)) return new CatchUpRound.Compacted(entry, view.compactRevision());
         Share share = new Share(entry.range(), entry.flavor(), entry.next());
         try {
@@ -159,7 +162,10 @@ final class HistoryScan {
             this.header = header;
         }
 
-        /** Adds the events of a revision; false, and nothing is added, if more former pairs would have to be held than are. */
+        /**
+         * Adds the events of a revision; false, and nothing is added, if more former pairs would have to be held than
+         * are.
+         */
         boolean add(List<WatchEvent> events, int flavor, PreviousPairs pairs) {
             if (revisions == limits.responseRevisions()) end();
             int before = fields.size();

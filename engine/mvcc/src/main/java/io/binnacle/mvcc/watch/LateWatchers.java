@@ -7,7 +7,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The watchers of a shard that need what only the store has, and the round of reading for some of them. For the shard's loop. */
+/**
+ * The watchers of a shard that need what only the store has, and the round of reading for some of them. For the shard's
+ * loop.
+ */
 final class LateWatchers {
 
     private final WatchShard shard;

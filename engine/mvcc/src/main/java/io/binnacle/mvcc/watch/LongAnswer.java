@@ -8,8 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a watcher is sent of a {@link LongRevision}: one response, or fragments where its client takes those. It is read from the store while
- * the client takes it, each piece from the newest view, so a slow client holds neither memory nor pages. For the shard's loop.
+ * What a watcher is sent of a {@link LongRevision}: one response, or fragments where its client takes those. It is read
+ * from the store while the client takes it, each piece from the newest view, so a slow client holds neither memory nor
+ * pages. For the shard's loop.
  */
 public final class LongAnswer {
 
@@ -112,7 +113,9 @@ public final class LongAnswer {
                     sub = event.sub + 1;
                     return true;
                 });
-                if (!full[0] && ++run < events.places().count()) sub = events.places().from(run);
+                if (!full[0] && ++run < events.places().count()) {
+                    sub = events.places().from(run);
+                }
             }
         } finally {
             view.release();

@@ -7,8 +7,8 @@ import io.binnacle.mvcc.MvccView;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the events of a revision are that are too many to be held, for the watchers of one range and flavor. Each watcher has a {@link
- * LongAnswer} of its own, which reads them.
+ * Where the events of a revision are that are too many to be held, for the watchers of one range and flavor. Each
+ * watcher has a {@link LongAnswer} of its own, which reads them.
  *
  * @param header the encoded header of the responses
  * @param places the sub revisions of the events
@@ -43,8 +43,12 @@ record LongRevision(long revision, int flavor, Bytes header, Runs places, long e
 
     /** Reads the events of a revision between two places. */
     static void scan(MvccView view, long revision, int from, int to, Visitor visitor) {
-        view.backend().scan(Bucket.KEY, RevisionKey.put(revision, from), RevisionKey.put(revision, to),
-                (key, record) -> visitor.accept(WatchEvent.stored(key, record)));
+        view.backend()
+                .scan(
+                        Bucket.KEY,
+                        RevisionKey.put(revision, from),
+                        RevisionKey.put(revision, to),
+                        (key, record) -> visitor.accept(WatchEvent.stored(key, record)));
     }
 
     /** Whether a view has the events as they were found: a compaction takes former pairs away, then records. */

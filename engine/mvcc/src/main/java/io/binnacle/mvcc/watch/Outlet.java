@@ -6,8 +6,8 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way of one stream's answers to its client. While the sink is writable, they go out at once. When it is not, the transport takes a
- * bounded number more ({@link WatchLimits#waitingResponses}). For the shard's loop.
+ * The way of one stream's answers to its client. While the sink is writable, they go out at once. When it is not, the
+ * transport takes a bounded number more ({@link WatchLimits#waitingResponses}). For the shard's loop.
  */
 final class Outlet {
 
@@ -15,6 +15,7 @@ final class Outlet {
     private final WatchLimits limits;
     /** Sent since the sink was last seen writable. */
     private int waitingResponses;
+
     private long waitingBytes;
     /** What is sent piece by piece. */
     private @Nullable LongAnswer longAnswer;
@@ -67,7 +68,8 @@ final class Outlet {
     }
 
     /** What is being sent piece by piece; null if nothing is. */
-    @Nullable LongAnswer longAnswer() {
+    @Nullable
+    LongAnswer longAnswer() {
         return longAnswer;
     }
 

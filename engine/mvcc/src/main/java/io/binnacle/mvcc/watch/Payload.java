@@ -21,6 +21,7 @@ final class Payload {
 
     /** The first revision that a watcher misses which does not get this. */
     final long firstRevision;
+
     private final Bytes header;
     private final List<Bytes> events;
     private final int eventBytes;
@@ -38,7 +39,9 @@ final class Payload {
         this.header = header;
         this.events = events;
         int bytes = 0;
-        for (int at = 0; at < events.size(); at++) bytes = Math.addExact(bytes, events.get(at).length());
+        for (int at = 0; at < events.size(); at++) {
+            bytes = Math.addExact(bytes, events.get(at).length());
+        }
         this.eventBytes = bytes;
     }
 

@@ -8,8 +8,8 @@ import io.binnacle.mvcc.index.KeyRevision;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads pairs as they were before an event, from one view: a given one, or the newest one, taken when it is first needed
- * and held until {@link #close}. For one thread.
+ * Reads pairs as they were before an event, from one view: a given one, or the newest one, taken when it is first
+ * needed and held until {@link #close}. For one thread.
  */
 final class PreviousPairs implements AutoCloseable {
 
@@ -30,7 +30,8 @@ final class PreviousPairs implements AutoCloseable {
     }
 
     /** The encoded pair as of a revision; null if the key did not exist or that revision is compacted. */
-    @Nullable Bytes at(Bytes key, long revision) {
+    @Nullable
+    Bytes at(Bytes key, long revision) {
         MvccView from = view;
         if (from == null) {
             from = Check.present(source).hold();

@@ -17,7 +17,9 @@ record PublishedBatch(EventBatch batch, long bytes) {
     static PublishedBatch of(EventBatch batch) {
         List<Event> events = batch.events();
         long bytes = 0;
-        for (int at = 0; at < events.size(); at++) bytes += EVENT_BYTES + events.get(at).keyValue().length();
+        for (int at = 0; at < events.size(); at++) {
+            bytes += EVENT_BYTES + events.get(at).keyValue().length();
+        }
         return new PublishedBatch(batch, bytes);
     }
 }

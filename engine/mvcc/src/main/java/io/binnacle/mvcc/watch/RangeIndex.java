@@ -23,10 +23,15 @@ final class RangeIndex<T> {
         final KeyRange range;
         final long priority;
         T value;
-        @Nullable Node<T> left;
-        @Nullable Node<T> right;
+
+        @Nullable
+        Node<T> left;
+
+        @Nullable
+        Node<T> right;
         /** The greatest end in this subtree; null if one has none. */
-        @Nullable Bytes reach;
+        @Nullable
+        Bytes reach;
 
         Node(KeyRange range, T value, long priority) {
             this.range = range;
@@ -54,7 +59,8 @@ final class RangeIndex<T> {
     }
 
     /** The value of exactly this range; null if there is none. */
-    @Nullable T get(KeyRange range) {
+    @Nullable
+    T get(KeyRange range) {
         if (isPoint(range)) return points.get(range.from());
         Node<T> node = root;
         while (node != null) {
@@ -76,8 +82,11 @@ final class RangeIndex<T> {
 
     /** Takes a range out; without effect if it is not in. */
     void remove(KeyRange range) {
-        if (isPoint(range)) points.remove(range.from());
-        else root = without(root, range);
+        if (isPoint(range)) {
+            points.remove(range.from());
+        } else {
+            root = without(root, range);
+        }
     }
 
     /** Gives all values whose range contains the key; they may not change the index meanwhile. */
@@ -137,8 +146,11 @@ final class RangeIndex<T> {
             ranges--;
             return merged(node.left, node.right);
         }
-        if (order < 0) node.left = without(node.left, range);
-        else node.right = without(node.right, range);
+        if (order < 0) {
+            node.left = without(node.left, range);
+        } else {
+            node.right = without(node.right, range);
+        }
         node.update();
         return node;
     }

@@ -28,10 +28,12 @@ final class RecentBatch {
     private final WatchLimits limits;
     /** Events of each group; a batch of one event needs no table: all groups that match have the same. */
     private final Map<WatchGroup, Matched> matched = new HashMap<>(2);
+
     private final Matched one = new Matched(1);
     private long bytes;
     /** Events that were looked at for groups. */
     private int looked;
+
     private int visited;
 
     private static final class Matched {
@@ -106,7 +108,8 @@ final class RecentBatch {
     }
 
     /** What a group's watchers of a flavor hear of this revision; null if nothing, or {@link #TOO_LONG}. */
-    @Nullable Payload payload(WatchGroup group, int flavor) {
+    @Nullable
+    Payload payload(WatchGroup group, int flavor) {
         Matched of = matchedBy(group);
         int bit = 1 << flavor;
         if ((of.known & bit) == 0 && of.count > 0) {

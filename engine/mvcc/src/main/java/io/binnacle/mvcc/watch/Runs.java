@@ -7,6 +7,7 @@ final class Runs {
 
     /** The first number of a run and the one after its last, in turns. */
     private int[] bounds = new int[2];
+
     private int count;
     private int size;
 

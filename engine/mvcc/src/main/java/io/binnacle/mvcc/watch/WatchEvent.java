@@ -38,7 +38,13 @@ final class WatchEvent {
     static WatchEvent stored(Bytes revisionKey, Bytes record) {
         long main = RevisionKey.main(revisionKey);
         boolean put = !RevisionKey.isTombstone(revisionKey);
-        return new WatchEvent(main, Math.toIntExact(RevisionKey.sub(revisionKey)), put, KeyValue.key(record), record, put && KeyValue.createRevision(record) == main);
+        return new WatchEvent(
+                main,
+                Math.toIntExact(RevisionKey.sub(revisionKey)),
+                put,
+                KeyValue.key(record),
+                record,
+                put && KeyValue.createRevision(record) == main);
     }
 
     /** Whether a watcher of this flavor hears of it. */

@@ -5,14 +5,16 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All watchers of a shard that watch the same range: they are matched once. Those that are up to date stand in a row to be served; the
- * others are only counted, so that they cost nothing while they wait. Its range never changes; the rest is the loop's.
+ * All watchers of a shard that watch the same range: they are matched once. Those that are up to date stand in a row to
+ * be served; the others are only counted, so that they cost nothing while they wait. Its range never changes; the rest
+ * is the loop's.
  */
 final class WatchGroup {
 
     final KeyRange range;
     /** The shard's revision when it was made: watchers that are up to date need nothing up to there. */
     final long since;
+
     private @Nullable Watcher[] served = new Watcher[1];
     private int count;
     private int members;
@@ -28,7 +30,8 @@ final class WatchGroup {
     }
 
     /** One of those who are up to date; null if there is none at that place: they may leave while others are served. */
-    @Nullable Watcher served(int place) {
+    @Nullable
+    Watcher served(int place) {
         return place < count ? served[place] : null;
     }
 

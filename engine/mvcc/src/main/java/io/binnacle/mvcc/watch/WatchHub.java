@@ -35,12 +35,17 @@ public final class WatchHub {
         for (int at = 0; at < batches.size(); at++) {
             if (batches.get(at).isEmpty()) continue;
             PublishedBatch batch = PublishedBatch.of(batches.get(at));
-            for (int shard = 0; shard < shards.size(); shard++) shards.get(shard).offer(batch);
+            for (int shard = 0; shard < shards.size(); shard++) {
+                shards.get(shard).offer(batch);
+            }
         }
         for (int shard = 0; shard < shards.size(); shard++) shards.get(shard).wake();
     }
 
-    /** The store was replaced by a newer one: watchers read from it what they missed. Apply thread, after its view was published. */
+    /**
+     * The store was replaced by a newer one: watchers read from it what they missed. Apply thread, after its view was
+     * published.
+     */
     public void replaced() {
         for (WatchShard shard : shards) {
             shard.reset();

@@ -19,14 +19,27 @@ import io.binnacle.base.Check;
  * @param turnSteps answers and batches that a shard deals with before its loop turns to others
  * @param pauseNanos the least time between a shard's rounds, nanoseconds; the last round's own time if that is longer
  */
-public record WatchLimits(int queueBatches, long queueBytes, int recentBatches, long recentBytes, int waitingResponses,
-        long waitingBytes, int roundWatchers, int roundRecords, long roundBytes, int responseRevisions,
-        int fragmentBytes, int turnSteps, long pauseNanos) {
+public record WatchLimits(
+        int queueBatches,
+        long queueBytes,
+        int recentBatches,
+        long recentBytes,
+        int waitingResponses,
+        long waitingBytes,
+        int roundWatchers,
+        int roundRecords,
+        long roundBytes,
+        int responseRevisions,
+        int fragmentBytes,
+        int turnSteps,
+        long pauseNanos) {
 
     /** Checks the bounds. */
     public WatchLimits {
         Check.that(queueBatches > 1 && recentBatches > 0 && roundWatchers > 0, "a limit without room");
-        Check.that(roundRecords > 0 && responseRevisions > 0 && fragmentBytes > 0 && turnSteps > 0, "a limit without room");
+        Check.that(
+                roundRecords > 0 && responseRevisions > 0 && fragmentBytes > 0 && turnSteps > 0,
+                "a limit without room");
     }
 
     /**
@@ -35,7 +48,7 @@ public record WatchLimits(int queueBatches, long queueBytes, int recentBatches, 
      * @param fragmentBytes {@code --max-request-bytes} and what the transport allows above it
      */
     public static WatchLimits defaults(int fragmentBytes) {
-        return new WatchLimits(1024, 32 << 20, 256, 4 << 20, 128, 1 << 20, 512, 10_000, 8 << 20, 1000, fragmentBytes,
-                512, 5_000_000);
+        return new WatchLimits(
+                1024, 32 << 20, 256, 4 << 20, 128, 1 << 20, 512, 10_000, 8 << 20, 1000, fragmentBytes, 512, 5_000_000);
     }
 }

@@ -21,13 +21,13 @@ import org.jspecify.annotations.Nullable;
  * apply thread's.
  *
  * <p>Invariants: every revision up to {@link #revision} is dealt with: each synced watcher was sent its events of it,
- * or the watcher's {@code next} is above; while a batch is being sent this holds for those before it. The recent batches are the newest
- * revisions up to {@link #revision}, without a gap. A watcher that is not synced has a {@code next} from which on it still needs
- * everything. While there is something to do a turn is scheduled.
+ * or the watcher's {@code next} is above; while a batch is being sent this holds for those before it. The recent
+ * batches are the newest revisions up to {@link #revision}, without a gap. A watcher that is not synced has a
+ * {@code next} from which on it still needs everything. While there is something to do a turn is scheduled.
  *
- * <p>While there is no watcher the apply thread hands over nothing. The first watcher raises {@link #watching} before it
- * looks at the newest view; the apply thread publishes a view before it looks at {@link #watching}. So a batch that is
- * not handed over is in the view from which the watcher starts.
+ * <p>While there is no watcher the apply thread hands over nothing. The first watcher raises {@link #watching} before
+ * it looks at the newest view; the apply thread publishes a view before it looks at {@link #watching}. So a batch that
+ * is not handed over is in the view from which the watcher starts.
  */
 public final class WatchShard {
 
@@ -52,11 +52,16 @@ public final class WatchShard {
     private final RecentBatches recent;
     /** Streams that are to report once a revision is dealt with, the lowest one first. */
     private final ArrayDeque<Report> reports = new ArrayDeque<>();
+
     private RangeIndex<WatchGroup> index = new RangeIndex<>();
     /** The batch whose events are being sent, null between two. */
     private @Nullable RecentBatch sending;
-    /** The groups that hear of it, the one that is being served, and from where on downwards its members still are to be. */
+    /**
+     * The groups that hear of it, the one that is being served, and from where on downwards its members still are to
+     * be.
+     */
     private final List<WatchGroup> found = new ArrayList<>();
+
     private int groupAt;
     private int memberAt;
     private long revision;
@@ -67,7 +72,13 @@ public final class WatchShard {
 
     private record Report(WatchStream stream, long revision) {}
 
-    WatchShard(WatchLoop loop, WatchSource source, WatchLimits limits, WatchCatchUp catchUp, WatchCounts counts, Clock clock) {
+    WatchShard(
+            WatchLoop loop,
+            WatchSource source,
+            WatchLimits limits,
+            WatchCatchUp catchUp,
+            WatchCounts counts,
+            Clock clock) {
         this.loop = loop;
         this.source = source;
         this.limits = limits;
@@ -81,8 +92,11 @@ public final class WatchShard {
     /** Takes a batch if anybody watches; never waits. Apply thread, after the batch's view was published. */
     void offer(PublishedBatch batch) {
         if (!watching) return;
-        if (queuedBytes.get() > limits.queueBytes() || !queue.offer(batch)) overflowed = true;
-        else queuedBytes.addAndGet(batch.bytes());
+        if (queuedBytes.get() > limits.queueBytes() || !queue.offer(batch)) {
+            overflowed = true;
+        } else {
+            queuedBytes.addAndGet(batch.bytes());
+        }
     }
 
     /** Has the loop look at the queue. Apply thread. */
@@ -146,8 +160,8 @@ public final class WatchShard {
     }
 
     /**
-     * Takes a step that changes what is kept here. If one ends half-way, nobody knows any more who lacks what: all streams end, and their
-     * clients go on from where they were, here or elsewhere. The loop hears of the reason.
+     * Takes a step that changes what is kept here. If one ends half-way, nobody knows any more who lacks what: all
+     * streams end, and their clients go on from where they were, here or elsewhere. The loop hears of the reason.
      */
     void change(Runnable step) {
         try {
@@ -261,8 +275,8 @@ public final class WatchShard {
     }
 
     /**
-     * Serves members of a group, one a step; from the end, since one who leaves meanwhile is replaced by the last, who was served. Who
-     * comes meanwhile needs nothing of this batch, or reads it from the store.
+     * Serves members of a group, one a step; from the end, since one who leaves meanwhile is replaced by the last, who
+     * was served. Who comes meanwhile needs nothing of this batch, or reads it from the store.
      */
     private int serve(RecentBatch batch, WatchGroup group, int steps) {
         Payload payload = null;
@@ -374,8 +388,11 @@ public final class WatchShard {
                 return;
             }
             Payload payload = payload(recent.get(at), watcher);
-            if (payload == null) watcher.next++;
-            else deliver(watcher, payload, at);
+            if (payload == null) {
+                watcher.next++;
+            } else {
+                deliver(watcher, payload, at);
+            }
             if (watcher.is(State.ENDED)) return;
             if (watcher.next == at) { // it has to wait again
                 late.startRound();
@@ -398,7 +415,10 @@ public final class WatchShard {
 
     /** Whether the watcher has had everything up to {@link #dealt} and may be told so. */
     boolean reports(Watcher watcher) {
-        return watcher.is(State.SYNCED) && dealt() >= watcher.start && dealt() >= watcher.seen && dealt() >= watcher.next - 1;
+        return watcher.is(State.SYNCED)
+                && dealt() >= watcher.start
+                && dealt() >= watcher.seen
+                && dealt() >= watcher.next - 1;
     }
 
     /** Every revision up to this one is dealt with. */

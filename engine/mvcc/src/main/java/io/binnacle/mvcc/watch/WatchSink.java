@@ -11,7 +11,10 @@ public interface WatchSink {
     /** Sends an encoded WatchResponse, which other streams may share. Never dropped, even if not writable. */
     void send(Bytes watchResponse);
 
-    /** Sends an answer that is made as the client takes it. Nothing else is sent until {@link WatchStream#writable} was called after its end. */
+    /**
+     * Sends an answer that is made as the client takes it. Nothing else is sent until {@link WatchStream#writable} was
+     * called after its end.
+     */
     void send(LongAnswer answer);
 
     /** Ends the stream in a way that has its client go on elsewhere, from where it was. */

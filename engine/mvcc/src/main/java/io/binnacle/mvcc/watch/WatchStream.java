@@ -5,8 +5,6 @@ import io.binnacle.api.kv.WatchResponse;
 import io.binnacle.base.Bytes;
 import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.mvcc.watch.Watcher.State;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -17,11 +15,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client's watch stream: its watchers by id, and what its client still takes. Everything happens on the loop of
- * its shard.
+ * One client's watch stream: its watchers by id, and what its client still takes. Everything happens on the loop of its
+ * shard.
  *
- * <p>A watcher whose events find no {@link Outlet#room} remembers their revision, waits, and goes on from there when the client reads
- * again.
+ * <p>A watcher whose events find no {@link Outlet#room} remembers their revision, waits, and goes on from there when
+ * the client reads again.
  */
 public final class WatchStream {
 
@@ -43,6 +41,7 @@ public final class WatchStream {
     private final Set<Watcher> lagging = new LinkedHashSet<>();
     /** Those that perhaps may not be told of progress; all others may. */
     private final Set<Watcher> doubtful = new LinkedHashSet<>();
+
     private final Outlet outlet;
     private long nextId;
     private boolean resumes;
@@ -71,7 +70,10 @@ public final class WatchStream {
         });
     }
 
-    /** Whether the next request may be taken: answers to requests are not dropped, so a client that does not read is not read from. */
+    /**
+     * Whether the next request may be taken: answers to requests are not dropped, so a client that does not read is not
+     * read from.
+     */
     public boolean takesRequests() {
         return outlet.takesAnswers();
     }
@@ -125,7 +127,8 @@ public final class WatchStream {
     /** The moment for progress reports of watchers that want them, once in an interval. */
     public void tick() {
         shard.change(() -> {
-            List<Watcher> all = closed ? List.of() : List.copyOf(watchers.values()); // apart, since a send may end the stream
+            // apart, since a send may end the stream
+            List<Watcher> all = closed ? List.of() : List.copyOf(watchers.values());
             for (Watcher watcher : all) {
                 if (closed || watcher.is(State.COMPACTED) || !isAllowed(watcher)) continue;
                 if (watcher.progressNotify && !watcher.sent && shard.reports(watcher) && room()) report(watcher.id);
@@ -225,7 +228,10 @@ public final class WatchStream {
         answer(new WatchResponse(shard.newestHeader(), watcher.id, false, true, 0, reason, false));
     }
 
-    /** Whether the watcher may still hear of its keys; that is looked at once after each change of rights. One that may not ends. */
+    /**
+     * Whether the watcher may still hear of its keys; that is looked at once after each change of rights. One that may
+     * not ends.
+     */
     @SuppressWarnings("ReferenceEquality") // each change makes a new object
     private boolean isAllowed(Watcher watcher) {
         Object rights = shard.source().rights();
@@ -256,11 +262,15 @@ public final class WatchStream {
     }
 
     private boolean isWatching() {
-        for (Watcher watcher : watchers.values()) if (!watcher.is(State.COMPACTED)) return true;
+        for (Watcher watcher : watchers.values()) {
+            if (!watcher.is(State.COMPACTED)) return true;
+        }
         return false;
     }
 
-    /** Whether all may be told of progress, but for those that a compaction has ended: they never hear anything again. */
+    /**
+     * Whether all may be told of progress, but for those that a compaction has ended: they never hear anything again.
+     */
     private boolean allReport() {
         for (Iterator<Watcher> each = doubtful.iterator(); each.hasNext(); each.remove()) {
             Watcher watcher = each.next();
@@ -316,7 +326,10 @@ public final class WatchStream {
         shard.counts().sent(payload.count(), shard.nanoTime() - began);
     }
 
-    /** The same with events that are too many to be made at once; all watchers of the stream wait until the client has taken them. */
+    /**
+     * The same with events that are too many to be made at once; all watchers of the stream wait until the client has
+     * taken them.
+     */
     void send(Watcher watcher, LongRevision events) {
         watcher.sent = true;
         try {

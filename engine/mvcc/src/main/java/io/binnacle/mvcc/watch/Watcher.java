@@ -46,7 +46,14 @@ final class Watcher {
     int place;
 
     /** A synced watcher, which is a member of its group from now on. */
-    Watcher(WatchStream stream, WatchGroup group, long id, WatchRequest.Create request, long next, long seen, Object rights) {
+    Watcher(
+            WatchStream stream,
+            WatchGroup group,
+            long id,
+            WatchRequest.Create request,
+            long next,
+            long seen,
+            Object rights) {
         this.stream = stream;
         this.group = group;
         this.id = id;

@@ -8,7 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** What the index costs in memory; the figures are printed, the bounds are loose. {@code -Dtest.keys=} for more keys. */
+/**
+ * What the index costs in memory; the figures are printed, the bounds are loose. {@code -Dtest.keys=} for more keys.
+ */
 class IndexCostTest {
 
     private static final int KEYS = Integer.getInteger("test.keys", 200_000);
@@ -64,7 +66,9 @@ class IndexCostTest {
         nanos = cpuNanos();
         IndexView view = index.view();
         int found = 0;
-        for (int get = 0; get < puts; get++) if (view.findLive(key(random.nextInt(KEYS)), Long.MAX_VALUE, cell)) found++;
+        for (int get = 0; get < puts; get++) {
+            if (view.findLive(key(random.nextInt(KEYS)), Long.MAX_VALUE, cell)) found++;
+        }
         System.out.println("index: look-up ns " + (cpuNanos() - nanos) / puts);
         assertThat(found).isEqualTo(puts);
     }

@@ -34,7 +34,8 @@ import org.jspecify.annotations.Nullable;
 public final class NaiveStore {
 
     /** One change; {@code pair} is null if it deleted the key. */
-    public record Change(long main, int sub, Bytes key, @Nullable KeyValue pair) {}
+    public record Change(
+            long main, int sub, Bytes key, @Nullable KeyValue pair) {}
 
     /** An answer, or why there is none. */
     public record Answer(@Nullable Object message, @Nullable KvRefusal refusal) {}
@@ -45,9 +46,11 @@ public final class NaiveStore {
     private final List<Change> log = new ArrayList<>();
     /** What a member that finished its compactions has on disk. */
     private List<Change> stored = new ArrayList<>();
+
     private final Map<Long, Hash> cached = new HashMap<>();
     /** Revisions whose compaction took another hash than was given before it. */
     private final Set<Long> unlikeBefore = new HashSet<>();
+
     private final Set<Long> leases;
     private long revision = 1;
     private long compactRevision = -1;
@@ -74,8 +77,11 @@ public final class NaiveStore {
         SortedMap<Bytes, KeyValue> state = new TreeMap<>();
         for (Change change : log) {
             if (change.main > at) break;
-            if (change.pair == null) state.remove(change.key);
-            else state.put(change.key, change.pair);
+            if (change.pair == null) {
+                state.remove(change.key);
+            } else {
+                state.put(change.key, change.pair);
+            }
         }
         return state;
     }
@@ -98,7 +104,9 @@ public final class NaiveStore {
     private void fix(Txn txn, SortedMap<Bytes, KeyValue> state, IdentityHashMap<Txn, Boolean> path) {
         boolean holds = txn.compares().stream().allMatch(compare -> holds(compare, state));
         path.put(txn, holds);
-        for (Op op : holds ? txn.success() : txn.failure()) if (op instanceof Txn nested) fix(nested, state, path);
+        for (Op op : holds ? txn.success() : txn.failure()) {
+            if (op instanceof Txn nested) fix(nested, state, path);
+        }
     }
 
     private Answer write(List<Op> ops, boolean single, IdentityHashMap<Txn, Boolean> path) {
@@ -112,20 +120,28 @@ public final class NaiveStore {
             log.addAll(execution.changes);
             stored.addAll(execution.changes);
         }
-        if (!single) return new Answer(response.getResponseTxn().toBuilder().clearHeader().build(), null);
-        return new Answer(response.hasResponsePut()
-                ? response.getResponsePut().toBuilder().clearHeader().build()
-                : response.getResponseDeleteRange().toBuilder().clearHeader().build(), null);
+        if (!single) {
+            return new Answer(
+                    response.getResponseTxn().toBuilder().clearHeader().build(), null);
+        }
+        return new Answer(
+                response.hasResponsePut()
+                        ? response.getResponsePut().toBuilder().clearHeader().build()
+                        : response.getResponseDeleteRange().toBuilder()
+                                .clearHeader()
+                                .build(),
+                null);
     }
 
-    private @Nullable KvRefusal dryCheck(List<Op> ops, SortedMap<Bytes, KeyValue> before, IdentityHashMap<Txn, Boolean> path) {
+    private @Nullable KvRefusal dryCheck(
+            List<Op> ops, SortedMap<Bytes, KeyValue> before, IdentityHashMap<Txn, Boolean> path) {
         for (Op op : ops) {
             KvRefusal refusal = switch (op) {
                 case Range r when r.revision() > revision -> KvRefusal.FUTURE_REVISION;
                 case Range r when r.revision() != 0 && r.revision() < compactRevision -> KvRefusal.COMPACTED;
                 case Put p when p.lease() != 0 && !leases.contains(p.lease()) -> KvRefusal.LEASE_NOT_FOUND;
-                case Put p when (p.ignoreLease() || p.ignoreValue()) && !before.containsKey(p.key()) ->
-                        KvRefusal.KEY_NOT_FOUND;
+                case Put p
+                when (p.ignoreLease() || p.ignoreValue()) && !before.containsKey(p.key()) -> KvRefusal.KEY_NOT_FOUND;
                 case Txn t -> dryCheck(Boolean.TRUE.equals(path.get(t)) ? t.success() : t.failure(), before, path);
                 default -> null;
             };
@@ -146,7 +162,9 @@ public final class NaiveStore {
         }
 
         ResponseHeader header() {
-            return ResponseHeader.newBuilder().setRevision(changes.isEmpty() ? revision : revision + 1).build();
+            return ResponseHeader.newBuilder()
+                    .setRevision(changes.isEmpty() ? revision : revision + 1)
+                    .build();
         }
 
         ResponseOp run(Op op) {
@@ -159,7 +177,8 @@ public final class NaiveStore {
                 case Put p -> response.setResponsePut(put(p).setHeader(header()));
                 case DeleteRange d -> {
                     DeleteRangeResponse.Builder deleted = DeleteRangeResponse.newBuilder();
-                    for (Bytes key : new ArrayList<>(within(state, d.key(), d.rangeEnd()).keySet())) {
+                    for (Bytes key :
+                            new ArrayList<>(within(state, d.key(), d.rangeEnd()).keySet())) {
                         KeyValue old = state.remove(key);
                         if (d.prevKv()) deleted.addPrevKvs(old);
                         deleted.setDeleted(deleted.getDeleted() + 1);
@@ -181,7 +200,9 @@ public final class NaiveStore {
 
         private PutResponse.Builder put(Put p) {
             KeyValue old = state.get(p.key());
-            KeyValue.Builder pair = KeyValue.newBuilder().setKey(string(p.key())).setModRevision(revision + 1)
+            KeyValue.Builder pair = KeyValue.newBuilder()
+                    .setKey(string(p.key()))
+                    .setModRevision(revision + 1)
                     .setCreateRevision(old == null ? revision + 1 : old.getCreateRevision())
                     .setVersion(old == null ? 1 : old.getVersion() + 1)
                     .setValue(p.ignoreValue() ? old == null ? ByteString.EMPTY : old.getValue() : string(p.value()))
@@ -198,14 +219,19 @@ public final class NaiveStore {
     public Answer range(Range request, long current, long compacted) {
         if (request.revision() > current) return new Answer(null, KvRefusal.FUTURE_REVISION);
         if (request.revision() > 0 && request.revision() < compacted) return new Answer(null, KvRefusal.COMPACTED);
-        return new Answer(select(at(request.revision() <= 0 ? current : request.revision()), request).build(), null);
+        return new Answer(
+                select(at(request.revision() <= 0 ? current : request.revision()), request)
+                        .build(),
+                null);
     }
 
     private static RangeResponse.Builder select(SortedMap<Bytes, KeyValue> state, Range r) {
-        List<KeyValue> found = new ArrayList<>(within(state, r.key(), r.rangeEnd()).values());
+        List<KeyValue> found =
+                new ArrayList<>(within(state, r.key(), r.rangeEnd()).values());
         RangeResponse.Builder answer = RangeResponse.newBuilder().setCount(found.size());
         if (r.countOnly()) return answer;
-        boolean filters = (r.minModRevision() | r.maxModRevision() | r.minCreateRevision() | r.maxCreateRevision()) != 0;
+        boolean filters =
+                (r.minModRevision() | r.maxModRevision() | r.minCreateRevision() | r.maxCreateRevision()) != 0;
         boolean natural = r.sortOrder() == 0 || (r.sortTarget() == 0 && r.sortOrder() == 1);
         if (natural && !filters && r.limit() > 0 && found.size() > r.limit() + 1) {
             found = found.subList(0, (int) r.limit() + 1);
@@ -237,7 +263,8 @@ public final class NaiveStore {
     }
 
     private static boolean holds(Compare compare, SortedMap<Bytes, KeyValue> state) {
-        List<KeyValue> found = new ArrayList<>(within(state, compare.key(), compare.rangeEnd()).values());
+        List<KeyValue> found =
+                new ArrayList<>(within(state, compare.key(), compare.rangeEnd()).values());
         if (found.isEmpty()) {
             if (compare.target() == 3) return false;
             found.add(KeyValue.getDefaultInstance());
@@ -277,7 +304,10 @@ public final class NaiveStore {
         int hash = crc(at, newestAt(at, true), compactRevision);
         if (hashed) cached.put(at, new Hash(hash, at, compactRevision));
         if (hash != before) unlikeBefore.add(at);
-        if (cached.size() > 10) cached.remove(cached.keySet().stream().min(Comparator.naturalOrder()).orElseThrow());
+        if (cached.size() > 10) {
+            cached.remove(
+                    cached.keySet().stream().min(Comparator.naturalOrder()).orElseThrow());
+        }
         List<Change> newest = newestAt(at, true);
         List<Change> kept = new ArrayList<>(stored);
         kept.removeIf(change -> change.main <= at && !newest.contains(change));
@@ -294,7 +324,9 @@ public final class NaiveStore {
     /** What a compaction at the revision keeps of what is not above it. */
     private List<Change> newestAt(long at, boolean tombstonesThere) {
         Map<Bytes, Change> newest = new HashMap<>();
-        for (Change change : stored) if (change.main <= at) newest.put(change.key, change);
+        for (Change change : stored) {
+            if (change.main <= at) newest.put(change.key, change);
+        }
         newest.values().removeIf(change -> change.pair == null && (!tombstonesThere || change.main < at));
         return new ArrayList<>(newest.values());
     }
@@ -314,9 +346,14 @@ public final class NaiveStore {
             if (change.main > at) continue;
             if (change.main <= compacted && !keep.isEmpty() && !keep.contains(change)) continue;
             if (change.main == compacted && change.pair == null) continue;
-            crc = Crc32c.update(crc, change.pair == null
-                    ? RevisionKey.tombstone(change.main, change.sub) : RevisionKey.put(change.main, change.sub));
-            KeyValue record = change.pair != null ? change.pair : KeyValue.newBuilder().setKey(string(change.key)).build();
+            crc = Crc32c.update(
+                    crc,
+                    change.pair == null
+                            ? RevisionKey.tombstone(change.main, change.sub)
+                            : RevisionKey.put(change.main, change.sub));
+            KeyValue record = change.pair != null
+                    ? change.pair
+                    : KeyValue.newBuilder().setKey(string(change.key)).build();
             crc = Crc32c.update(crc, Bytes.of(record.toByteArray()));
         }
         return crc;

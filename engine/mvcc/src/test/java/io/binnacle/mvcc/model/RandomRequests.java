@@ -57,10 +57,20 @@ public final class RandomRequests {
     public Range range(long current) {
         boolean sorted = oneIn(2);
         boolean filtered = oneIn(3);
-        return new Range(key(), rangeEnd(), random.nextInt(-1, 5), revision(current),
-                sorted ? random.nextInt(3) : 0, sorted ? random.nextInt(5) : 0, oneIn(2), oneIn(4), oneIn(8),
-                filtered ? bound(current) : 0, filtered ? bound(current) : 0,
-                filtered ? bound(current) : 0, filtered ? bound(current) : 0);
+        return new Range(
+                key(),
+                rangeEnd(),
+                random.nextInt(-1, 5),
+                revision(current),
+                sorted ? random.nextInt(3) : 0,
+                sorted ? random.nextInt(5) : 0,
+                oneIn(2),
+                oneIn(4),
+                oneIn(8),
+                filtered ? bound(current) : 0,
+                filtered ? bound(current) : 0,
+                filtered ? bound(current) : 0,
+                filtered ? bound(current) : 0);
     }
 
     /** A put that passes the checks of its own. */
@@ -68,7 +78,12 @@ public final class RandomRequests {
         boolean ignoreValue = oneIn(8);
         boolean ignoreLease = oneIn(8);
         long lease = oneIn(3) ? random.nextLong(-1, 4) : 0;
-        return new Put(key(), ignoreValue ? Bytes.EMPTY : value(), ignoreLease ? 0 : lease, oneIn(3), ignoreValue,
+        return new Put(
+                key(),
+                ignoreValue ? Bytes.EMPTY : value(),
+                ignoreLease ? 0 : lease,
+                oneIn(3),
+                ignoreValue,
                 ignoreLease);
     }
 
@@ -82,8 +97,14 @@ public final class RandomRequests {
         if (field < 4 || field > 8) field = 0;
         boolean value = field == 7;
         long number = random.nextLong(0, field == 4 ? 4 : current + 2);
-        return new Compare(random.nextInt(5), target, key(), field, value || field == 0 ? 0 : number,
-                value ? value() : Bytes.EMPTY, oneIn(3) ? rangeEnd() : Bytes.EMPTY);
+        return new Compare(
+                random.nextInt(5),
+                target,
+                key(),
+                field,
+                value || field == 0 ? 0 : number,
+                value ? value() : Bytes.EMPTY,
+                oneIn(3) ? rangeEnd() : Bytes.EMPTY);
     }
 
     public Txn txn(long current, int depth) {
@@ -95,19 +116,22 @@ public final class RandomRequests {
     private List<Op> ops(long current, int depth) {
         List<Op> ops = new ArrayList<>();
         while (!oneIn(3)) {
-            ops.add(switch (random.nextInt(depth > 0 ? 5 : 4)) {
-                case 0 -> range(current);
-                case 1, 2 -> put();
-                case 3 -> deleteRange();
-                default -> txn(current, depth - 1);
-            });
+            ops.add(
+                    switch (random.nextInt(depth > 0 ? 5 : 4)) {
+                        case 0 -> range(current);
+                        case 1, 2 -> put();
+                        case 3 -> deleteRange();
+                        default -> txn(current, depth - 1);
+                    });
         }
         return ops;
     }
 
     public Txn readTxn(long current) {
         Txn any = txn(current, 0);
-        return new Txn(any.compares(), any.success().stream().filter(op -> op instanceof Range).toList(),
+        return new Txn(
+                any.compares(),
+                any.success().stream().filter(op -> op instanceof Range).toList(),
                 any.failure().stream().filter(op -> op instanceof Range).toList());
     }
 }

@@ -53,6 +53,7 @@ final class ListeningClient implements WatchSink {
     private int pulledLength;
     /** Whether the stream was ended so that its client begins anew. */
     boolean brokenOff;
+
     long reports;
     long answers;
     /** Header revision of the newest report for the whole stream. */
@@ -136,10 +137,15 @@ final class ListeningClient implements WatchSink {
         answers++;
         try {
             WatchResponse response = WatchResponse.parseFrom(message.asByteBuffer());
-            if (response.getCreated()) created(response);
-            else if (response.getCanceled()) cancelled(response);
-            else if (response.getEventsCount() == 0) progress(response);
-            else events(response, message.length());
+            if (response.getCreated()) {
+                created(response);
+            } else if (response.getCanceled()) {
+                cancelled(response);
+            } else if (response.getEventsCount() == 0) {
+                progress(response);
+            } else {
+                events(response, message.length());
+            }
         } catch (InvalidProtocolBufferException broken) {
             throw new AssertionError(broken);
         }
@@ -154,14 +160,17 @@ final class ListeningClient implements WatchSink {
         }
         assertThat(response.getCanceled()).isFalse();
         if (request.watchId() != 0) assertThat(response.getWatchId()).isEqualTo(request.watchId());
-        Heard before = watchers.put(response.getWatchId(), new Heard(request, response.getHeader().getRevision()));
+        Heard before = watchers.put(
+                response.getWatchId(), new Heard(request, response.getHeader().getRevision()));
         assertThat(before).as("an id in use was given again").isNull();
     }
 
     private void cancelled(WatchResponse response) {
         Heard heard = watcher(response.getWatchId());
         if (response.getCompactRevision() == 0) {
-            assertThat(cancelled.remove(response.getWatchId())).as("a cancel that was asked for").isTrue();
+            assertThat(cancelled.remove(response.getWatchId()))
+                    .as("a cancel that was asked for")
+                    .isTrue();
             watchers.remove(response.getWatchId());
             return;
         }
@@ -191,7 +200,8 @@ final class ListeningClient implements WatchSink {
         reports++;
         long revision = response.getHeader().getRevision();
         if (response.getWatchId() == -1) {
-            List<Heard> watching = watchers.values().stream().filter(heard -> !heard.compacted).toList();
+            List<Heard> watching =
+                    watchers.values().stream().filter(heard -> !heard.compacted).toList();
             assertThat(watching).as("those that no compaction has ended").isNotEmpty();
             reported = revision;
             for (Heard heard : watching) hasAllUpTo(heard, revision);
@@ -205,11 +215,15 @@ final class ListeningClient implements WatchSink {
     private void hasAllUpTo(Heard heard, long revision) {
         assertThat(heard.compacted).isFalse();
         assertThat(heard.inFragments).isFalse();
-        assertThat(revision).isGreaterThanOrEqualTo(heard.headerRevision).isGreaterThanOrEqualTo(heard.request.startRevision());
+        assertThat(revision)
+                .isGreaterThanOrEqualTo(heard.headerRevision)
+                .isGreaterThanOrEqualTo(heard.request.startRevision());
         heard.headerRevision = revision;
         List<NaiveHistory.Change> expected = expected(heard);
         if (heard.events < expected.size()) {
-            assertThat(expected.get(heard.events).revision()).as("an event that a report passed over").isGreaterThan(revision);
+            assertThat(expected.get(heard.events).revision())
+                    .as("an event that a report passed over")
+                    .isGreaterThan(revision);
         }
     }
 
@@ -223,12 +237,15 @@ final class ListeningClient implements WatchSink {
         }
         NaiveHistory.Change last = expected.get(heard.events - 1);
         assertThat(response.getHeader().getRevision()).isGreaterThanOrEqualTo(last.revision());
-        heard.headerRevision = Math.max(heard.headerRevision, response.getHeader().getRevision());
+        heard.headerRevision =
+                Math.max(heard.headerRevision, response.getHeader().getRevision());
         if (response.getFragment()) {
             assertThat(heard.request.fragment()).isTrue();
             assertThat(response.getEventsCount() == 1 || bytes < fragmentBytes).isTrue();
         } else if (heard.events < expected.size()) {
-            assertThat(expected.get(heard.events).revision()).as("a revision in two answers").isGreaterThan(last.revision());
+            assertThat(expected.get(heard.events).revision())
+                    .as("a revision in two answers")
+                    .isGreaterThan(last.revision());
         }
         heard.inFragments = response.getFragment();
     }
@@ -249,7 +266,9 @@ final class ListeningClient implements WatchSink {
         boolean reportable = watchers.values().stream().anyMatch(heard -> !heard.compacted);
         for (Heard heard : watchers.values()) {
             reportable &= heard.compacted || heard.request.startRevision() <= revision;
-            if (!heard.compacted) assertThat(heard.events).isEqualTo(expected(heard).size());
+            if (!heard.compacted) {
+                assertThat(heard.events).isEqualTo(expected(heard).size());
+            }
         }
         assertThat(asked).isEmpty();
         assertThat(cancelled).isEmpty();

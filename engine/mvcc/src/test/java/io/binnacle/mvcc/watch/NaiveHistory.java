@@ -13,7 +13,9 @@ import java.util.Map;
 /** Every change there ever was, with the pair before it: what watchers are compared with. */
 final class NaiveHistory {
 
-    /** A change as a watcher without options would get it, and the pair before, the default instance if there was none. */
+    /**
+     * A change as a watcher without options would get it, and the pair before, the default instance if there was none.
+     */
     record Change(long revision, Bytes key, Event event, KeyValue before) {}
 
     private final List<Change> changes = new ArrayList<>();
@@ -23,15 +25,20 @@ final class NaiveHistory {
         Map<Bytes, KeyValue> before = new HashMap<>(now);
         for (io.binnacle.mvcc.Event change : batch.events()) {
             KeyValue stored = KeyValue.parseFrom(change.keyValue().asByteBuffer());
-            KeyValue told = change.put() ? stored : stored.toBuilder().setModRevision(batch.revision()).build();
+            KeyValue told = change.put()
+                    ? stored
+                    : stored.toBuilder().setModRevision(batch.revision()).build();
             Event event = Event.newBuilder()
                     .setType(change.put() ? Event.EventType.PUT : Event.EventType.DELETE)
                     .setKv(told)
                     .build();
             KeyValue old = before.getOrDefault(change.key(), KeyValue.getDefaultInstance());
             changes.add(new Change(batch.revision(), change.key(), event, old));
-            if (change.put()) now.put(change.key(), stored);
-            else now.remove(change.key());
+            if (change.put()) {
+                now.put(change.key(), stored);
+            } else {
+                now.remove(change.key());
+            }
         }
     }
 

@@ -35,11 +35,14 @@ class PayloadTest {
 
     @Test
     void aMessageHoldsHeaderIdAndAllEvents() throws Exception {
-        WatchResponse response = WatchResponse.parseFrom(payload(3, 5).message(-4).asByteBuffer());
+        WatchResponse response =
+                WatchResponse.parseFrom(payload(3, 5).message(-4).asByteBuffer());
 
         assertThat(response.getHeader().getRevision()).isEqualTo(9);
         assertThat(response.getWatchId()).isEqualTo(-4);
-        assertThat(response.getEventsList()).extracting(event -> event.getKv().getValue().size()).containsExactly(3, 5);
+        assertThat(response.getEventsList())
+                .extracting(event -> event.getKv().getValue().size())
+                .containsExactly(3, 5);
         assertThat(response.toByteArray()).isEqualTo(payload(3, 5).message(-4).toByteArray());
     }
 
@@ -53,7 +56,8 @@ class PayloadTest {
 
     @Test
     void aResponseBelowTheLimitAndOneOfASingleEventAreNotSplit() throws Exception {
-        assertThat(pieces(payload(10, 10), payload(10, 10).message(7).length() + 1)).hasSize(1);
+        assertThat(pieces(payload(10, 10), payload(10, 10).message(7).length() + 1))
+                .hasSize(1);
         assertThat(pieces(payload(1000), 10)).hasSize(1);
         assertThat(pieces(payload(1000), 10).getFirst().getFragment()).isFalse();
     }
@@ -69,7 +73,8 @@ class PayloadTest {
         assertThat(raw).allMatch(piece -> piece.length() < limit);
         assertThat(pieces).extracting(WatchResponse::getEventsCount).containsExactly(2, 2, 1);
         assertThat(pieces).extracting(WatchResponse::getFragment).containsExactly(true, true, false);
-        assertThat(pieces).allMatch(piece -> piece.getWatchId() == 7 && piece.getHeader().getRevision() == 9);
+        assertThat(pieces)
+                .allMatch(piece -> piece.getWatchId() == 7 && piece.getHeader().getRevision() == 9);
         assertThat(pieces(payload(1, 1), payload(1, 1).message(7).length())).hasSize(2);
     }
 

@@ -21,7 +21,9 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Random watchers over random histories: everyone hears exactly what is theirs, whatever is slow, full or compacted. */
+/**
+ * Random watchers over random histories: everyone hears exactly what is theirs, whatever is slow, full or compacted.
+ */
 class WatchHistoryTest {
 
     private static final long SEED = Long.getLong("test.seed", 4711);
@@ -47,7 +49,8 @@ class WatchHistoryTest {
                 throw new AssertionError("reproduce: -Dtest.seed=" + seed + " -Dtest.count=1", failure);
             }
         }
-        System.out.println("watch histories: " + answers + " answers, " + longAnswers + " in pieces, " + reports + " progress reports");
+        System.out.println("watch histories: " + answers + " answers, " + longAnswers + " in pieces, " + reports
+                + " progress reports");
     }
 
     private static final class NoLeases implements LeaseBook {
@@ -87,8 +90,20 @@ class WatchHistoryTest {
             keys = random.nextBoolean() ? 3 : 12;
             boolean tight = random.nextInt(4) != 0;
             limits = tight
-                    ? new WatchLimits(2 + random.nextInt(6), 2000, 1 + random.nextInt(5), 400, random.nextInt(3),
-                            300, 1 + random.nextInt(4), 1 + random.nextInt(6), 400, 1 + random.nextInt(3), 80, 1 + random.nextInt(4), 5)
+                    ? new WatchLimits(
+                            2 + random.nextInt(6),
+                            2000,
+                            1 + random.nextInt(5),
+                            400,
+                            random.nextInt(3),
+                            300,
+                            1 + random.nextInt(4),
+                            1 + random.nextInt(6),
+                            400,
+                            1 + random.nextInt(3),
+                            80,
+                            1 + random.nextInt(4),
+                            5)
                     : new WatchLimits(64, 100_000, 16, 10_000, 128, 1000, 512, 100, 10_000, 10, 120, 512, 5);
             for (int loop = 0; loop < 2; loop++) loops.add(new ArrayDeque<>());
             List<WatchLoop> watchLoops = new ArrayList<>();
@@ -162,7 +177,9 @@ class WatchHistoryTest {
                         idle = -1;
                     }
                 }
-                for (int at = 0; at < streams.size(); at++) if (pull(at)) idle = -1;
+                for (int at = 0; at < streams.size(); at++) {
+                    if (pull(at)) idle = -1;
+                }
             }
         }
 
@@ -196,7 +213,9 @@ class WatchHistoryTest {
                 case 18, 19 -> toggle();
                 case 20 -> request(new WatchRequest.Progress());
                 case 21 -> {
-                    if (!streams.isEmpty()) streams.get(random.nextInt(streams.size())).tick();
+                    if (!streams.isEmpty()) {
+                        streams.get(random.nextInt(streams.size())).tick();
+                    }
                 }
                 case 22 -> compact();
                 case 23, 24 -> {
@@ -270,9 +289,16 @@ class WatchHistoryTest {
                 case 1 -> Bytes.of(new byte[1]);
                 default -> key();
             };
-            return new WatchRequest.Create(random.nextInt(8) == 0 ? Bytes.EMPTY : key(), end, start, random.nextBoolean(),
-                    random.nextInt(5) == 0, random.nextInt(5) == 0, random.nextBoolean(),
-                    random.nextInt(3) == 0 ? random.nextInt(6) * 3 - 5 : 0, random.nextInt(3) == 0);
+            return new WatchRequest.Create(
+                    random.nextInt(8) == 0 ? Bytes.EMPTY : key(),
+                    end,
+                    start,
+                    random.nextBoolean(),
+                    random.nextInt(5) == 0,
+                    random.nextInt(5) == 0,
+                    random.nextBoolean(),
+                    random.nextInt(3) == 0 ? random.nextInt(6) * 3 - 5 : 0,
+                    random.nextInt(3) == 0);
         }
 
         private void cancel() {

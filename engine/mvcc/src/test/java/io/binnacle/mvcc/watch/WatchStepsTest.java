@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** No task of a loop does more than a bounded part of what there is to do for watchers, and what fails takes only its own with it. */
+/**
+ * No task of a loop does more than a bounded part of what there is to do for watchers, and what fails takes only its
+ * own with it.
+ */
 class WatchStepsTest {
 
     private static final WatchLimits LIMITS = WatchLimits.defaults(1 << 20);
@@ -118,7 +121,9 @@ class WatchStepsTest {
         boolean fails;
         boolean brokenOff;
         int events;
-        @Nullable LongAnswer longAnswer;
+
+        @Nullable
+        LongAnswer longAnswer;
 
         @Override
         public boolean writable() {
@@ -151,7 +156,7 @@ class WatchStepsTest {
         void take(int bytesMax) {
             LongAnswer answer = java.util.Objects.requireNonNull(longAnswer);
             byte[] all = new byte[Math.toIntExact(answer.lengthBytes())];
-            for (int at = 0; at < all.length;) {
+            for (int at = 0; at < all.length; ) {
                 Bytes piece = answer.next(bytesMax);
                 piece.copyTo(all, at);
                 at += piece.length();
@@ -162,14 +167,17 @@ class WatchStepsTest {
     }
 
     private static WatchRequest.Create all(long start, boolean previous, boolean fragment) {
-        return new WatchRequest.Create(Bytes.utf8("k"), Bytes.utf8("l"), start, false, false, false, previous, 0, fragment);
+        return new WatchRequest.Create(
+                Bytes.utf8("k"), Bytes.utf8("l"), start, false, false, false, previous, 0, fragment);
     }
 
     private static final int KEYS = 30_000;
 
     private static void putMany(Bed bed) {
         bed.write(txn -> {
-            for (int key = 0; key < KEYS; key++) txn.put(Bytes.utf8("k%05d".formatted(key)), Bytes.utf8("value " + key), 0);
+            for (int key = 0; key < KEYS; key++) {
+                txn.put(Bytes.utf8("k%05d".formatted(key)), Bytes.utf8("value " + key), 0);
+            }
         });
     }
 
@@ -194,9 +202,18 @@ class WatchStepsTest {
 
     /** All ways in which a client may ask for the deletions, which come with what was there if it wants that. */
     @ParameterizedTest
-    @CsvSource({"false, false, false", "false, false, true", "false, true, false", "false, true, true",
-            "true, false, false", "true, false, true", "true, true, false", "true, true, true"})
-    void manyDeletionsOfOneRevisionAreNotMadeInOneStepOfTheLoop(boolean later, boolean previous, boolean fragment) throws Exception {
+    @CsvSource({
+        "false, false, false",
+        "false, false, true",
+        "false, true, false",
+        "false, true, true",
+        "true, false, false",
+        "true, false, true",
+        "true, true, false",
+        "true, true, true"
+    })
+    void manyDeletionsOfOneRevisionAreNotMadeInOneStepOfTheLoop(boolean later, boolean previous, boolean fragment)
+            throws Exception {
         Bed bed = new Bed();
         putMany(bed);
         Client client = new Client();
@@ -209,7 +226,9 @@ class WatchStepsTest {
         int most = mostAtOnce(bed, client, stream);
 
         assertThat(most).isLessThan(5_000);
-        List<Event> events = client.heard.stream().flatMap(response -> response.getEventsList().stream()).toList();
+        List<Event> events = client.heard.stream()
+                .flatMap(response -> response.getEventsList().stream())
+                .toList();
         assertThat(events).hasSize(KEYS + 1);
         assertThat(events.getLast().getType()).isEqualTo(Event.EventType.PUT);
         for (int key = 0; key < KEYS; key++) {
@@ -240,7 +259,7 @@ class WatchStepsTest {
 
         assertThat(clients.stream().mapToInt(client -> client.events).sum()).isZero();
         int most = 0;
-        for (int before = 0; bed.turn();) {
+        for (int before = 0; bed.turn(); ) {
             int now = clients.stream().mapToInt(client -> client.events).sum();
             most = Math.max(most, now - before);
             before = now;
@@ -307,7 +326,9 @@ class WatchStepsTest {
         while (bed.turn()) assertThat(bed.hub.streams()).isEqualTo(2);
 
         assertThat(bad.brokenOff).isTrue();
-        assertThat(bed.thrown).singleElement().satisfies(reason -> assertThat(reason).hasMessage("no connection"));
+        assertThat(bed.thrown)
+                .singleElement()
+                .satisfies(reason -> assertThat(reason).hasMessage("no connection"));
         assertThat(List.of(good, another)).allMatch(client -> client.events == 1 && !client.brokenOff);
         assertThat(bed.hub.watchers()).isEqualTo(2);
     }
@@ -320,7 +341,9 @@ class WatchStepsTest {
         bed.headersFail = true;
         bed.put("k", "v");
         while (bed.turn()) assertThat(clients).allMatch(client -> client.brokenOff);
-        assertThat(bed.thrown).singleElement().satisfies(reason -> assertThat(reason).hasMessage("no header"));
+        assertThat(bed.thrown)
+                .singleElement()
+                .satisfies(reason -> assertThat(reason).hasMessage("no header"));
         assertThat(bed.hub.streams() + bed.hub.watchers()).isZero();
         bed.headersFail = false;
         bed.thrown.clear();

@@ -73,7 +73,9 @@ class WatchThreadsTest {
         public void send(Bytes message) {
             try {
                 WatchResponse response = WatchResponse.parseFrom(message.asByteBuffer());
-                if (response.getCreated()) wanted = start == 0 ? response.getHeader().getRevision() + 1 : start;
+                if (response.getCreated()) {
+                    wanted = start == 0 ? response.getHeader().getRevision() + 1 : start;
+                }
                 for (Event event : response.getEventsList()) {
                     assertThat(event.getKv().getModRevision()).isEqualTo(wanted++);
                 }
@@ -130,10 +132,16 @@ class WatchThreadsTest {
         WatchLimits limits = new WatchLimits(4, 1000, 4, 1000, 8, 1000, 8, 50, 10_000, 10, 1000, 3, 1000);
         AtomicReference<@Nullable AgentThread> agent = new AtomicReference<>();
         SystemClock clock = new SystemClock();
-        WatchHub hub = new WatchHub(loops.stream().<WatchLoop>map(loop -> loop::execute).toList(), source, limits, clock, () -> Check.present(agent.get()).wake());
+        WatchHub hub = new WatchHub(
+                loops.stream().<WatchLoop>map(loop -> loop::execute).toList(),
+                source,
+                limits,
+                clock,
+                () -> Check.present(agent.get()).wake());
         CompletableFuture<Void> failed = new CompletableFuture<>();
         List<Client> clients = new ArrayList<>();
-        try (AgentThread thread = new AgentThread(hub.catchUp(), clock, (of, why) -> failed.completeExceptionally(why), 0)) {
+        try (AgentThread thread =
+                new AgentThread(hub.catchUp(), clock, (of, why) -> failed.completeExceptionally(why), 0)) {
             agent.set(thread);
             thread.start();
             while (store.revision() < REVISIONS) {
@@ -164,8 +172,8 @@ class WatchThreadsTest {
         Client client = new Client(start);
         loops.get(loop).execute(() -> {
             WatchStream stream = hub.shard(loop).open(client, (key, end) -> null);
-            WatchRequest.Create create = new WatchRequest.Create(Bytes.utf8("k"), Bytes.utf8("l"),
-                    start, false, false, false, true, 0, false);
+            WatchRequest.Create create = new WatchRequest.Create(
+                    Bytes.utf8("k"), Bytes.utf8("l"), start, false, false, false, true, 0, false);
             WatchStream other = hub.shard(loop).open(new Client(0), (key, end) -> null);
             other.request(create);
             other.close();

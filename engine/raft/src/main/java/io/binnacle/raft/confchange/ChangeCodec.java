@@ -144,7 +144,9 @@ final class ChangeCodec {
         Bytes bytes() {
             if (wireType != BYTES) throw new MalformedChange("field " + field + " is no bytes");
             long length = varint();
-            if (length < 0 || length > data.length() - position) throw new MalformedChange("field " + field + " is cut off");
+            if (length < 0 || length > data.length() - position) {
+                throw new MalformedChange("field " + field + " is cut off");
+            }
             int start = position;
             position += (int) length;
             return data.slice(start, position);

@@ -139,7 +139,7 @@ public final class Changer {
                     case ADD_NODE -> makeVoter(change.nodeId());
                     case ADD_LEARNER_NODE -> makeLearner(change.nodeId());
                     case REMOVE_NODE -> remove(change.nodeId());
-                    case UPDATE_NODE -> { }
+                    case UPDATE_NODE -> {}
                 }
             }
         }

@@ -14,8 +14,12 @@ import org.jspecify.annotations.Nullable;
  * @param nodeId to whom; 0: to nobody, so the change was refused when it was applied
  * @param context the caller's own
  */
-public record ConfChange(long id, boolean idSet, ConfChangeType type, long nodeId, @Nullable Bytes context)
-        implements MembershipChange {
+public record ConfChange(
+        long id,
+        boolean idSet,
+        ConfChangeType type,
+        long nodeId,
+        @Nullable Bytes context) implements MembershipChange {
 
     @Override
     public EntryType entryType() {

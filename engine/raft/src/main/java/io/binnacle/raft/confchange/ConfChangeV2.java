@@ -12,8 +12,10 @@ import org.jspecify.annotations.Nullable;
  * @param changes what happens, in order
  * @param context the caller's own
  */
-public record ConfChangeV2(@Nullable Transition transition, List<ConfChangeSingle> changes, @Nullable Bytes context)
-        implements MembershipChange {
+public record ConfChangeV2(
+        @Nullable Transition transition,
+        List<ConfChangeSingle> changes,
+        @Nullable Bytes context) implements MembershipChange {
 
     /** Leaves a joint membership. */
     public static final ConfChangeV2 LEAVE_JOINT = new ConfChangeV2(null, List.of(), null);
@@ -57,7 +59,9 @@ public record ConfChangeV2(@Nullable Transition transition, List<ConfChangeSingl
     public String toString() {
         StringBuilder text = new StringBuilder();
         if (transition != null) text.append(" transition:").append(transition.label());
-        for (ConfChangeSingle change : changes) text.append(" changes:{").append(change).append('}');
+        for (ConfChangeSingle change : changes) {
+            text.append(" changes:{").append(change).append('}');
+        }
         if (context != null) text.append(" context:").append(context);
         return text.isEmpty() ? "" : text.substring(1);
     }

@@ -32,12 +32,14 @@ final class CandidateRole {
                 follower.onLeader(m);
             }
             case VOTE_RESP, PRE_VOTE_RESP -> {
-                MessageType mine = core.role() == Role.PRE_CANDIDATE ? MessageType.PRE_VOTE_RESP : MessageType.VOTE_RESP;
+                MessageType mine =
+                        core.role() == Role.PRE_CANDIDATE ? MessageType.PRE_VOTE_RESP : MessageType.VOTE_RESP;
                 if (m.type() == mine) elections.onVoteResponse(m); // else left over from before
             }
-            case TIMEOUT_NOW -> core.debug(Core.hex(core.id) + " [term " + core.term() + " state " + core.role().label()
-                    + "] ignored MsgTimeoutNow from " + Core.hex(m.from()));
-            default -> { }
+            case TIMEOUT_NOW ->
+                core.debug(Core.hex(core.id) + " [term " + core.term() + " state "
+                        + core.role().label() + "] ignored MsgTimeoutNow from " + Core.hex(m.from()));
+            default -> {}
         }
         return StepResult.OK;
     }

@@ -39,8 +39,8 @@ final class Core {
     /** As leader: whom the leadership is being handed to, thesis §3.10; proposals wait outside meanwhile. */
     private long transferee;
     /**
-     * As leader: a membership change may be in the log up to here, so another one is accepted only when this is applied.
-     * Too high is safe, so a new leader begins with its last index.
+     * As leader: a membership change may be in the log up to here, so another one is accepted only when this is
+     * applied. Too high is safe, so a new leader begins with its last index.
      */
     private long pendingConfIndex;
 
@@ -137,9 +137,7 @@ final class Core {
         tracker.resetVotes();
         long last = log.lastIndex();
         ProgressMap members = tracker.progress();
-        for (int at = 0; at < members.size(); at++) {
-            members.at(at).restart(members.idAt(at) == id ? last : 0, last + 1);
-        }
+        for (int at = 0; at < members.size(); at++) members.at(at).restart(members.idAt(at) == id ? last : 0, last + 1);
         pendingConfIndex = 0;
         uncommitted.reset();
         reads.reset();

@@ -85,7 +85,13 @@ final class Elections {
             }
             core.info(core.describeLast() + "] sent " + type.label() + " request to " + Core.hex(to) + " at term "
                     + core.term());
-            core.outbox.send(Message.voteRequest(type, to, core.id, voteTerm, core.log.lastTerm(), core.log.lastIndex(),
+            core.outbox.send(Message.voteRequest(
+                    type,
+                    to,
+                    core.id,
+                    voteTerm,
+                    core.log.lastTerm(),
+                    core.log.lastIndex(),
                     campaign == Campaign.TRANSFER ? Message.CAMPAIGN_TRANSFER : null));
         }
     }
@@ -100,8 +106,11 @@ final class Elections {
             core.info(describe(m, " cast ", " for "));
             // For a pre-vote the term of the request: the candidate would ignore an answer from a lower one.
             core.outbox.sendAfterAppend(Message.bare(m.type().voteResponse(), m.from(), core.id, m.term()));
-            if (!pre) core.voteFor(m.from());
-            else if (core.options.swiftElections()) yieldTo(m);
+            if (!pre) {
+                core.voteFor(m.from());
+            } else if (core.options.swiftElections()) {
+                yieldTo(m);
+            }
         } else {
             refuse(m);
         }
@@ -127,8 +136,9 @@ final class Elections {
     }
 
     private String describe(Message m, String did, String whom) {
-        return core.describeLast() + ", vote: " + Core.hex(core.votedFor()) + "]" + did + m.type().label() + whom
-                + Core.hex(m.from()) + " [logterm: " + m.logTerm() + ", index: " + m.index() + "] at term " + core.term();
+        return core.describeLast() + ", vote: " + Core.hex(core.votedFor()) + "]" + did
+                + m.type().label() + whom + Core.hex(m.from()) + " [logterm: " + m.logTerm() + ", index: " + m.index()
+                + "] at term " + core.term();
     }
 
     /** Counts an answer to this candidate. */
@@ -150,7 +160,7 @@ final class Elections {
                 }
             }
             case LOST -> core.becomeFollower(core.term(), NodeId.NONE);
-            case PENDING -> { }
+            case PENDING -> {}
         }
     }
 }

@@ -39,7 +39,7 @@ final class FollowerRole {
                 elections.start(Elections.Campaign.TRANSFER); // no pre-vote: the leader has agreed
             }
             case FORGET_LEADER -> forgetLeader();
-            default -> { }
+            default -> {}
         }
         return StepResult.OK;
     }
@@ -72,8 +72,7 @@ final class FollowerRole {
         // The logs can agree nowhere where ours has a later term than the entry that the leader has there.
         long hint = core.log.lastIndexWithTermAtMost(m.logTerm(), Math.min(m.index(), core.log.lastIndex()));
         long hintTerm = core.log.termOrZero(hint);
-        core.outbox.sendAfterAppend(
-                Message.rejectedAppend(m.from(), core.id, core.term(), m.index(), hint, hintTerm));
+        core.outbox.sendAfterAppend(Message.rejectedAppend(m.from(), core.id, core.term(), m.index(), hint, hintTerm));
     }
 
     private static void checkContiguous(Message m) {
@@ -90,8 +89,7 @@ final class FollowerRole {
 
     private void onHeartbeat(Message m) {
         core.log.commitTo(m.commit());
-        core.outbox.send(
-                Message.heartbeat(MessageType.HEARTBEAT_RESP, m.from(), core.id, core.term(), 0, m.context()));
+        core.outbox.send(Message.heartbeat(MessageType.HEARTBEAT_RESP, m.from(), core.id, core.term(), 0, m.context()));
     }
 
     private void onSnapshot(Message m) {

@@ -47,7 +47,7 @@ final class LeaderRole {
                     stepOfMember(m, member);
                 }
             }
-            default -> { }
+            default -> {}
         }
         return StepResult.OK;
     }
@@ -112,14 +112,15 @@ final class LeaderRole {
 
     /** Whether a change that adds, removes or alters a member would be admitted now; another may be on its way. */
     boolean admitsChanges() {
-        return core.pendingConfIndex() <= core.log.applied() && !core.tracker.configuration().voters().isJoint();
+        return core.pendingConfIndex() <= core.log.applied()
+                && !core.tracker.configuration().voters().isJoint();
     }
 
     private boolean takesProposals() {
         if (core.tracker.progressOf(core.id) == null) return false; // removed while leading
         if (core.transferee() == NodeId.NONE) return true;
-        core.debug(Core.hex(core.id) + " [term " + core.term() + "] transfer leadership to " + Core.hex(core.transferee())
-                + " is in progress; dropping proposal");
+        core.debug(Core.hex(core.id) + " [term " + core.term() + "] transfer leadership to "
+                + Core.hex(core.transferee()) + " is in progress; dropping proposal");
         return false;
     }
 
@@ -138,8 +139,9 @@ final class LeaderRole {
         MembershipChange change = MembershipChange.of(entry.type(), entry.data());
         String refusal = refusal(change.asV2());
         if (refusal != null && !core.options.disableConfChangeValidation()) {
-            core.info(Core.hex(core.id) + " ignoring conf change " + change + (change.toString().isEmpty() ? "" : " ")
-                    + "at config " + core.tracker.configuration() + ": " + refusal);
+            core.info(Core.hex(core.id) + " ignoring conf change " + change
+                    + (change.toString().isEmpty() ? "" : " ") + "at config " + core.tracker.configuration() + ": "
+                    + refusal);
             return new Entry(EntryType.NORMAL, true, 0, 0, null);
         }
         core.pendingConfIndex(index);
@@ -191,8 +193,9 @@ final class LeaderRole {
             case SNAPSHOT -> {
                 // Any index will do from which the log can go on, whatever snapshot was sent last.
                 if (member.match() + 1 >= core.log.firstIndex()) {
-                    core.debug(Core.hex(core.id) + " recovered from needing snapshot, resumed sending replication messages"
-                            + " to " + Core.hex(m.from()) + " [" + member + "]");
+                    core.debug(
+                            Core.hex(core.id) + " recovered from needing snapshot, resumed sending replication messages"
+                                    + " to " + Core.hex(m.from()) + " [" + member + "]");
                     member.becomeProbe();
                     member.becomeReplicate();
                 }
@@ -211,7 +214,8 @@ final class LeaderRole {
             while (sent) sent = replication.append(m.from(), member, false);
         }
         if (m.from() == core.transferee() && member.match() == core.log.lastIndex()) {
-            core.info(Core.hex(core.id) + " sent MsgTimeoutNow to " + Core.hex(m.from()) + " after received MsgAppResp");
+            core.info(
+                    Core.hex(core.id) + " sent MsgTimeoutNow to " + Core.hex(m.from()) + " after received MsgAppResp");
             sendTimeoutNow(m.from());
         }
     }
@@ -270,8 +274,8 @@ final class LeaderRole {
         }
         String inTerm = " [term " + core.term() + "] ";
         if (core.transferee() == to) {
-            core.info(self + inTerm + "transfer leadership to " + other + " is in progress, ignores request to same node "
-                    + other);
+            core.info(self + inTerm + "transfer leadership to " + other
+                    + " is in progress, ignores request to same node " + other);
             return;
         }
         if (core.transferee() != NodeId.NONE) {

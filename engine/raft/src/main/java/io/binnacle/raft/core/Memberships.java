@@ -35,7 +35,8 @@ final class Memberships {
     ConfState apply(ConfChangeV2 change) {
         Changer changer = new Changer(core.tracker, core.log.lastIndex());
         return switch (changer.change(change)) {
-            case Changer.Changed(Configuration configuration, ProgressMap progress) -> switchTo(configuration, progress);
+            case Changer.Changed(Configuration configuration, ProgressMap progress) ->
+                switchTo(configuration, progress);
             case Changer.Refused(String reason) -> throw new IllegalStateException(reason); // members would differ
         };
     }
@@ -58,7 +59,9 @@ final class Memberships {
         } else {
             replication.appendMissingToAll(); // new members need not wait for a heartbeat
         }
-        if (core.transferee() != NodeId.NONE && !configuration.voters().contains(core.transferee())) core.abortTransfer();
+        if (core.transferee() != NodeId.NONE && !configuration.voters().contains(core.transferee())) {
+            core.abortTransfer();
+        }
         return stored;
     }
 

@@ -30,13 +30,13 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * One member of a group: a pure state machine. Any number of inputs may be given, then {@link #ready()} says all that they
- * ask of the world.
+ * One member of a group: a pure state machine. Any number of inputs may be given, then {@link #ready()} says all that
+ * they ask of the world.
  *
- * <p>Same inputs, same outputs: it blocks on nothing, reads no clock and draws chance from the given generator only. One
- * thread calls it. A broken invariant throws and is never to be caught except to stop the member. Behaves message for
- * message like etcd's raft, with one exception that no peer can see: a single voter answers read indexes only after its
- * term's first commit.
+ * <p>Same inputs, same outputs: it blocks on nothing, reads no clock and draws chance from the given generator only.
+ * One thread calls it. A broken invariant throws and is never to be caught except to stop the member. Behaves message
+ * for message like etcd's raft, with one exception that no peer can see: a single voter answers read indexes only after
+ * its term's first commit.
  */
 public final class RaftNode {
 
@@ -52,16 +52,20 @@ public final class RaftNode {
     private final Storage storage;
 
     /**
-     * A member as it was saved. With an empty storage it belongs to no group: {@link #bootstrap} founds one, or a leader's
-     * messages bring it into theirs.
+     * A member as it was saved. With an empty storage it belongs to no group: {@link #bootstrap} founds one, or a
+     * leader's messages bring it into theirs.
      *
      * @param random draws election timeouts
      */
     public RaftNode(RaftConfig config, Storage storage, RandomGenerator random, RaftLogger logger) {
         this.storage = storage;
-        RaftLog log = new RaftLog(storage, logger, !config.options().asyncStorageWrites(),
+        RaftLog log = new RaftLog(
+                storage,
+                logger,
+                !config.options().asyncStorageWrites(),
                 config.limits().applyingBytesMax());
-        Tracker tracker = new Tracker(config.limits().inflightMessagesMax(), config.limits().inflightBytesMax());
+        Tracker tracker = new Tracker(
+                config.limits().inflightMessagesMax(), config.limits().inflightBytesMax());
         int spreadTicks = config.options().swiftElections() ? (config.electionTicks() + 1) / 2 : config.electionTicks();
         ElectionTimer timer = new ElectionTimer(config.electionTicks(), spreadTicks, config.heartbeatTicks(), random);
         core = new Core(config, log, tracker, timer, logger);
@@ -100,8 +104,8 @@ public final class RaftNode {
     }
 
     /**
-     * Founds a group: every founder must give the same peers in the same order. Their addition is in the log as committed,
-     * at term 1, and in force at once; the entries are given out like others.
+     * Founds a group: every founder must give the same peers in the same order. Their addition is in the log as
+     * committed, at term 1, and in force at once; the entries are given out like others.
      *
      * @throws IllegalStateException if the storage is not empty
      */
@@ -159,7 +163,10 @@ public final class RaftNode {
         return stepLocal(MessageType.PROP, core.id, EntrySlice.of(change.toEntry()));
     }
 
-    /** Whether a change of the membership may be proposed: a leader that has not applied the last one would make an empty entry of it. */
+    /**
+     * Whether a change of the membership may be proposed: a leader that has not applied the last one would make an
+     * empty entry of it.
+     */
     public boolean admitsConfChanges() {
         return !core.isLeader() || leaderRole.admitsChanges();
     }
@@ -176,8 +183,8 @@ public final class RaftNode {
     }
 
     /**
-     * Asks for a read index; the answer is a read state with this context. It may never come (no leader, a lost message, a
-     * new leader): ask again after a while, with another context.
+     * Asks for a read index; the answer is a read state with this context. It may never come (no leader, a lost
+     * message, a new leader): ask again after a while, with another context.
      */
     public void readIndex(Bytes context) {
         stepLocal(MessageType.READ_INDEX, NodeId.NONE, EntrySlice.of(Entry.proposed(context)));
@@ -200,8 +207,21 @@ public final class RaftNode {
 
     /** How the sending of a snapshot to a member ended. */
     public void reportSnapshot(long member, boolean delivered) {
-        stepper.step(new Message(MessageType.SNAP_STATUS, NodeId.NONE, member, 0, 0, 0, EntrySlice.EMPTY, 0, null,
-                !delivered, 0, null, 0, List.of()));
+        stepper.step(new Message(
+                MessageType.SNAP_STATUS,
+                NodeId.NONE,
+                member,
+                0,
+                0,
+                0,
+                EntrySlice.EMPTY,
+                0,
+                null,
+                !delivered,
+                0,
+                null,
+                0,
+                List.of()));
     }
 
     /** Entries for which the storage has answered "pending" are in memory now. */
@@ -233,8 +253,8 @@ public final class RaftNode {
     }
 
     /**
-     * Puts a membership change in force. To be called when its entry is applied, before that is acknowledged; for a change
-     * that the caller refuses, not at all.
+     * Puts a membership change in force. To be called when its entry is applied, before that is acknowledged; for a
+     * change that the caller refuses, not at all.
      *
      * @return the membership to store with snapshots from here on
      * @throws IllegalStateException if the change is impossible: the members' logs differ
@@ -280,13 +300,19 @@ public final class RaftNode {
         return core.log.lastIndex();
     }
 
-    /** How far a member's log is known to match this leader's; {@link #NO_MATCH} where this member does not lead or that one is none. */
+    /**
+     * How far a member's log is known to match this leader's; {@link #NO_MATCH} where this member does not lead or that
+     * one is none.
+     */
     public long match(long member) {
         Progress progress = core.isLeader() ? core.tracker.progressOf(member) : null;
         return progress == null ? NO_MATCH : progress.match();
     }
 
-    /** Whether this member leads and is handing over: it takes no proposals until another leads or an election timeout has passed. */
+    /**
+     * Whether this member leads and is handing over: it takes no proposals until another leads or an election timeout
+     * has passed.
+     */
     public boolean handsOver() {
         return core.isLeader() && core.transferee() != NodeId.NONE;
     }
@@ -308,13 +334,25 @@ public final class RaftNode {
             ProgressMap progress = core.tracker.progress();
             for (int at = 0; at < progress.size(); at++) {
                 var member = progress.at(at);
-                members.add(new Status.Member(progress.idAt(at), member.match(), member.next(), member.state(),
-                        member.recentActive(), member.isLearner(), member.toString()));
+                members.add(new Status.Member(
+                        progress.idAt(at),
+                        member.match(),
+                        member.next(),
+                        member.state(),
+                        member.recentActive(),
+                        member.isLearner(),
+                        member.toString()));
             }
         }
         HardState hard = core.hardState();
-        return new Status(core.id, hard, new SoftState(core.leader(), core.role()), core.log.applied(),
-                core.transferee(), core.tracker.configuration(), List.copyOf(members));
+        return new Status(
+                core.id,
+                hard,
+                new SoftState(core.leader(), core.role()),
+                core.log.applied(),
+                core.transferee(),
+                core.tracker.configuration(),
+                List.copyOf(members));
     }
 
     /** For tests in this package: sets the election timeout that chance would have drawn. */

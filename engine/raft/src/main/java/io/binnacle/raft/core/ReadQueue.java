@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Read-index requests that wait for a quorum to confirm the leader, thesis §6.4.
  *
- * <p>Requests are numbered from 1 within the leader's reign. A heartbeat carries the number of the newest one waiting, as
- * eight bytes little-endian, and the follower echoes it; a member that echoed n confirms all up to n. So the number
+ * <p>Requests are numbered from 1 within the leader's reign. A heartbeat carries the number of the newest one waiting,
+ * as eight bytes little-endian, and the follower echoes it; a member that echoed n confirms all up to n. So the number
  * confirmed by a quorum is the same question as the index committed by one.
  */
 final class ReadQueue {
@@ -47,7 +47,8 @@ final class ReadQueue {
         untilCommit.add(request);
     }
 
-    @Nullable Message nextPostponed() {
+    @Nullable
+    Message nextPostponed() {
         return untilCommit.poll();
     }
 
@@ -56,7 +57,8 @@ final class ReadQueue {
     }
 
     /** What the next heartbeats carry: null when nothing waits. */
-    @Nullable Bytes heartbeatContext() {
+    @Nullable
+    Bytes heartbeatContext() {
         if (unconfirmed.isEmpty()) return null;
         long number = newest();
         byte[] encoded = new byte[Long.BYTES];
@@ -95,7 +97,8 @@ final class ReadQueue {
     }
 
     /** The next request that a quorum has confirmed, in order, or null. */
-    @Nullable Waiting nextConfirmed(JointQuorum voters) {
+    @Nullable
+    Waiting nextConfirmed(JointQuorum voters) {
         if (unconfirmed.isEmpty() || voters.committedIndex(acks) <= confirmed) return null;
         confirmed++;
         return unconfirmed.poll();

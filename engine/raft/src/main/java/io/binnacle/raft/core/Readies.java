@@ -50,9 +50,12 @@ final class Readies {
     }
 
     boolean hasReady() {
-        return !core.outbox.isEmpty() || core.log.hasNextUnstableEntries()
+        return !core.outbox.isEmpty()
+                || core.log.hasNextUnstableEntries()
                 || (core.log.hasNextCommitted() && !waitsForStorage)
-                || softChanged() || hardChanged() || core.log.nextUnstableSnapshot() != null;
+                || softChanged()
+                || hardChanged()
+                || core.log.nextUnstableSnapshot() != null;
     }
 
     Ready next() {
@@ -98,7 +101,8 @@ final class Readies {
     }
 
     private boolean hardChanged() {
-        return core.term() != shownHard.term() || core.votedFor() != shownHard.vote()
+        return core.term() != shownHard.term()
+                || core.votedFor() != shownHard.vote()
                 || core.log.committed() != shownHard.commit();
     }
 
@@ -113,8 +117,12 @@ final class Readies {
         };
     }
 
-    private Message storageAppend(EntrySlice entries, @Nullable HardState hard, @Nullable Snapshot snapshot,
-            List<Message> afterAppend, boolean acknowledge) {
+    private Message storageAppend(
+            EntrySlice entries,
+            @Nullable HardState hard,
+            @Nullable Snapshot snapshot,
+            List<Message> afterAppend,
+            boolean acknowledge) {
         List<Message> responses = afterAppend;
         if (acknowledge) {
             responses = new ArrayList<>(afterAppend.size() + 1);
@@ -122,24 +130,63 @@ final class Readies {
             responses.add(storageAppendResponse(snapshot));
         }
         HardState state = hard == null ? HardState.EMPTY : hard;
-        return new Message(MessageType.STORAGE_APPEND, NodeId.APPEND_THREAD, core.id, state.term(), 0, 0, entries,
-                state.commit(), snapshot, false, 0, null, state.vote(), responses);
+        return new Message(
+                MessageType.STORAGE_APPEND,
+                NodeId.APPEND_THREAD,
+                core.id,
+                state.term(),
+                0,
+                0,
+                entries,
+                state.commit(),
+                snapshot,
+                false,
+                0,
+                null,
+                state.vote(),
+                responses);
     }
 
     /**
-     * Says that all entries up to the present end are stored. It is sent also when this ready has none but earlier ones are
-     * still being stored: their own acknowledgements are ignored if the term has changed since, so one in this term must
-     * follow.
+     * Says that all entries up to the present end are stored. It is sent also when this ready has none but earlier ones
+     * are still being stored: their own acknowledgements are ignored if the term has changed since, so one in this term
+     * must follow.
      */
     private Message storageAppendResponse(@Nullable Snapshot snapshot) {
         EntryId last = core.log.hasUnstableEntries() ? core.log.last() : new EntryId(0, 0);
-        return new Message(MessageType.STORAGE_APPEND_RESP, core.id, NodeId.APPEND_THREAD, core.term(), last.term(),
-                last.index(), EntrySlice.EMPTY, 0, snapshot, false, 0, null, 0, List.of());
+        return new Message(
+                MessageType.STORAGE_APPEND_RESP,
+                core.id,
+                NodeId.APPEND_THREAD,
+                core.term(),
+                last.term(),
+                last.index(),
+                EntrySlice.EMPTY,
+                0,
+                snapshot,
+                false,
+                0,
+                null,
+                0,
+                List.of());
     }
 
     private Message storageApply(EntrySlice committed) {
-        return new Message(MessageType.STORAGE_APPLY, NodeId.APPLY_THREAD, core.id, 0, 0, 0, committed, 0, null, false, 0,
-                null, 0, List.of(storageApplyResponse(committed)));
+        return new Message(
+                MessageType.STORAGE_APPLY,
+                NodeId.APPLY_THREAD,
+                core.id,
+                0,
+                0,
+                0,
+                committed,
+                0,
+                null,
+                false,
+                0,
+                null,
+                0,
+                List.of(storageApplyResponse(committed)));
     }
 
     private Message storageApplyResponse(EntrySlice committed) {

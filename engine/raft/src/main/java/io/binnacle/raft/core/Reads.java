@@ -13,8 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Read indexes at the leader, thesis §6.4: the commit index is a read index if this is still the leader and has committed
- * in its own term.
+ * Read indexes at the leader, thesis §6.4: the commit index is a read index if this is still the leader and has
+ * committed in its own term.
  */
 final class Reads {
 
@@ -59,7 +59,10 @@ final class Reads {
         replication.heartbeatToAll(core.reads.heartbeatContext());
     }
 
-    /** Whether this leader is the only voter. One that was removed may see a single voter too, which perhaps follows it no more. */
+    /**
+     * Whether this leader is the only voter. One that was removed may see a single voter too, which perhaps follows it
+     * no more.
+     */
     private boolean decidesAlone() {
         JointQuorum voters = core.tracker.configuration().voters();
         return voters.isSingleton() && voters.contains(core.id);
@@ -86,8 +89,21 @@ final class Reads {
             core.outbox.answerRead(new ReadState(context, index));
             return;
         }
-        core.outbox.send(new Message(MessageType.READ_INDEX_RESP, request.from(), core.id, core.term(), 0, index,
-                request.entries(), 0, null, false, 0, null, 0, List.of()));
+        core.outbox.send(new Message(
+                MessageType.READ_INDEX_RESP,
+                request.from(),
+                core.id,
+                core.term(),
+                0,
+                index,
+                request.entries(),
+                0,
+                null,
+                false,
+                0,
+                null,
+                0,
+                List.of()));
     }
 
     /** What the request that carries these entries is known by. */

@@ -17,8 +17,14 @@ import java.util.List;
  * @param configuration the membership in force
  * @param members as leader: the progress of each member; else empty
  */
-public record Status(long id, HardState hardState, SoftState softState, long applied, long transferee,
-        Configuration configuration, List<Member> members) {
+public record Status(
+        long id,
+        HardState hardState,
+        SoftState softState,
+        long applied,
+        long transferee,
+        Configuration configuration,
+        List<Member> members) {
 
     /**
      * What a leader knows of one member.
@@ -31,6 +37,6 @@ public record Status(long id, HardState hardState, SoftState softState, long app
      * @param learner whether it has no vote
      * @param text all of it, as etcd's logs show it
      */
-    public record Member(long id, long match, long next, ProgressState state, boolean recentActive, boolean learner,
-            String text) {}
+    public record Member(
+            long id, long match, long next, ProgressState state, boolean recentActive, boolean learner, String text) {}
 }

@@ -62,8 +62,8 @@ final class Stepper {
         switch (m.type()) {
             case VOTE, PRE_VOTE -> {
                 boolean forced = m.isTransferCampaign();
-                boolean leaderAlive = core.options.checkQuorum() && core.leader() != NodeId.NONE
-                        && core.timer.leaseTicksLeft() > 0;
+                boolean leaderAlive =
+                        core.options.checkQuorum() && core.leader() != NodeId.NONE && core.timer.leaseTicksLeft() > 0;
                 if (leaderAlive && !forced) { // removed members must not disturb the others, thesis §4.2.3
                     elections.ignore(m);
                     return false;
@@ -74,10 +74,11 @@ final class Stepper {
                 // A pre-vote was granted for a term to come. A refusal carries the term of who refused.
                 if (!m.reject()) return true;
             }
-            default -> { }
+            default -> {}
         }
-        core.info(Core.hex(core.id) + " [term: " + core.term() + "] received a " + m.type().label()
-                + " message with higher term from " + Core.hex(m.from()) + " [term: " + m.term() + "]");
+        core.info(Core.hex(core.id) + " [term: " + core.term() + "] received a "
+                + m.type().label() + " message with higher term from " + Core.hex(m.from()) + " [term: " + m.term()
+                + "]");
         boolean fromLeader = switch (m.type()) {
             case APP, HEARTBEAT, SNAP -> true;
             default -> false;
@@ -111,8 +112,9 @@ final class Stepper {
     }
 
     private void ignoreStale(Message m) {
-        core.info(Core.hex(core.id) + " [term: " + core.term() + "] ignored a " + m.type().label()
-                + " message with lower term from " + Core.hex(m.from()) + " [term: " + m.term() + "]");
+        core.info(Core.hex(core.id) + " [term: " + core.term() + "] ignored a "
+                + m.type().label() + " message with lower term from " + Core.hex(m.from()) + " [term: " + m.term()
+                + "]");
     }
 
     private void onStoredSnapshot(@Nullable Snapshot snapshot) {

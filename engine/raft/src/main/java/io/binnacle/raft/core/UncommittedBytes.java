@@ -1,8 +1,8 @@
 package io.binnacle.raft.core;
 
 /**
- * Data bytes of a leader's proposals that are not applied yet, bounded so that a leader without quorum does not fill its
- * memory. One proposal always passes, and empty entries always do.
+ * Data bytes of a leader's proposals that are not applied yet, bounded so that a leader without quorum does not fill
+ * its memory. One proposal always passes, and empty entries always do.
  */
 final class UncommittedBytes {
 

@@ -53,8 +53,12 @@ public final class RaftLog {
 
     /** Sets the commit index that was saved. */
     public void restoreCommitted(long index) {
-        Check.that(index >= committed && index <= lastIndex(), "saved commit %d is out of range [%d, %d]", index,
-                committed, lastIndex());
+        Check.that(
+                index >= committed && index <= lastIndex(),
+                "saved commit %d is out of range [%d, %d]",
+                index,
+                committed,
+                lastIndex());
         committed = index;
     }
 
@@ -101,7 +105,10 @@ public final class RaftLog {
         return term(index) == term;
     }
 
-    /** Whether a candidate's last entry is not behind ours: later term, or same term and at least as long, thesis §3.6.1. */
+    /**
+     * Whether a candidate's last entry is not behind ours: later term, or same term and at least as long, thesis
+     * §3.6.1.
+     */
     public boolean isUpToDate(long term, long index) {
         long lastTerm = lastTerm();
         return term > lastTerm || (term == lastTerm && index >= lastIndex());
@@ -145,8 +152,10 @@ public final class RaftLog {
             Entry entry = entries.get(at);
             if (matches(entry.term(), entry.index())) continue;
             if (entry.index() <= lastIndex() && logger.takes(Level.INFO)) {
-                logger.log(Level.INFO, "found conflict at index " + entry.index() + " [existing term: "
-                        + termOrZero(entry.index()) + ", conflicting term: " + entry.term() + "]");
+                logger.log(
+                        Level.INFO,
+                        "found conflict at index " + entry.index() + " [existing term: " + termOrZero(entry.index())
+                                + ", conflicting term: " + entry.term() + "]");
             }
             return at;
         }
@@ -154,8 +163,9 @@ public final class RaftLog {
     }
 
     /**
-     * The highest index, from {@code index} downwards, whose entry has at most this term: where a log that has the entry
-     * (term, index) can agree with this one at best. It is where entries are no longer here if none was found before.
+     * The highest index, from {@code index} downwards, whose entry has at most this term: where a log that has the
+     * entry (term, index) can agree with this one at best. It is where entries are no longer here if none was found
+     * before.
      */
     public long lastIndexWithTermAtMost(long term, long index) {
         for (long at = index; at > 0; at--) {
@@ -167,9 +177,11 @@ public final class RaftLog {
     /** Moves the commit index up. */
     public void commitTo(long index) {
         if (index <= committed) return;
-        Check.that(index <= lastIndex(),
+        Check.that(
+                index <= lastIndex(),
                 "tocommit(%d) is out of range [lastIndex(%d)]. Was the raft log corrupted, truncated, or lost?",
-                index, lastIndex());
+                index,
+                lastIndex());
         committed = index;
     }
 
@@ -271,7 +283,11 @@ public final class RaftLog {
     /** These entries have been given out to be applied. */
     public void acceptApplying(EntrySlice entries) {
         long index = entries.last().index();
-        Check.that(index > applying && index <= committed, "applying %d is out of range (%d, %d]", index, applying,
+        Check.that(
+                index > applying && index <= committed,
+                "applying %d is out of range (%d, %d]",
+                index,
+                applying,
                 committed);
         applying = index;
         applyingBytes += entries.encodedBytes();
@@ -281,8 +297,12 @@ public final class RaftLog {
 
     /** The state machine has everything up to this index, {@code bytes} of which were given out. */
     public void appliedTo(long index, long bytes) {
-        Check.that(index >= applied && index <= committed, "applied(%d) is out of range [prevApplied(%d), committed(%d)]",
-                index, applied, committed);
+        Check.that(
+                index >= applied && index <= committed,
+                "applied(%d) is out of range [prevApplied(%d), committed(%d)]",
+                index,
+                applied,
+                committed);
         applied = index;
         applying = Math.max(applying, index);
         applyingBytes = Math.max(0, applyingBytes - bytes);
@@ -300,8 +320,10 @@ public final class RaftLog {
     /** Replaces the whole log by a snapshot. */
     public void restore(Snapshot snapshot) {
         if (logger.takes(Level.INFO)) {
-            logger.log(Level.INFO, "log [" + this + "] starts to restore snapshot [index: " + snapshot.index()
-                    + ", term: " + snapshot.term() + "]");
+            logger.log(
+                    Level.INFO,
+                    "log [" + this + "] starts to restore snapshot [index: " + snapshot.index() + ", term: "
+                            + snapshot.term() + "]");
         }
         committed = snapshot.index();
         unstable.restore(snapshot);

@@ -10,8 +10,8 @@ import io.binnacle.raft.Storage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The end of the log that the storage may not have yet: at most one snapshot, then entries from {@code offset} on. Those
- * below {@code offsetInProgress} have been given out to be stored.
+ * The end of the log that the storage may not have yet: at most one snapshot, then entries from {@code offset} on.
+ * Those below {@code offsetInProgress} have been given out to be stored.
  *
  * <p>Entries that were given out may be replaced before they are stored, so an acknowledgement counts only if its term
  * fits, and the storage is trusted for an index only when no write of another entry with that index can be under way.
@@ -50,7 +50,8 @@ public final class UnstableLog {
         return end - start;
     }
 
-    @Nullable Snapshot snapshot() {
+    @Nullable
+    Snapshot snapshot() {
         return snapshot;
     }
 
@@ -89,7 +90,8 @@ public final class UnstableLog {
     }
 
     /** The snapshot, if nobody has been asked to store it. */
-    @Nullable Snapshot nextSnapshot() {
+    @Nullable
+    Snapshot nextSnapshot() {
         return snapshotInProgress ? null : snapshot;
     }
 
@@ -116,8 +118,10 @@ public final class UnstableLog {
         }
         if (held != term) { // an overwritten entry's write has ended; the one that overwrites it is still under way
             if (logger.takes(Level.INFO)) {
-                logger.log(Level.INFO, "entry at (index,term)=(" + index + "," + term + ") mismatched with entry at ("
-                        + index + "," + held + ") in unstable log; ignoring");
+                logger.log(
+                        Level.INFO,
+                        "entry at (index,term)=(" + index + "," + term + ") mismatched with entry at (" + index + ","
+                                + held + ") in unstable log; ignoring");
             }
             return;
         }

@@ -53,7 +53,7 @@ public record Majority(IdSet voters) {
             switch (ballot.of(voters.at(at))) {
                 case YES -> yes++;
                 case NO -> no++;
-                case MISSING -> { }
+                case MISSING -> {}
             }
         }
         if (yes >= quorum()) return VoteResult.WON;

@@ -29,8 +29,8 @@ public record Configuration(JointQuorum voters, boolean autoLeave, IdSet learner
 
     /** As it is stored. */
     public ConfState confState() {
-        return new ConfState(incoming().toList(), learners.toList(), outgoing().toList(), learnersNext.toList(),
-                autoLeave, true);
+        return new ConfState(
+                incoming().toList(), learners.toList(), outgoing().toList(), learnersNext.toList(), autoLeave, true);
     }
 
     /** As etcd's logs show it. */

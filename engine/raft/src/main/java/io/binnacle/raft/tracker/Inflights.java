@@ -4,8 +4,9 @@ import io.binnacle.base.Check;
 import java.util.Arrays;
 
 /**
- * The appends on their way to one member, oldest first: a ring of (last index, data bytes), bounded in number and bytes.
- * The ring starts small and grows with use, so that a group that never has many in flight never pays for the limit.
+ * The appends on their way to one member, oldest first: a ring of (last index, data bytes), bounded in number and
+ * bytes. The ring starts small and grows with use, so that a group that never has many in flight never pays for the
+ * limit.
  */
 public final class Inflights {
 

@@ -76,7 +76,10 @@ public final class ProgressMap {
     public String toString() {
         StringBuilder text = new StringBuilder();
         for (int at = 0; at < values.length; at++) {
-            text.append(Long.toUnsignedString(ids.at(at))).append(": ").append(values[at]).append('\n');
+            text.append(Long.toUnsignedString(ids.at(at)))
+                    .append(": ")
+                    .append(values[at])
+                    .append('\n');
         }
         return text.toString();
     }

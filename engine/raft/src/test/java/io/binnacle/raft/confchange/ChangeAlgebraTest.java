@@ -55,14 +55,18 @@ final class ChangeAlgebraTest {
                 }
                 Changer.Changed joint = (Changer.Changed) entered;
                 assertThat(joint.configuration().outgoing().toList()).as(story).containsExactlyElementsOf(naive.voters);
-                assertThat(joint.configuration().incoming().toList()).as(story).containsExactlyElementsOf(wanted.voters);
+                assertThat(joint.configuration().incoming().toList())
+                        .as(story)
+                        .containsExactlyElementsOf(wanted.voters);
                 assertThat(restored(joint.configuration())).as(story).isEqualTo(joint.configuration());
                 tracker.switchTo(joint.configuration(), joint.progress());
 
                 Changer.Changed left = (Changer.Changed) new Changer(tracker, 10).leaveJoint();
                 tracker.switchTo(left.configuration(), left.progress());
                 assertThat(left.configuration().incoming().toList()).as(story).containsExactlyElementsOf(wanted.voters);
-                assertThat(left.configuration().learners().toList()).as(story).containsExactlyElementsOf(wanted.learners);
+                assertThat(left.configuration().learners().toList())
+                        .as(story)
+                        .containsExactlyElementsOf(wanted.learners);
                 assertThat(restored(left.configuration())).as(story).isEqualTo(left.configuration());
                 naive = wanted;
             }
@@ -87,7 +91,8 @@ final class ChangeAlgebraTest {
             boolean allowed = !wanted.voters.isEmpty() && changed.size() + added.size() <= 1;
 
             assertThat(new Changer(tracker, 10).simple(changes) instanceof Changer.Changed)
-                    .as("%s by %s; reproduce: -Dtest.seed=%d", naive, changes, SEED).isEqualTo(allowed);
+                    .as("%s by %s; reproduce: -Dtest.seed=%d", naive, changes, SEED)
+                    .isEqualTo(allowed);
         }
     }
 
@@ -96,12 +101,14 @@ final class ChangeAlgebraTest {
         SplittableRandom random = new SplittableRandom(SEED);
         for (int at = 0; at < CASES; at++) {
             Bytes context = random.nextBoolean() ? null : Bytes.utf8("c".repeat(random.nextInt(300)));
-            ConfChange one = new ConfChange(random.nextLong(), true, ConfChangeType.REMOVE_NODE, random.nextLong(), context);
+            ConfChange one =
+                    new ConfChange(random.nextLong(), true, ConfChangeType.REMOVE_NODE, random.nextLong(), context);
             Transition transition = random.nextBoolean() ? null : Transition.JOINT_EXPLICIT;
             ConfChangeV2 many = new ConfChangeV2(transition, changes(random, random.nextInt(5)), context);
 
             assertThat(MembershipChange.of(EntryType.CONF_CHANGE, one.encode())).isEqualTo(one);
-            assertThat(MembershipChange.of(EntryType.CONF_CHANGE_V2, many.encode())).isEqualTo(many);
+            assertThat(MembershipChange.of(EntryType.CONF_CHANGE_V2, many.encode()))
+                    .isEqualTo(many);
         }
     }
 

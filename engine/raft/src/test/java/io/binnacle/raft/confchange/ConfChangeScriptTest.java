@@ -44,7 +44,8 @@ final class ConfChangeScriptTest {
             case Changer.Refused(String reason) -> reason;
             case Changer.Changed changed -> {
                 tracker.switchTo(changed.configuration(), changed.progress());
-                yield changed.configuration() + "\n" + changed.progress().toString().stripTrailing();
+                yield changed.configuration() + "\n"
+                        + changed.progress().toString().stripTrailing();
             }
         };
     }

@@ -34,7 +34,8 @@ final class AllocationTest {
     void aBatchAllocatesLittleMoreThanItsEntries() {
         for (int size : new int[] {1, 3}) {
             long bytes = bytesPerEntry(size);
-            System.out.println("allocated per entry, batches of " + BATCH + ", group of " + size + ": " + bytes + " bytes");
+            System.out.println(
+                    "allocated per entry, batches of " + BATCH + ", group of " + size + ": " + bytes + " bytes");
             assertThat(bytes).isLessThan(150);
         }
     }
@@ -85,9 +86,14 @@ final class AllocationTest {
             case APP -> {
                 EntrySlice entries = m.entries();
                 if (m.to() == NodeId.NONE || entries.isEmpty()) return;
-                node.step(Message.indexed(MessageType.APP_RESP, 1, m.to(), m.term(), entries.last().index()));
+                node.step(Message.indexed(
+                        MessageType.APP_RESP,
+                        1,
+                        m.to(),
+                        m.term(),
+                        entries.last().index()));
             }
-            default -> { }
+            default -> {}
         }
     }
 }

@@ -64,7 +64,7 @@ final class InteractionScript {
             case "report-unreachable" -> member(step.number(0)).node.reportUnreachable(step.number(1));
             case "send-snapshot" -> sendSnapshot(step.number(0), step.number(1));
             case "set-randomized-election-timeout" ->
-                    member(step.number(0)).node.electionTimeout(Integer.parseInt(step.value("timeout", "")));
+                member(step.number(0)).node.electionTimeout(Integer.parseInt(step.value("timeout", "")));
             case "stabilize" -> stabilize(step);
             case "status" -> {
                 for (Status.Member each : member(step.number(0)).node.status().members()) {
@@ -87,19 +87,32 @@ final class InteractionScript {
     }
 
     private void addNodes(Step step) {
-        List<Long> voters = step.values().getOrDefault("voters", List.of()).stream().map(Long::valueOf).toList();
-        List<Long> learners = step.values().getOrDefault("learners", List.of()).stream().map(Long::valueOf).toList();
+        List<Long> voters = step.values().getOrDefault("voters", List.of()).stream()
+                .map(Long::valueOf)
+                .toList();
+        List<Long> learners = step.values().getOrDefault("learners", List.of()).stream()
+                .map(Long::valueOf)
+                .toList();
         long index = Long.parseLong(step.value("index", "0"));
-        Snapshot start = index == 0 ? Snapshot.EMPTY
+        Snapshot start = index == 0
+                ? Snapshot.EMPTY
                 : new Snapshot(new SnapshotMeta(ConfState.of(voters, learners), index, 1), null);
-        RaftLimits limits = new RaftLimits(RaftLimits.UNLIMITED,
+        RaftLimits limits = new RaftLimits(
+                RaftLimits.UNLIMITED,
                 Long.parseLong(step.value("max-committed-size-per-ready", "" + RaftLimits.UNLIMITED)),
-                RaftLimits.UNLIMITED, Integer.parseInt(step.value("inflight", "" + Integer.MAX_VALUE)),
+                RaftLimits.UNLIMITED,
+                Integer.parseInt(step.value("inflight", "" + Integer.MAX_VALUE)),
                 RaftLimits.UNLIMITED);
         boolean lease = step.value("read-only", "safe").equals("lease-based");
-        RaftOptions options = new RaftOptions(step.flag("async-storage-writes"), step.flag("checkquorum"),
-                step.flag("prevote"), false, lease ? ReadOnlyOption.LEASE_BASED : ReadOnlyOption.SAFE, false,
-                step.flag("disable-conf-change-validation"), step.flag("step-down-on-removal"));
+        RaftOptions options = new RaftOptions(
+                step.flag("async-storage-writes"),
+                step.flag("checkquorum"),
+                step.flag("prevote"),
+                false,
+                lease ? ReadOnlyOption.LEASE_BASED : ReadOnlyOption.SAFE,
+                false,
+                step.flag("disable-conf-change-validation"),
+                step.flag("step-down-on-removal"));
         for (int made = 0; made < step.number(0); made++) {
             long id = members.size() + 1L;
             RaftConfig config = new RaftConfig(id, index, ELECTION_TICKS, HEARTBEAT_TICKS, limits, options);
@@ -213,9 +226,21 @@ final class InteractionScript {
     }
 
     private void respond(Message work) {
-        Message bare = new Message(work.type(), work.to(), work.from(), work.term(), work.logTerm(), work.index(),
-                work.entries(), work.commit(), work.snapshot(), work.reject(), work.rejectHint(), work.context(),
-                work.vote(), List.of());
+        Message bare = new Message(
+                work.type(),
+                work.to(),
+                work.from(),
+                work.term(),
+                work.logTerm(),
+                work.index(),
+                work.entries(),
+                work.commit(),
+                work.snapshot(),
+                work.reject(),
+                work.rejectHint(),
+                work.context(),
+                work.vote(),
+                List.of());
         output.print("Processing:\n" + Describe.message(bare) + "\nResponses:\n");
         for (Message response : work.responses()) output.print(Describe.message(response) + "\n");
         inFlight.addAll(work.responses());
@@ -237,7 +262,8 @@ final class InteractionScript {
         List<Message> delivered = new ArrayList<>();
         List<Message> rest = new ArrayList<>();
         for (Message m : inFlight) {
-            boolean chosen = m.to() == to && (type == null || m.type().label().equals(type)) && !(drop && staysInside(m));
+            boolean chosen =
+                    m.to() == to && (type == null || m.type().label().equals(type)) && !(drop && staysInside(m));
             (chosen ? delivered : rest).add(m);
         }
         inFlight = rest;

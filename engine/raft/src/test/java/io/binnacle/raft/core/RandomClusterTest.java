@@ -20,7 +20,9 @@ final class RandomClusterTest {
             SimCluster cluster = new SimCluster(seed);
             try {
                 for (int step = 0; step < STEPS; step++) cluster.step();
-                assertThat(cluster.comesToRest(2_000)).as("a leader commits again").isTrue();
+                assertThat(cluster.comesToRest(2_000))
+                        .as("a leader commits again")
+                        .isTrue();
             } catch (RuntimeException | AssertionError broken) {
                 throw new AssertionError(broken + "\nreproduce: -Dtest.count=1 -Dtest.seed=" + seed, broken);
             }

@@ -18,7 +18,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** A group on one thread, with a network that loses, doubles and reorders, and members that crash; all from one seed. */
+/**
+ * A group on one thread, with a network that loses, doubles and reorders, and members that crash; all from one seed.
+ */
 final class SimCluster {
 
     private static final int MESSAGES_MAX = 300;
@@ -37,8 +39,15 @@ final class SimCluster {
         boolean async = random.nextInt(3) > 0;
         boolean checkQuorum = random.nextBoolean();
         changesMembership = random.nextBoolean();
-        RaftOptions options = new RaftOptions(async, checkQuorum, random.nextBoolean(), random.nextBoolean(), ReadOnlyOption.SAFE, false,
-                false, random.nextBoolean());
+        RaftOptions options = new RaftOptions(
+                async,
+                checkQuorum,
+                random.nextBoolean(),
+                random.nextBoolean(),
+                ReadOnlyOption.SAFE,
+                false,
+                false,
+                random.nextBoolean());
         List<Peer> peers = new ArrayList<>();
         for (long id = 1; id <= size; id++) peers.add(new Peer(id, null));
         for (long id = 1; id <= size; id++) {
@@ -179,7 +188,9 @@ final class SimCluster {
     }
 
     private void deliver(Message message) {
-        if (message.to() <= members.size()) members.get((int) message.to() - 1).node.step(message);
+        if (message.to() <= members.size()) {
+            members.get((int) message.to() - 1).node.step(message);
+        }
     }
 
     /** All is well from now on: whether a command is committed soon. */

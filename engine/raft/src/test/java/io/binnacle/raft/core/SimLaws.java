@@ -30,7 +30,8 @@ final class SimLaws {
         if (known == null) {
             for (Entry entry : appliedByIndex.values()) {
                 if (entry.index() < member.firstIndex() || entry.term() >= member.node.term()) continue;
-                require(member.term(entry.index()) == entry.term(),
+                require(
+                        member.term(entry.index()) == entry.term(),
                         "leader " + member.id + " of term " + member.node.term() + " lacks " + entry);
             }
         }
@@ -46,7 +47,9 @@ final class SimLaws {
 
     /** State machine safety. */
     Bytes applied(SimMember member, Entry entry, Snapshot before) {
-        require(entry.index() == before.index() + 1, member.id + " applies " + entry.index() + " after " + before.index());
+        require(
+                entry.index() == before.index() + 1,
+                member.id + " applies " + entry.index() + " after " + before.index());
         Entry known = appliedByIndex.putIfAbsent(entry.index(), entry);
         require(known == null || known.equals(entry), member.id + " applies " + entry + ", others " + known);
         Bytes digest = Bytes.utf8(Integer.toHexString(Objects.hash(before.data(), entry)));
@@ -56,7 +59,8 @@ final class SimLaws {
     }
 
     void installed(SimMember member, Snapshot snapshot) {
-        require(Objects.equals(snapshot.data(), digestByIndex.get(snapshot.index())),
+        require(
+                Objects.equals(snapshot.data(), digestByIndex.get(snapshot.index())),
                 member.id + " installed another state at " + snapshot.index());
     }
 

@@ -113,7 +113,8 @@ final class SimMember implements Storage {
 
     void fetchOne() {
         long[] range = fetches.remove();
-        Entry[] read = disk.subMap(range[0], Math.min(range[1], range[0] + 4)).values().toArray(new Entry[0]);
+        Entry[] read =
+                disk.subMap(range[0], Math.min(range[1], range[0] + 4)).values().toArray(new Entry[0]);
         if (read.length == 0 || read[0].index() != range[0] || random.nextInt(10) == 0) {
             memory.fetchFailed(range[0]);
         } else {

@@ -18,7 +18,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/** A vocabulary for stories about a group in synchronous mode, which begins with an empty log behind index 2 of term 1. */
+/**
+ * A vocabulary for stories about a group in synchronous mode, which begins with an empty log behind index 2 of term 1.
+ */
 final class TestNet {
 
     final List<ScriptMember> members = new ArrayList<>();
@@ -30,7 +32,8 @@ final class TestNet {
     TestNet(int size, boolean checkQuorum, boolean preVote) {
         ConfState all = ConfState.of(LongStream.rangeClosed(1, size).boxed().toList(), List.of());
         Snapshot start = new Snapshot(new SnapshotMeta(all, 2, 1), null);
-        RaftOptions options = new RaftOptions(false, checkQuorum, preVote, false, ReadOnlyOption.SAFE, false, false, false);
+        RaftOptions options =
+                new RaftOptions(false, checkQuorum, preVote, false, ReadOnlyOption.SAFE, false, false, false);
         RaftLimits limits = new RaftLimits(RaftLimits.UNLIMITED, RaftLimits.UNLIMITED, 1000, 256, RaftLimits.UNLIMITED);
         for (long id = 1; id <= size; id++) {
             members.add(new ScriptMember(new RaftConfig(id, 2, 10, 1, limits, options), start, RaftLogger.SILENT));
@@ -64,7 +67,9 @@ final class TestNet {
             List<Message> batch = List.copyOf(network);
             network.clear();
             for (Message m : batch) {
-                if (m.to() <= members.size() && m.to() != isolated && m.from() != isolated) node(m.to()).step(m);
+                if (m.to() <= members.size() && m.to() != isolated && m.from() != isolated) {
+                    node(m.to()).step(m);
+                }
             }
             if (!busy && batch.isEmpty()) return this;
         }

@@ -54,9 +54,9 @@ final class ThesisTest {
         net.node(3).step(Message.voteRequest(MessageType.VOTE, 3, 2, 5, 1, 2, null));
         net.node(3).step(Message.voteRequest(MessageType.VOTE, 3, 1, 5, 1, 2, null));
         net.turn(3);
-        assertThat(net.sent(MessageType.VOTE_RESP)).extracting(Message::to, Message::reject)
-                .containsExactly(tuple(1L, false),
-                        tuple(2L, true), tuple(1L, false));
+        assertThat(net.sent(MessageType.VOTE_RESP))
+                .extracting(Message::to, Message::reject)
+                .containsExactly(tuple(1L, false), tuple(2L, true), tuple(1L, false));
     }
 
     @Test // §3.4
@@ -105,7 +105,9 @@ final class ThesisTest {
         net.elect(2).isolate(0);
         net.node(2).tick();
         net.settle();
-        assertThat(net.members.get(0).log.term(4)).isEqualTo(net.members.get(1).log.term(4)).isEqualTo(2);
+        assertThat(net.members.get(0).log.term(4))
+                .isEqualTo(net.members.get(1).log.term(4))
+                .isEqualTo(2);
     }
 
     @Test // §3.6.1
@@ -149,7 +151,9 @@ final class ThesisTest {
     @Test // §3.6.3
     void commitBehindTheEndOfTheLogStopsTheMember() {
         TestNet net = new TestNet(3, false, false).elect(1);
-        assertThatThrownBy(() -> net.node(2).step(Message.heartbeat(MessageType.HEARTBEAT, 2, 1, 1, 9, null)).text())
+        assertThatThrownBy(() -> net.node(2)
+                        .step(Message.heartbeat(MessageType.HEARTBEAT, 2, 1, 1, 9, null))
+                        .text())
                 .isInstanceOf(BrokenInvariant.class);
     }
 
@@ -217,7 +221,8 @@ final class ThesisTest {
         net.node(1).readIndex(Bytes.utf8("a"));
         net.node(1).readIndex(Bytes.utf8("b"));
         net.turn(1);
-        assertThat(net.sent(MessageType.HEARTBEAT)).extracting(m -> String.valueOf(m.context()))
+        assertThat(net.sent(MessageType.HEARTBEAT))
+                .extracting(m -> String.valueOf(m.context()))
                 .containsExactly("0100000000000000", "0100000000000000", "0200000000000000", "0200000000000000");
     }
 

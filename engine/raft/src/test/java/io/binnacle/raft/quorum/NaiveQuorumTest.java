@@ -31,7 +31,8 @@ final class NaiveQuorumTest {
 
             JointQuorum quorum = JointQuorum.of(IdSet.of(in), IdSet.of(out));
             assertThat(quorum.committedIndex(id -> acked.getOrDefault(id, 0L)))
-                    .as("%s of %s; reproduce: -Dtest.seed=%d", quorum, acked, SEED).isEqualTo(expected);
+                    .as("%s of %s; reproduce: -Dtest.seed=%d", quorum, acked, SEED)
+                    .isEqualTo(expected);
         }
     }
 
@@ -43,7 +44,9 @@ final class NaiveQuorumTest {
             List<Long> out = ids(random, 0);
             Map<Long, Ballot.Vote> votes = new TreeMap<>();
             for (long id = 1; id <= 7; id++) votes.put(id, vote(random));
-            List<Long> missing = votes.keySet().stream().filter(id -> votes.get(id) == Ballot.Vote.MISSING).toList();
+            List<Long> missing = votes.keySet().stream()
+                    .filter(id -> votes.get(id) == Ballot.Vote.MISSING)
+                    .toList();
 
             JointQuorum quorum = JointQuorum.of(IdSet.of(in), IdSet.of(out));
             boolean canWin = false;
@@ -82,11 +85,20 @@ final class NaiveQuorumTest {
     }
 
     private static boolean reached(List<Long> voters, Map<Long, Long> acked, long index) {
-        return voters.isEmpty() || 2 * voters.stream().filter(id -> acked.getOrDefault(id, 0L) >= index).count() > voters.size();
+        return voters.isEmpty()
+                || 2
+                                * voters.stream()
+                                        .filter(id -> acked.getOrDefault(id, 0L) >= index)
+                                        .count()
+                        > voters.size();
     }
 
     private static boolean agreed(List<Long> voters, Map<Long, Ballot.Vote> votes) {
         return voters.isEmpty()
-                || 2 * voters.stream().filter(id -> votes.get(id) == Ballot.Vote.YES).count() > voters.size();
+                || 2
+                                * voters.stream()
+                                        .filter(id -> votes.get(id) == Ballot.Vote.YES)
+                                        .count()
+                        > voters.size();
     }
 }

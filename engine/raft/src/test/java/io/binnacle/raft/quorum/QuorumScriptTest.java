@@ -22,7 +22,9 @@ final class QuorumScriptTest {
         int passed = 0;
         for (Path file : scripts) {
             for (Script.Step step : Script.read(file).steps()) {
-                assertThat(run(step)).as("%s:%d", file.getFileName(), step.line()).isEqualTo(step.expected());
+                assertThat(run(step))
+                        .as("%s:%d", file.getFileName(), step.line())
+                        .isEqualTo(step.expected());
             }
             passed++;
         }
@@ -45,15 +47,18 @@ final class QuorumScriptTest {
 
     private static List<Long> ids(Script.Step step, String name) {
         List<String> given = step.values().getOrDefault(name, List.of());
-        return given.equals(List.of("zero")) ? List.of() : given.stream().map(Long::valueOf).toList();
+        return given.equals(List.of("zero"))
+                ? List.of()
+                : given.stream().map(Long::valueOf).toList();
     }
 
     private static String vote(JointQuorum quorum, List<Long> order, List<String> given) {
         return quorum.result(id -> switch (given.get(order.indexOf(id))) {
-            case "y" -> Ballot.Vote.YES;
-            case "n" -> Ballot.Vote.NO;
-            default -> Ballot.Vote.MISSING;
-        }).label();
+                    case "y" -> Ballot.Vote.YES;
+                    case "n" -> Ballot.Vote.NO;
+                    default -> Ballot.Vote.MISSING;
+                })
+                .label();
     }
 
     private static String committed(JointQuorum quorum, List<Long> order, List<String> given) {
@@ -68,7 +73,8 @@ final class QuorumScriptTest {
     private static String draw(List<Long> voters, Map<Long, Long> acked) {
         if (voters.isEmpty()) return "<empty majority quorum>";
         List<Long> byIndex = new ArrayList<>(voters);
-        byIndex.sort(Comparator.comparing((Long id) -> acked.getOrDefault(id, 0L)).thenComparing(id -> id));
+        byIndex.sort(
+                Comparator.comparing((Long id) -> acked.getOrDefault(id, 0L)).thenComparing(id -> id));
         Map<Long, Integer> bars = new TreeMap<>();
         int bar = 0;
         for (int at = 1; at < byIndex.size(); at++) {
@@ -79,7 +85,10 @@ final class QuorumScriptTest {
         StringBuilder text = new StringBuilder(" ".repeat(width) + "    idx\n");
         for (Long id : voters) {
             int length = bars.getOrDefault(id, 0);
-            text.append(acked.containsKey(id) ? "x".repeat(length) + ">" + " ".repeat(width - length) : "?" + " ".repeat(width));
+            text.append(
+                    acked.containsKey(id)
+                            ? "x".repeat(length) + ">" + " ".repeat(width - length)
+                            : "?" + " ".repeat(width));
             text.append(String.format(" %5d    (id=%d)%n", acked.getOrDefault(id, 0L), id));
         }
         return text.toString();

@@ -26,7 +26,11 @@ public final class Describe {
         StringBuilder text = new StringBuilder();
         SoftState soft = ready.softState();
         if (soft != null) {
-            text.append("Lead:").append(soft.leader()).append(" State:").append(soft.role().label()).append('\n');
+            text.append("Lead:")
+                    .append(soft.leader())
+                    .append(" State:")
+                    .append(soft.role().label())
+                    .append('\n');
         }
         HardState hard = ready.hardState();
         if (hard != null) {
@@ -34,15 +38,21 @@ public final class Describe {
             if (hard.vote() != 0) text.append(" Vote:").append(hard.vote());
             text.append(" Commit:").append(hard.commit()).append('\n');
         }
-        if (!ready.readStates().isEmpty()) text.append("ReadStates ").append(ready.readStates()).append('\n');
+        if (!ready.readStates().isEmpty()) {
+            text.append("ReadStates ").append(ready.readStates()).append('\n');
+        }
         if (!ready.entries().isEmpty()) text.append("Entries:\n").append(entries(ready.entries()));
-        if (ready.snapshot() != null) text.append("Snapshot ").append(snapshot(ready.snapshot())).append('\n');
+        if (ready.snapshot() != null) {
+            text.append("Snapshot ").append(snapshot(ready.snapshot())).append('\n');
+        }
         if (!ready.committedEntries().isEmpty()) {
             text.append("CommittedEntries:\n").append(entries(ready.committedEntries()));
         }
         if (!ready.messages().isEmpty()) {
             text.append("Messages:\n");
-            for (Message message : ready.messages()) text.append(message(message)).append('\n');
+            for (Message message : ready.messages()) {
+                text.append(message(message)).append('\n');
+            }
         }
         return text.isEmpty() ? "<empty Ready>\n" : "Ready MustSync=" + ready.mustSync() + ":\n" + text;
     }
@@ -57,8 +67,17 @@ public final class Describe {
     /** A message, without its end of line. */
     public static String message(Message m) {
         StringBuilder text = new StringBuilder();
-        text.append(node(m.from())).append("->").append(node(m.to())).append(' ').append(m.type().label());
-        text.append(" Term:").append(m.term()).append(" Log:").append(m.logTerm()).append('/').append(m.index());
+        text.append(node(m.from()))
+                .append("->")
+                .append(node(m.to()))
+                .append(' ')
+                .append(m.type().label());
+        text.append(" Term:")
+                .append(m.term())
+                .append(" Log:")
+                .append(m.logTerm())
+                .append('/')
+                .append(m.index());
         if (m.reject()) text.append(" Rejected (Hint: ").append(m.rejectHint()).append(')');
         if (m.commit() != 0) text.append(" Commit:").append(m.commit());
         if (m.vote() != 0) text.append(" Vote:").append(m.vote());
@@ -109,7 +128,8 @@ public final class Describe {
 
     private static String changes(Entry entry) {
         StringJoiner text = new StringJoiner(" ");
-        for (ConfChangeSingle change : MembershipChange.of(entry.type(), entry.data()).asV2().changes()) {
+        for (ConfChangeSingle change :
+                MembershipChange.of(entry.type(), entry.data()).asV2().changes()) {
             char letter = switch (change.type()) {
                 case ADD_NODE -> 'v';
                 case ADD_LEARNER_NODE -> 'l';

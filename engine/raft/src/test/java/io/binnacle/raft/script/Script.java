@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A script with golden output: comments, a command line, input lines, {@code ----}, the expected output up to an empty line.
+ * A script with golden output: comments, a command line, input lines, {@code ----}, the expected output up to an empty
+ * line.
  *
  * @param file where it is from
  * @param steps what it does
@@ -27,7 +28,12 @@ public record Script(Path file, List<Step> steps) {
      * @param input the lines below the command
      * @param expected the golden output
      */
-    public record Step(int line, String command, List<String> words, Map<String, List<String>> values, List<String> input,
+    public record Step(
+            int line,
+            String command,
+            List<String> words,
+            Map<String, List<String>> values,
+            List<String> input,
             String expected) {
 
         /** An argument that is a number. */

@@ -21,7 +21,7 @@ public record Compaction(long revision, boolean physical) {
         long revision = 0;
         boolean physical = false;
         ProtoReader reader = new ProtoReader(message);
-        for (int tag; (tag = reader.next()) != 0;) {
+        for (int tag; (tag = reader.next()) != 0; ) {
             switch (tag) {
                 case REVISION -> revision = reader.varint();
                 case PHYSICAL -> physical = reader.bool();
@@ -33,8 +33,7 @@ public record Compaction(long revision, boolean physical) {
 
     /** The number of bytes {@link #encode} writes. */
     public int encodedLength() {
-        return Wire.sizeUnlessZero(1, revision)
-                + Wire.sizeUnlessFalse(2, physical);
+        return Wire.sizeUnlessZero(1, revision) + Wire.sizeUnlessFalse(2, physical);
     }
 
     /** Writes the fields in ascending order, zero values left out. */

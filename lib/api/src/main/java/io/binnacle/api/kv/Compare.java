@@ -6,14 +6,14 @@ import io.binnacle.api.wire.Wire;
 import io.binnacle.base.Bytes;
 
 /**
- * A guard of a transaction: etcd's Compare. {@code target} says what to compare, the operand what with; a client may send
- * an operand that does not fit the target, so both are kept.
+ * A guard of a transaction: etcd's Compare. {@code target} says what to compare, the operand what with; a client may
+ * send an operand that does not fit the target, so both are kept.
  *
  * @param result 0 equal, 1 greater, 2 less, 3 not equal; any other number may arrive
  * @param target 0 version, 1 create revision, 2 mod revision, 3 value, 4 lease; any other number may arrive
  * @param key the key, or the first of a range
- * @param operandField the field of the operand that came: 4 version, 5 create_revision, 6 mod_revision, 7 value,
- *     8 lease; 0 if none came
+ * @param operandField the field of the operand that came: 4 version, 5 create_revision, 6 mod_revision, 7 value, 8
+ *     lease; 0 if none came
  * @param number the operand unless it is a value, else 0
  * @param value the operand if it is a value, else empty
  * @param rangeEnd the end of the range, exclusive, empty for the one key
@@ -40,7 +40,7 @@ public record Compare(int result, int target, Bytes key, int operandField, long 
         Bytes value = Bytes.EMPTY;
         Bytes rangeEnd = Bytes.EMPTY;
         ProtoReader reader = new ProtoReader(message);
-        for (int tag; (tag = reader.next()) != 0;) {
+        for (int tag; (tag = reader.next()) != 0; ) {
             switch (tag) {
                 case RESULT -> result = (int) reader.varint();
                 case TARGET -> target = (int) reader.varint();
@@ -69,8 +69,11 @@ public record Compare(int result, int target, Bytes key, int operandField, long 
             case 7 -> Wire.sizeOfBytesField(7, value.length());
             default -> Wire.sizeOfVarintField(operandField, number);
         };
-        return Wire.sizeUnlessZero(1, result) + Wire.sizeUnlessZero(2, target) + Wire.sizeUnlessEmpty(3, key.length())
-                + operand + Wire.sizeUnlessEmpty(64, rangeEnd.length());
+        return Wire.sizeUnlessZero(1, result)
+                + Wire.sizeUnlessZero(2, target)
+                + Wire.sizeUnlessEmpty(3, key.length())
+                + operand
+                + Wire.sizeUnlessEmpty(64, rangeEnd.length());
     }
 
     /** Writes the fields in ascending order; an operand that came is written even if it is zero. */
@@ -78,8 +81,11 @@ public record Compare(int result, int target, Bytes key, int operandField, long 
         to.unlessZero(1, result);
         to.unlessZero(2, target);
         to.unlessEmpty(3, key);
-        if (operandField == 7) to.bytesField(7, value);
-        else if (operandField != 0) to.varintField(operandField, number);
+        if (operandField == 7) {
+            to.bytesField(7, value);
+        } else if (operandField != 0) {
+            to.varintField(operandField, number);
+        }
         to.unlessEmpty(64, rangeEnd);
     }
 }

@@ -24,7 +24,7 @@ public record DeleteRange(Bytes key, Bytes rangeEnd, boolean prevKv) implements 
         Bytes rangeEnd = Bytes.EMPTY;
         boolean prevKv = false;
         ProtoReader reader = new ProtoReader(message);
-        for (int tag; (tag = reader.next()) != 0;) {
+        for (int tag; (tag = reader.next()) != 0; ) {
             switch (tag) {
                 case KEY -> key = reader.bytes();
                 case RANGE_END -> rangeEnd = reader.bytes();

@@ -12,11 +12,13 @@ import org.jspecify.annotations.Nullable;
  * @param keyValue the encoded {@link KeyValue}; of a deletion, the key and its modification revision
  * @param previous the encoded pair as it was before, null if there was none or none was asked for
  */
-public record Event(boolean delete, Bytes keyValue, @Nullable Bytes previous) {
+public record Event(
+        boolean delete, Bytes keyValue, @Nullable Bytes previous) {
 
     /** The number of bytes {@link #encode} writes. */
     public int encodedLength() {
-        return Wire.sizeUnlessFalse(1, delete) + Wire.sizeOfBytesField(2, keyValue.length())
+        return Wire.sizeUnlessFalse(1, delete)
+                + Wire.sizeOfBytesField(2, keyValue.length())
                 + (previous == null ? 0 : Wire.sizeOfBytesField(3, previous.length()));
     }
 

@@ -34,7 +34,7 @@ public record KeyValue(Bytes key, long createRevision, long modRevision, long ve
         Bytes value = Bytes.EMPTY;
         long lease = 0;
         ProtoReader reader = new ProtoReader(message);
-        for (int tag; (tag = reader.next()) != 0;) {
+        for (int tag; (tag = reader.next()) != 0; ) {
             switch (tag) {
                 case KEY -> key = reader.bytes();
                 case CREATE_REVISION -> createRevision = reader.varint();
@@ -108,9 +108,12 @@ public record KeyValue(Bytes key, long createRevision, long modRevision, long ve
     private static long numberOf(Bytes encoded, int wanted) {
         long found = 0; // the last one wins, so the whole message is passed over; fields are six at most
         ProtoReader reader = new ProtoReader(encoded);
-        for (int tag; (tag = reader.next()) != 0;) {
-            if (tag == wanted) found = reader.varint();
-            else reader.skip(tag);
+        for (int tag; (tag = reader.next()) != 0; ) {
+            if (tag == wanted) {
+                found = reader.varint();
+            } else {
+                reader.skip(tag);
+            }
         }
         return found;
     }
@@ -118,9 +121,12 @@ public record KeyValue(Bytes key, long createRevision, long modRevision, long ve
     private static Bytes bytesOf(Bytes encoded, int wanted) {
         Bytes found = Bytes.EMPTY;
         ProtoReader reader = new ProtoReader(encoded);
-        for (int tag; (tag = reader.next()) != 0;) {
-            if (tag == wanted) found = reader.bytes();
-            else reader.skip(tag);
+        for (int tag; (tag = reader.next()) != 0; ) {
+            if (tag == wanted) {
+                found = reader.bytes();
+            } else {
+                reader.skip(tag);
+            }
         }
         return found;
     }

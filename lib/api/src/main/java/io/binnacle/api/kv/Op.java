@@ -34,7 +34,9 @@ public sealed interface Op permits Range, Put, DeleteRange, Txn, Op.None {
         return writer.take();
     }
 
-    /** The field of RequestOp, and of ResponseOp, that holds this kind: 1 range, 2 put, 3 delete_range, 4 txn, 0 none. */
+    /**
+     * The field of RequestOp, and of ResponseOp, that holds this kind: 1 range, 2 put, 3 delete_range, 4 txn, 0 none.
+     */
     default int field() {
         return switch (this) {
             case Range _ -> 1;
@@ -50,7 +52,7 @@ public sealed interface Op permits Range, Put, DeleteRange, Txn, Op.None {
         int chosen = 0;
         MergedField merged = new MergedField();
         ProtoReader reader = new ProtoReader(requestOp);
-        for (int tag; (tag = reader.next()) != 0;) {
+        for (int tag; (tag = reader.next()) != 0; ) {
             int field = ProtoReader.field(tag);
             if ((tag & 7) != Wire.BYTES || field > 4) {
                 reader.skip(tag);

@@ -15,7 +15,8 @@ import io.binnacle.base.Bytes;
  * @param ignoreValue whether to keep the value as it is
  * @param ignoreLease whether to keep the lease as it is
  */
-public record Put(Bytes key, Bytes value, long lease, boolean prevKv, boolean ignoreValue, boolean ignoreLease) implements Op {
+public record Put(Bytes key, Bytes value, long lease, boolean prevKv, boolean ignoreValue, boolean ignoreLease)
+        implements Op {
 
     private static final int KEY = 1 << 3 | Wire.BYTES;
     private static final int VALUE = 2 << 3 | Wire.BYTES;
@@ -33,7 +34,7 @@ public record Put(Bytes key, Bytes value, long lease, boolean prevKv, boolean ig
         boolean ignoreValue = false;
         boolean ignoreLease = false;
         ProtoReader reader = new ProtoReader(message);
-        for (int tag; (tag = reader.next()) != 0;) {
+        for (int tag; (tag = reader.next()) != 0; ) {
             switch (tag) {
                 case KEY -> key = reader.bytes();
                 case VALUE -> value = reader.bytes();

@@ -25,7 +25,10 @@ public record RaftRequest(long id, @Nullable RequestHeader header, Kind kind, By
     public enum Kind {
         /** No request that we know: such an entry changes nothing. */
         NONE(0),
-        /** A request of the store before version 3 (legacy.proto's Request), which members up to 3.5 write and 3.6 knows. */
+        /**
+         * A request of the store before version 3 (legacy.proto's Request), which members up to 3.5 write and 3.6
+         * knows.
+         */
         LEGACY(2),
         /** RangeRequest. */
         RANGE(3),
@@ -112,8 +115,8 @@ public record RaftRequest(long id, @Nullable RequestHeader header, Kind kind, By
     }
 
     /**
-     * The envelope around a request whose bytes are kept as they are. Fields stand in ascending order, as Go writes them:
-     * requests 3 to 11, the header, requests from 1000 on.
+     * The envelope around a request whose bytes are kept as they are. Fields stand in ascending order, as Go writes
+     * them: requests 3 to 11, the header, requests from 1000 on.
      */
     public static Bytes encode(Kind kind, Bytes request, RequestHeader header) {
         byte[] username = header.usernameUtf8();
@@ -129,11 +132,12 @@ public record RaftRequest(long id, @Nullable RequestHeader header, Kind kind, By
     }
 
     /**
-     * Reads an envelope. No member writes two requests into one; if there are two, the one with the lower field number is
-     * taken. A request or header that comes in parts is merged.
+     * Reads an envelope. No member writes two requests into one; if there are two, the one with the lower field number
+     * is taken. A request or header that comes in parts is merged.
      *
-     * <p>Members before 3.6 write their legacy requests bare. Those have numbers where an envelope has requests, always, so they are told
-     * apart as etcd does it; the answer is as if the request had come in an envelope with its id.
+     * <p>Members before 3.6 write their legacy requests bare. Those have numbers where an envelope has requests,
+     * always, so they are told apart as etcd does it; the answer is as if the request had come in an envelope with its
+     * id.
      *
      * @throws io.binnacle.api.wire.ProtoFormatException if this is neither
      */
@@ -144,7 +148,7 @@ public record RaftRequest(long id, @Nullable RequestHeader header, Kind kind, By
         Bytes request = Bytes.EMPTY;
         boolean bare = false;
         ProtoReader reader = new ProtoReader(data);
-        for (int tag; (tag = reader.next()) != 0;) {
+        for (int tag; (tag = reader.next()) != 0; ) {
             if (tag == ID) {
                 id = reader.varint();
             } else if (tag == HEADER) {

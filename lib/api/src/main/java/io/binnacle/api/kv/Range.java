@@ -23,9 +23,20 @@ import io.binnacle.base.Bytes;
  * @param maxCreateRevision the greatest creation revision
  */
 public record Range(
-        Bytes key, Bytes rangeEnd, long limit, long revision, int sortOrder, int sortTarget,
-        boolean serializable, boolean keysOnly, boolean countOnly, long minModRevision,
-        long maxModRevision, long minCreateRevision, long maxCreateRevision) implements Op {
+        Bytes key,
+        Bytes rangeEnd,
+        long limit,
+        long revision,
+        int sortOrder,
+        int sortTarget,
+        boolean serializable,
+        boolean keysOnly,
+        boolean countOnly,
+        long minModRevision,
+        long maxModRevision,
+        long minCreateRevision,
+        long maxCreateRevision)
+        implements Op {
 
     /** The end of ranges that reach to the last key. */
     public static final Bytes OPEN_END = Bytes.of(new byte[1]);
@@ -44,7 +55,10 @@ public record Range(
     private static final int MIN_CREATE_REVISION = 12 << 3 | Wire.VARINT;
     private static final int MAX_CREATE_REVISION = 13 << 3 | Wire.VARINT;
 
-    /** The end of the range of all keys with a prefix: the first key behind them, or {@link #OPEN_END} where there can be none. */
+    /**
+     * The end of the range of all keys with a prefix: the first key behind them, or {@link #OPEN_END} where there can
+     * be none.
+     */
     public static Bytes prefixEnd(Bytes prefix) {
         for (int last = prefix.length() - 1; last >= 0; last--) {
             if (prefix.at(last) == -1) continue; // 0xff has no successor
@@ -71,7 +85,7 @@ public record Range(
         long minCreateRevision = 0;
         long maxCreateRevision = 0;
         ProtoReader reader = new ProtoReader(message);
-        for (int tag; (tag = reader.next()) != 0;) {
+        for (int tag; (tag = reader.next()) != 0; ) {
             switch (tag) {
                 case KEY -> key = reader.bytes();
                 case RANGE_END -> rangeEnd = reader.bytes();
@@ -89,8 +103,20 @@ public record Range(
                 default -> reader.skip(tag);
             }
         }
-        return new Range(key, rangeEnd, limit, revision, sortOrder, sortTarget, serializable, keysOnly, countOnly,
-                minModRevision, maxModRevision, minCreateRevision, maxCreateRevision);
+        return new Range(
+                key,
+                rangeEnd,
+                limit,
+                revision,
+                sortOrder,
+                sortTarget,
+                serializable,
+                keysOnly,
+                countOnly,
+                minModRevision,
+                maxModRevision,
+                minCreateRevision,
+                maxCreateRevision);
     }
 
     @Override

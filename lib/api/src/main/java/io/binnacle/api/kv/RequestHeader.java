@@ -25,7 +25,7 @@ public record RequestHeader(long id, String username, long authRevision) {
         String username = "";
         long authRevision = 0;
         ProtoReader reader = new ProtoReader(message);
-        for (int tag; (tag = reader.next()) != 0;) {
+        for (int tag; (tag = reader.next()) != 0; ) {
             switch (tag) {
                 case ID -> id = reader.varint();
                 case USERNAME -> username = RawText.of(reader.bytes());
@@ -37,7 +37,8 @@ public record RequestHeader(long id, String username, long authRevision) {
     }
 
     int encodedLength(byte[] usernameUtf8) {
-        return Wire.sizeUnlessZero(1, id) + Wire.sizeUnlessEmpty(2, usernameUtf8.length)
+        return Wire.sizeUnlessZero(1, id)
+                + Wire.sizeUnlessEmpty(2, usernameUtf8.length)
                 + Wire.sizeUnlessZero(3, authRevision);
     }
 

@@ -27,7 +27,7 @@ public record ResponseHeader(long clusterId, long memberId, long revision, long 
         long revision = 0;
         long raftTerm = 0;
         ProtoReader reader = new ProtoReader(message);
-        for (int tag; (tag = reader.next()) != 0;) {
+        for (int tag; (tag = reader.next()) != 0; ) {
             switch (tag) {
                 case CLUSTER_ID -> clusterId = reader.varint();
                 case MEMBER_ID -> memberId = reader.varint();

@@ -117,6 +117,8 @@ public final class ResponseWriter {
         out.endLong(open.responseOp);
     }
 
-    /** An operation's answer that is not closed yet: where the lengths of ResponseOp and of the answer in it will stand. */
+    /**
+     * An operation's answer that is not closed yet: where the lengths of ResponseOp and of the answer in it will stand.
+     */
     public record Open(long responseOp, long answer) {}
 }

@@ -47,7 +47,9 @@ public record Txn(List<Compare> compares, List<Op> success, List<Op> failure) im
         }
 
         private Txn txn() {
-            return new Txn(Collections.unmodifiableList(compares), Collections.unmodifiableList(success),
+            return new Txn(
+                    Collections.unmodifiableList(compares),
+                    Collections.unmodifiableList(success),
                     Collections.unmodifiableList(failure));
         }
 
@@ -61,7 +63,7 @@ public record Txn(List<Compare> compares, List<Op> success, List<Op> failure) im
 
         private void read() {
             ProtoReader reader = new ProtoReader(message);
-            for (int tag; (tag = reader.next()) != 0;) {
+            for (int tag; (tag = reader.next()) != 0; ) {
                 switch (tag) {
                     case COMPARE -> compares.add(Compare.decode(reader.bytes()));
                     case SUCCESS -> success.add(Op.decode(reader.bytes(), this));

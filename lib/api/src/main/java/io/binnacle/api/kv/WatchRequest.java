@@ -27,9 +27,12 @@ public sealed interface WatchRequest {
         static Cancel decode(Bytes message) {
             long watchId = 0;
             ProtoReader reader = new ProtoReader(message);
-            for (int tag; (tag = reader.next()) != 0;) {
-                if (tag == WATCH_ID) watchId = reader.varint();
-                else reader.skip(tag);
+            for (int tag; (tag = reader.next()) != 0; ) {
+                if (tag == WATCH_ID) {
+                    watchId = reader.varint();
+                } else {
+                    reader.skip(tag);
+                }
             }
             return new Cancel(watchId);
         }
@@ -48,8 +51,17 @@ public sealed interface WatchRequest {
      * @param watchId the id the client chose, 0 if the server shall choose
      * @param fragment whether an answer too large may be split
      */
-    record Create(Bytes key, Bytes rangeEnd, long startRevision, boolean progressNotify, boolean noPut,
-            boolean noDelete, boolean prevKv, long watchId, boolean fragment) implements WatchRequest {
+    record Create(
+            Bytes key,
+            Bytes rangeEnd,
+            long startRevision,
+            boolean progressNotify,
+            boolean noPut,
+            boolean noDelete,
+            boolean prevKv,
+            long watchId,
+            boolean fragment)
+            implements WatchRequest {
 
         private static final int KEY = 1 << 3 | Wire.BYTES;
         private static final int RANGE_END = 2 << 3 | Wire.BYTES;
@@ -71,7 +83,7 @@ public sealed interface WatchRequest {
             long watchId = 0;
             boolean fragment = false;
             ProtoReader reader = new ProtoReader(message);
-            for (int tag; (tag = reader.next()) != 0;) {
+            for (int tag; (tag = reader.next()) != 0; ) {
                 switch (tag) {
                     case KEY -> key = reader.bytes();
                     case RANGE_END -> rangeEnd = reader.bytes();
@@ -89,8 +101,16 @@ public sealed interface WatchRequest {
                     default -> reader.skip(tag);
                 }
             }
-            return new Create(key, rangeEnd, startRevision, progressNotify, (filters & 1) != 0, (filters & 2) != 0,
-                    prevKv, watchId, fragment);
+            return new Create(
+                    key,
+                    rangeEnd,
+                    startRevision,
+                    progressNotify,
+                    (filters & 1) != 0,
+                    (filters & 2) != 0,
+                    prevKv,
+                    watchId,
+                    fragment);
         }
 
         private static int filter(ProtoReader reader) {
@@ -104,7 +124,7 @@ public sealed interface WatchRequest {
         int chosen = 0;
         MergedField merged = new MergedField();
         ProtoReader reader = new ProtoReader(message);
-        for (int tag; (tag = reader.next()) != 0;) {
+        for (int tag; (tag = reader.next()) != 0; ) {
             int field = ProtoReader.field(tag);
             if ((tag & 7) != Wire.BYTES || field > 3) {
                 reader.skip(tag);

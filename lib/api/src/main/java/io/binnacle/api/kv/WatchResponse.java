@@ -16,8 +16,14 @@ import java.nio.charset.StandardCharsets;
  * @param cancelReason why the watcher is gone
  * @param fragment whether more events of the same revision follow
  */
-public record WatchResponse(ResponseHeader header, long watchId, boolean created, boolean canceled,
-        long compactRevision, String cancelReason, boolean fragment) {
+public record WatchResponse(
+        ResponseHeader header,
+        long watchId,
+        boolean created,
+        boolean canceled,
+        long compactRevision,
+        String cancelReason,
+        boolean fragment) {
 
     /** The number of the repeated field that holds the events. */
     public static final int EVENTS_FIELD = 11;
@@ -29,10 +35,13 @@ public record WatchResponse(ResponseHeader header, long watchId, boolean created
 
     /** The number of bytes {@link #encode} writes. */
     public int encodedLength() {
-        return Wire.sizeOfBytesField(1, header.encodedLength()) + Wire.sizeUnlessZero(2, watchId)
-                + Wire.sizeUnlessFalse(3, created) + Wire.sizeUnlessFalse(4, canceled)
+        return Wire.sizeOfBytesField(1, header.encodedLength())
+                + Wire.sizeUnlessZero(2, watchId)
+                + Wire.sizeUnlessFalse(3, created)
+                + Wire.sizeUnlessFalse(4, canceled)
                 + Wire.sizeUnlessZero(5, compactRevision)
-                + Wire.sizeUnlessEmpty(6, cancelReason.isEmpty() ? 0 : cancelReason.getBytes(StandardCharsets.UTF_8).length)
+                + Wire.sizeUnlessEmpty(
+                        6, cancelReason.isEmpty() ? 0 : cancelReason.getBytes(StandardCharsets.UTF_8).length)
                 + Wire.sizeUnlessFalse(7, fragment);
     }
 

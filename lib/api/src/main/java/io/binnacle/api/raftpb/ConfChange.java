@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param nodeId the member, unsigned; 0 makes it a change of nothing
  * @param context etcd's description of the member in JSON; null if there is none
  */
-public record ConfChange(long id, int type, long nodeId, @Nullable Bytes context) {
+public record ConfChange(
+        long id, int type, long nodeId, @Nullable Bytes context) {
 
     private static final int ID = 1 << 3 | Wire.VARINT;
     private static final int TYPE = 2 << 3 | Wire.VARINT;
@@ -28,7 +29,7 @@ public record ConfChange(long id, int type, long nodeId, @Nullable Bytes context
         long nodeId = 0;
         @Nullable Bytes context = null;
         ProtoReader reader = new ProtoReader(message);
-        for (int tag; (tag = reader.next()) != 0;) {
+        for (int tag; (tag = reader.next()) != 0; ) {
             switch (tag) {
                 case ID -> id = reader.varint();
                 case TYPE -> type = (int) reader.varint();
@@ -42,7 +43,9 @@ public record ConfChange(long id, int type, long nodeId, @Nullable Bytes context
 
     /** The number of bytes {@link #encode} writes. */
     public int encodedLength() {
-        return Wire.sizeUnlessZero(1, id) + Wire.sizeOfVarintField(2, type) + Wire.sizeOfVarintField(3, nodeId)
+        return Wire.sizeUnlessZero(1, id)
+                + Wire.sizeOfVarintField(2, type)
+                + Wire.sizeOfVarintField(3, nodeId)
                 + (context == null ? 0 : Wire.sizeOfBytesField(4, context.length()));
     }
 

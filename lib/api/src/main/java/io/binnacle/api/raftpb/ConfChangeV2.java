@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param changes what changes, in order
  * @param context what the proposer attached; null if nothing
  */
-public record ConfChangeV2(int transition, List<Single> changes, @Nullable Bytes context) {
+public record ConfChangeV2(
+        int transition, List<Single> changes, @Nullable Bytes context) {
 
     private static final int TRANSITION = 1 << 3 | Wire.VARINT;
     private static final int CHANGES = 2 << 3 | Wire.BYTES;
@@ -41,7 +42,7 @@ public record ConfChangeV2(int transition, List<Single> changes, @Nullable Bytes
             int type = 0;
             long nodeId = 0;
             ProtoReader reader = new ProtoReader(message);
-            for (int tag; (tag = reader.next()) != 0;) {
+            for (int tag; (tag = reader.next()) != 0; ) {
                 switch (tag) {
                     case TYPE -> type = (int) reader.varint();
                     case NODE_ID -> nodeId = reader.varint();
@@ -62,7 +63,7 @@ public record ConfChangeV2(int transition, List<Single> changes, @Nullable Bytes
         List<Single> changes = new ArrayList<>();
         @Nullable Bytes context = null;
         ProtoReader reader = new ProtoReader(message);
-        for (int tag; (tag = reader.next()) != 0;) {
+        for (int tag; (tag = reader.next()) != 0; ) {
             switch (tag) {
                 case TRANSITION -> transition = (int) reader.varint();
                 case CHANGES -> changes.add(Single.decode(reader.bytes()));

@@ -17,8 +17,13 @@ import java.util.List;
  * @param autoLeave whether the leader leaves a joint configuration by itself
  * @param autoLeaveSet whether that is written though it is false
  */
-public record ConfState(List<Long> voters, List<Long> learners, List<Long> votersOutgoing, List<Long> learnersNext,
-        boolean autoLeave, boolean autoLeaveSet) {
+public record ConfState(
+        List<Long> voters,
+        List<Long> learners,
+        List<Long> votersOutgoing,
+        List<Long> learnersNext,
+        boolean autoLeave,
+        boolean autoLeaveSet) {
 
     private static final int AUTO_LEAVE = 5 << 3 | Wire.VARINT;
 
@@ -36,7 +41,7 @@ public record ConfState(List<Long> voters, List<Long> learners, List<Long> voter
         boolean autoLeave = false;
         boolean autoLeaveSet = false;
         ProtoReader reader = new ProtoReader(message);
-        for (int tag; (tag = reader.next()) != 0;) {
+        for (int tag; (tag = reader.next()) != 0; ) {
             int field = ProtoReader.field(tag);
             if (field <= 4 && (tag & 7) == Wire.VARINT) {
                 ids.get(field - 1).add(reader.varint());
@@ -56,7 +61,10 @@ public record ConfState(List<Long> voters, List<Long> learners, List<Long> voter
 
     /** The number of bytes {@link #encode} writes. */
     public int encodedLength() {
-        return length(1, voters) + length(2, learners) + length(3, votersOutgoing) + length(4, learnersNext)
+        return length(1, voters)
+                + length(2, learners)
+                + length(3, votersOutgoing)
+                + length(4, learnersNext)
                 + (autoLeaveSet ? 2 : 0);
     }
 

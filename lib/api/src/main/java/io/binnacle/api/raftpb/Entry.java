@@ -15,7 +15,12 @@ import org.jspecify.annotations.Nullable;
  * @param index its place in the log, unsigned; 0, and not written, in a proposal on its way to the leader
  * @param data what to apply; null if there is none
  */
-public record Entry(int type, boolean typeSet, long term, long index, @Nullable Bytes data) {
+public record Entry(
+        int type,
+        boolean typeSet,
+        long term,
+        long index,
+        @Nullable Bytes data) {
 
     private static final int TYPE = 1 << 3 | Wire.VARINT;
     private static final int TERM = 2 << 3 | Wire.VARINT;
@@ -30,7 +35,7 @@ public record Entry(int type, boolean typeSet, long term, long index, @Nullable 
         long index = 0;
         @Nullable Bytes data = null;
         ProtoReader reader = new ProtoReader(message);
-        for (int tag; (tag = reader.next()) != 0;) {
+        for (int tag; (tag = reader.next()) != 0; ) {
             switch (tag) {
                 case TYPE -> {
                     type = (int) reader.varint();
@@ -47,8 +52,10 @@ public record Entry(int type, boolean typeSet, long term, long index, @Nullable 
 
     /** The number of bytes {@link #encode} writes. */
     public int encodedLength() {
-        return (typeSet ? Wire.sizeOfVarintField(1, type) : 0) + Wire.sizeUnlessZero(2, term)
-                + Wire.sizeUnlessZero(3, index) + (data == null ? 0 : Wire.sizeOfBytesField(4, data.length()));
+        return (typeSet ? Wire.sizeOfVarintField(1, type) : 0)
+                + Wire.sizeUnlessZero(2, term)
+                + Wire.sizeUnlessZero(3, index)
+                + (data == null ? 0 : Wire.sizeOfBytesField(4, data.length()));
     }
 
     /** Writes the message's fields. */

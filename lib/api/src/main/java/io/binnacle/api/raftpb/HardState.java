@@ -24,7 +24,7 @@ public record HardState(long term, long vote, long commit) {
         long vote = 0;
         long commit = 0;
         ProtoReader reader = new ProtoReader(message);
-        for (int tag; (tag = reader.next()) != 0;) {
+        for (int tag; (tag = reader.next()) != 0; ) {
             switch (tag) {
                 case TERM -> term = reader.varint();
                 case VOTE -> vote = reader.varint();

@@ -31,12 +31,24 @@ import org.jspecify.annotations.Nullable;
  * @param context to be echoed unchanged; null if there is none
  * @param vote the vote to store, unsigned; between a core and its own log writer only
  */
-public record Message(int type, long to, long from, long term, long logTerm, long index, List<Entry> entries,
-        long commit, @Nullable Snapshot snapshot, boolean reject, long rejectHint, @Nullable Bytes context,
+public record Message(
+        int type,
+        long to,
+        long from,
+        long term,
+        long logTerm,
+        long index,
+        List<Entry> entries,
+        long commit,
+        @Nullable Snapshot snapshot,
+        boolean reject,
+        long rejectHint,
+        @Nullable Bytes context,
         long vote) {
 
     /** Types with their numbers, as far as the rules of presence name them. */
     private static final int APPEND = 3;
+
     private static final int APPEND_RESPONSE = 4;
     private static final int VOTE_REQUEST = 5;
     private static final int HEARTBEAT = 8;
@@ -81,7 +93,7 @@ public record Message(int type, long to, long from, long term, long logTerm, lon
         @Nullable Bytes context = null;
         long vote = 0;
         ProtoReader reader = new ProtoReader(message);
-        for (int tag; (tag = reader.next()) != 0;) {
+        for (int tag; (tag = reader.next()) != 0; ) {
             switch (tag) {
                 case TYPE -> type = (int) reader.varint();
                 case TO -> to = reader.varint();
@@ -102,19 +114,38 @@ public record Message(int type, long to, long from, long term, long logTerm, lon
                 default -> reader.skip(tag);
             }
         }
-        return new Message(type, to, from, term, logTerm, index, Collections.unmodifiableList(entries), commit,
-                snapshot == null ? null : Snapshot.decode(snapshot), reject, rejectHint, context, vote);
+        return new Message(
+                type,
+                to,
+                from,
+                term,
+                logTerm,
+                index,
+                Collections.unmodifiableList(entries),
+                commit,
+                snapshot == null ? null : Snapshot.decode(snapshot),
+                reject,
+                rejectHint,
+                context,
+                vote);
     }
 
     /** The number of bytes {@link #encode} writes. */
     public int encodedLength() {
-        int length = Wire.sizeOfVarintField(1, type) + Wire.sizeUnlessZero(2, to) + Wire.sizeUnlessZero(3, from)
-                + Wire.sizeUnlessZero(4, term) + length(5, logTerm, holdsLogTerm()) + length(6, index, holdsIndex())
+        int length = Wire.sizeOfVarintField(1, type)
+                + Wire.sizeUnlessZero(2, to)
+                + Wire.sizeUnlessZero(3, from)
+                + Wire.sizeUnlessZero(4, term)
+                + length(5, logTerm, holdsLogTerm())
+                + length(6, index, holdsIndex())
                 + length(8, commit, holdsCommit());
         for (Entry entry : entries) length += Wire.sizeOfBytesField(7, entry.encodedLength());
-        return length + (snapshot == null ? 0 : Wire.sizeOfBytesField(9, snapshot.encodedLength()))
-                + Wire.sizeUnlessFalse(10, reject) + length(11, rejectHint, holdsRejectHint())
-                + (context == null ? 0 : Wire.sizeOfBytesField(12, context.length())) + Wire.sizeUnlessZero(13, vote);
+        return length
+                + (snapshot == null ? 0 : Wire.sizeOfBytesField(9, snapshot.encodedLength()))
+                + Wire.sizeUnlessFalse(10, reject)
+                + length(11, rejectHint, holdsRejectHint())
+                + (context == null ? 0 : Wire.sizeOfBytesField(12, context.length()))
+                + Wire.sizeUnlessZero(13, vote);
     }
 
     /** Writes the message's fields. */

@@ -22,7 +22,7 @@ public record SnapFile(int crc, @Nullable Bytes data) {
         int crc = 0;
         @Nullable Bytes data = null;
         ProtoReader reader = new ProtoReader(message);
-        for (int tag; (tag = reader.next()) != 0;) {
+        for (int tag; (tag = reader.next()) != 0; ) {
             switch (tag) {
                 case CRC -> crc = (int) reader.varint();
                 case DATA -> data = reader.bytes();

@@ -22,7 +22,7 @@ public record Snapshot(@Nullable Bytes data, SnapshotMetadata metadata) {
         @Nullable Bytes data = null;
         Bytes metadata = Bytes.EMPTY;
         ProtoReader reader = new ProtoReader(message);
-        for (int tag; (tag = reader.next()) != 0;) {
+        for (int tag; (tag = reader.next()) != 0; ) {
             switch (tag) {
                 case DATA -> data = reader.bytes();
                 case METADATA -> metadata = ProtoReader.merged(metadata, reader.bytes());

@@ -25,7 +25,7 @@ public record SnapshotMetadata(@Nullable ConfState confState, long index, long t
         long index = 0;
         long term = 0;
         ProtoReader reader = new ProtoReader(message);
-        for (int tag; (tag = reader.next()) != 0;) {
+        for (int tag; (tag = reader.next()) != 0; ) {
             switch (tag) {
                 case CONF_STATE -> confState = ProtoReader.merged(confState, reader.bytes());
                 case INDEX -> index = reader.varint();
@@ -39,7 +39,8 @@ public record SnapshotMetadata(@Nullable ConfState confState, long index, long t
     /** The number of bytes {@link #encode} writes. */
     public int encodedLength() {
         return (confState == null ? 0 : Wire.sizeOfBytesField(1, confState.encodedLength()))
-                + Wire.sizeOfVarintField(2, index) + Wire.sizeOfVarintField(3, term);
+                + Wire.sizeOfVarintField(2, index)
+                + Wire.sizeOfVarintField(3, term);
     }
 
     /** Writes the message's fields. */

@@ -25,7 +25,7 @@ public record WalRecord(long type, int crc, @Nullable Bytes data) {
         int crc = 0;
         @Nullable Bytes data = null;
         ProtoReader reader = new ProtoReader(message);
-        for (int tag; (tag = reader.next()) != 0;) {
+        for (int tag; (tag = reader.next()) != 0; ) {
             switch (tag) {
                 case TYPE -> type = reader.varint();
                 case CRC -> crc = (int) reader.varint();
@@ -38,7 +38,8 @@ public record WalRecord(long type, int crc, @Nullable Bytes data) {
 
     /** The number of bytes {@link #encode} writes. */
     public int encodedLength() {
-        return Wire.sizeOfVarintField(1, type) + Wire.sizeOfVarintField(2, Integer.toUnsignedLong(crc))
+        return Wire.sizeOfVarintField(1, type)
+                + Wire.sizeOfVarintField(2, Integer.toUnsignedLong(crc))
                 + (data == null ? 0 : Wire.sizeOfBytesField(3, data.length()));
     }
 

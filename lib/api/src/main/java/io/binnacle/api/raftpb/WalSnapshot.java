@@ -25,7 +25,7 @@ public record WalSnapshot(long index, long term, @Nullable ConfState confState) 
         long term = 0;
         @Nullable Bytes confState = null;
         ProtoReader reader = new ProtoReader(message);
-        for (int tag; (tag = reader.next()) != 0;) {
+        for (int tag; (tag = reader.next()) != 0; ) {
             switch (tag) {
                 case INDEX -> index = reader.varint();
                 case TERM -> term = reader.varint();
@@ -38,7 +38,8 @@ public record WalSnapshot(long index, long term, @Nullable ConfState confState) 
 
     /** The number of bytes {@link #encode} writes. */
     public int encodedLength() {
-        return Wire.sizeOfVarintField(1, index) + Wire.sizeOfVarintField(2, term)
+        return Wire.sizeOfVarintField(1, index)
+                + Wire.sizeOfVarintField(2, term)
                 + (confState == null ? 0 : Wire.sizeOfBytesField(3, confState.encodedLength()));
     }
 

@@ -4,8 +4,8 @@ import io.binnacle.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of a sub-message's field that may come any number of times: the parts merge, and reading one after the other does
- * that. Takes as long as the parts are long, however many there are. For one thread.
+ * The content of a sub-message's field that may come any number of times: the parts merge, and reading one after the
+ * other does that. Takes as long as the parts are long, however many there are. For one thread.
  */
 public final class MergedField {
 

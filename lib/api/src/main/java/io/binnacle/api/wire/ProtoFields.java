@@ -15,9 +15,12 @@ public final class ProtoFields {
     public static long number(Bytes message, int field) {
         long value = 0;
         ProtoReader reader = new ProtoReader(message);
-        for (int tag; (tag = reader.next()) != 0;) {
-            if (tag == Wire.tag(field, Wire.VARINT)) value = reader.varint();
-            else reader.skip(tag);
+        for (int tag; (tag = reader.next()) != 0; ) {
+            if (tag == Wire.tag(field, Wire.VARINT)) {
+                value = reader.varint();
+            } else {
+                reader.skip(tag);
+            }
         }
         return value;
     }
@@ -26,9 +29,12 @@ public final class ProtoFields {
     public static Bytes bytes(Bytes message, int field) {
         Bytes content = Bytes.EMPTY;
         ProtoReader reader = new ProtoReader(message);
-        for (int tag; (tag = reader.next()) != 0;) {
-            if (tag == Wire.tag(field, Wire.BYTES)) content = reader.bytes();
-            else reader.skip(tag);
+        for (int tag; (tag = reader.next()) != 0; ) {
+            if (tag == Wire.tag(field, Wire.BYTES)) {
+                content = reader.bytes();
+            } else {
+                reader.skip(tag);
+            }
         }
         return content;
     }
@@ -36,9 +42,12 @@ public final class ProtoFields {
     /** Hears of each occurrence of a field of bytes, text or a message, in order. */
     public static void each(Bytes message, int field, Consumer<Bytes> contents) {
         ProtoReader reader = new ProtoReader(message);
-        for (int tag; (tag = reader.next()) != 0;) {
-            if (tag == Wire.tag(field, Wire.BYTES)) contents.accept(reader.bytes());
-            else reader.skip(tag);
+        for (int tag; (tag = reader.next()) != 0; ) {
+            if (tag == Wire.tag(field, Wire.BYTES)) {
+                contents.accept(reader.bytes());
+            } else {
+                reader.skip(tag);
+            }
         }
     }
 
@@ -46,7 +55,7 @@ public final class ProtoFields {
     public static int count(Bytes message, int field) {
         int count = 0;
         ProtoReader reader = new ProtoReader(message);
-        for (int tag; (tag = reader.next()) != 0;) {
+        for (int tag; (tag = reader.next()) != 0; ) {
             if (tag == Wire.tag(field, Wire.BYTES)) count++;
             reader.skip(tag);
         }

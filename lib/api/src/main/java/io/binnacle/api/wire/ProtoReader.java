@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads one encoded message front to back, without copying.
  *
- * <p>Use: {@code for (int tag; (tag = reader.next()) != 0;) switch (tag) { case KEY -> ...; default -> reader.skip(tag); }}.
- * Cases name whole tags, so that a known field with another wire type falls to {@code default} and is taken as an
- * unknown field, as Go's protobuf does. What ends early, overflows or has an impossible tag is a
+ * <p>Use: {@code for (int tag; (tag = reader.next()) != 0;) switch (tag) { case KEY -> ...; default ->
+ * reader.skip(tag); }}. Cases name whole tags, so that a known field with another wire type falls to {@code default}
+ * and is taken as an unknown field, as Go's protobuf does. What ends early, overflows or has an impossible tag is a
  * {@link ProtoFormatException}.
  *
  * <p>Belongs to one thread. Slices it returns share the message's memory.
@@ -35,7 +35,10 @@ public final class ProtoReader {
         end = at + message.length();
     }
 
-    /** The next field's tag (number and wire type), or 0 at the end of the message. As unsigned int: numbers go up to 2^29 - 1. */
+    /**
+     * The next field's tag (number and wire type), or 0 at the end of the message. As unsigned int: numbers go up to
+     * 2^29 - 1.
+     */
     public int next() {
         if (at == end) return 0;
         byte first = array[at];
@@ -116,7 +119,9 @@ public final class ProtoReader {
         end = outer;
     }
 
-    /** The content of a field that came twice: sub-messages merge, and that is what reading one after the other does. */
+    /**
+     * The content of a field that came twice: sub-messages merge, and that is what reading one after the other does.
+     */
     public static Bytes merged(@Nullable Bytes earlier, Bytes later) {
         if (earlier == null || earlier.isEmpty()) return later;
         byte[] both = new byte[earlier.length() + later.length()];

@@ -8,10 +8,10 @@ import java.util.Arrays;
 /**
  * Writes messages front to back into a growing array.
  *
- * <p>A sub-message whose length is known is opened with {@link #message}; one whose length is not, with
- * {@link #begin} and {@link #end}, which moves its content by the few bytes that its length takes beyond one; where long content is
- * nested, {@link #beginLong} and {@link #endLong} move it once instead of once a level.
- * Lengths come from the {@code sizeOf} methods of {@link Wire}.
+ * <p>A sub-message whose length is known is opened with {@link #message}; one whose length is not, with {@link #begin}
+ * and {@link #end}, which moves its content by the few bytes that its length takes beyond one; where long content is
+ * nested, {@link #beginLong} and {@link #endLong} move it once instead of once a level. Lengths come from the
+ * {@code sizeOf} methods of {@link Wire}.
  *
  * <p>Belongs to one thread and may be used again after {@link #reset}.
  */
@@ -21,8 +21,12 @@ public final class ProtoWriter {
 
     private byte[] array;
     private int length;
-    /** Where lengths of more than a byte are still to be inserted, and which: position, then length, in halves of a long. */
+    /**
+     * Where lengths of more than a byte are still to be inserted, and which: position, then length, in halves of a
+     * long.
+     */
     private long[] gaps = NO_GAPS;
+
     private int gapCount;
     /** Bytes that they will take beyond one each. */
     private int gapBytes;
@@ -143,7 +147,8 @@ public final class ProtoWriter {
     }
 
     /**
-     * As {@link #begin}, for {@link #endLong}. Until {@link #toBytes} or {@link #take} the bytes in {@link #array} are not complete.
+     * As {@link #begin}, for {@link #endLong}. Until {@link #toBytes} or {@link #take} the bytes in {@link #array} are
+     * not complete.
      */
     public long beginLong(int field) {
         return (long) gapBytes << 32 | begin(field);

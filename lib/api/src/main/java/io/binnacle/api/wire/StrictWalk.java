@@ -99,12 +99,18 @@ public final class StrictWalk {
             return shape;
         }
 
-        @Nullable Field field(int number) {
+        @Nullable
+        Field field(int number) {
             return number < fields.length ? fields[number] : null;
         }
     }
 
-    private record Field(int wireType, boolean packable, boolean text, boolean inOneof, @Nullable Shape message) {}
+    private record Field(
+            int wireType,
+            boolean packable,
+            boolean text,
+            boolean inOneof,
+            @Nullable Shape message) {}
 
     /** One walk: the messages that are open, innermost last, on a stack of its own. */
     private static final class Walk {
@@ -158,7 +164,9 @@ public final class StrictWalk {
 
         private void take(Field field, int number, int tag) {
             if (field.inOneof) {
-                if (field.message != null && chosen[depth] == number) oddity = "field " + number + " of a oneof given twice";
+                if (field.message != null && chosen[depth] == number) {
+                    oddity = "field " + number + " of a oneof given twice";
+                }
                 chosen[depth] = number;
             }
             if (field.message != null) {
@@ -192,7 +200,8 @@ public final class StrictWalk {
         private static void requireUtf8(Bytes text) {
             ByteBuffer bytes = text.asByteBuffer();
             try {
-                StandardCharsets.UTF_8.newDecoder().decode(bytes); // reports what is malformed, unlike String's constructor
+                // reports what is malformed, unlike String's constructor
+                StandardCharsets.UTF_8.newDecoder().decode(bytes);
             } catch (CharacterCodingException notUtf8) {
                 throw new ProtoFormatException("a string that is not UTF-8");
             }

@@ -27,7 +27,9 @@ public final class Wire {
 
     private Wire() {}
 
-    /** The tag of a field. A constant expression cannot call this, so codecs' switches spell out {@code n << 3 | type}. */
+    /**
+     * The tag of a field. A constant expression cannot call this, so codecs' switches spell out {@code n << 3 | type}.
+     */
     public static int tag(int field, int wireType) {
         return field << 3 | wireType;
     }

@@ -37,8 +37,8 @@ import org.junit.jupiter.api.Timeout;
 class KvCodecTest {
 
     /** The kinds of requests that 3.7 knows. */
-    private static final List<RaftRequest.Kind> KINDS = List.copyOf(EnumSet.complementOf(
-            EnumSet.of(RaftRequest.Kind.NONE, RaftRequest.Kind.LEGACY)));
+    private static final List<RaftRequest.Kind> KINDS =
+            List.copyOf(EnumSet.complementOf(EnumSet.of(RaftRequest.Kind.NONE, RaftRequest.Kind.LEGACY)));
 
     private final Seed seed = Seed.of("KvCodecTest");
     private final RandomGenerator random = seed.random();
@@ -47,15 +47,22 @@ class KvCodecTest {
     void requestsAreReadAndWrittenAsProtobufDoesIt() throws InvalidProtocolBufferException {
         same(PutRequest.getDefaultInstance(), bytes -> Put.decode(bytes).encoded());
         same(RangeRequest.getDefaultInstance(), bytes -> Range.decode(bytes).encoded());
-        same(DeleteRangeRequest.getDefaultInstance(), bytes -> DeleteRange.decode(bytes).encoded());
-        same(CompactionRequest.getDefaultInstance(), bytes -> Compaction.decode(bytes).encoded());
+        same(
+                DeleteRangeRequest.getDefaultInstance(),
+                bytes -> DeleteRange.decode(bytes).encoded());
+        same(
+                CompactionRequest.getDefaultInstance(),
+                bytes -> Compaction.decode(bytes).encoded());
         same(TxnRequest.getDefaultInstance(), bytes -> Txn.decode(bytes).encoded());
     }
 
     @Test
     void pairsAndHeadersAreReadAndWrittenAsProtobufDoesIt() throws InvalidProtocolBufferException {
-        same(io.binnacle.api.mvccpb.KeyValue.getDefaultInstance(), bytes -> KeyValue.decode(bytes).encoded());
-        same(io.binnacle.api.etcdserverpb.ResponseHeader.getDefaultInstance(),
+        same(
+                io.binnacle.api.mvccpb.KeyValue.getDefaultInstance(),
+                bytes -> KeyValue.decode(bytes).encoded());
+        same(
+                io.binnacle.api.etcdserverpb.ResponseHeader.getDefaultInstance(),
                 bytes -> ResponseHeader.decode(bytes).encoded());
     }
 
@@ -81,19 +88,30 @@ class KvCodecTest {
             Bytes bytes = encodings.of(io.binnacle.api.etcdserverpb.WatchRequest.getDescriptor());
             var wanted = io.binnacle.api.etcdserverpb.WatchRequest.parseFrom(string(bytes));
             WatchRequest read = WatchRequest.decode(bytes);
-            assertThat(read).as("%s", bytes).isEqualTo(switch (wanted.getRequestUnionCase()) {
-                case CREATE_REQUEST -> create(wanted.getCreateRequest());
-                case CANCEL_REQUEST -> new WatchRequest.Cancel(wanted.getCancelRequest().getWatchId());
-                case PROGRESS_REQUEST -> new WatchRequest.Progress();
-                case REQUESTUNION_NOT_SET -> new WatchRequest.None();
-            });
+            assertThat(read)
+                    .as("%s", bytes)
+                    .isEqualTo(
+                            switch (wanted.getRequestUnionCase()) {
+                                case CREATE_REQUEST -> create(wanted.getCreateRequest());
+                                case CANCEL_REQUEST ->
+                                    new WatchRequest.Cancel(
+                                            wanted.getCancelRequest().getWatchId());
+                                case PROGRESS_REQUEST -> new WatchRequest.Progress();
+                                case REQUESTUNION_NOT_SET -> new WatchRequest.None();
+                            });
         }
     }
 
     private static WatchRequest create(WatchCreateRequest wanted) {
-        return new WatchRequest.Create(bytes(wanted.getKey()), bytes(wanted.getRangeEnd()), wanted.getStartRevision(),
-                wanted.getProgressNotify(), wanted.getFiltersValueList().contains(0),
-                wanted.getFiltersValueList().contains(1), wanted.getPrevKv(), wanted.getWatchId(),
+        return new WatchRequest.Create(
+                bytes(wanted.getKey()),
+                bytes(wanted.getRangeEnd()),
+                wanted.getStartRevision(),
+                wanted.getProgressNotify(),
+                wanted.getFiltersValueList().contains(0),
+                wanted.getFiltersValueList().contains(1),
+                wanted.getPrevKv(),
+                wanted.getWatchId(),
                 wanted.getFragment());
     }
 
@@ -101,14 +119,29 @@ class KvCodecTest {
     void watchResponsesAreWrittenAsProtobufDoesIt() throws InvalidProtocolBufferException {
         RandomEncoding encodings = new RandomEncoding(random, true, 0);
         for (int turn = 0; turn < Seed.count(1_000); turn++) {
-            var wanted = parse(io.binnacle.api.etcdserverpb.WatchResponse.getDefaultInstance(),
-                    encodings.of(io.binnacle.api.etcdserverpb.WatchResponse.getDescriptor())).toBuilder();
+            var wanted = parse(
+                    io.binnacle.api.etcdserverpb.WatchResponse.getDefaultInstance(),
+                    encodings.of(io.binnacle.api.etcdserverpb.WatchResponse.getDescriptor()))
+                    .toBuilder();
             wanted.getHeaderBuilder(); // always there
-            wanted.getEventsBuilderList().forEach(event -> event.setTypeValue(event.getTypeValue() & 1).setKv(event.getKv()));
-            List<Bytes> events = wanted.getEventsList().stream().map(event -> new Event(event.getTypeValue() == 1,
-                    bytes(event.getKv()), event.hasPrevKv() ? bytes(event.getPrevKv()) : null).encodedField()).toList();
-            WatchResponse ours = new WatchResponse(header(wanted.getHeader()), wanted.getWatchId(), wanted.getCreated(),
-                    wanted.getCanceled(), wanted.getCompactRevision(), wanted.getCancelReason(), wanted.getFragment());
+            wanted.getEventsBuilderList()
+                    .forEach(event ->
+                            event.setTypeValue(event.getTypeValue() & 1).setKv(event.getKv()));
+            List<Bytes> events = wanted.getEventsList().stream()
+                    .map(event -> new Event(
+                                    event.getTypeValue() == 1,
+                                    bytes(event.getKv()),
+                                    event.hasPrevKv() ? bytes(event.getPrevKv()) : null)
+                            .encodedField())
+                    .toList();
+            WatchResponse ours = new WatchResponse(
+                    header(wanted.getHeader()),
+                    wanted.getWatchId(),
+                    wanted.getCreated(),
+                    wanted.getCanceled(),
+                    wanted.getCompactRevision(),
+                    wanted.getCancelReason(),
+                    wanted.getFragment());
             assertThat(ours.encoded(events)).isEqualTo(bytes(wanted.build()));
         }
     }
@@ -120,7 +153,8 @@ class KvCodecTest {
             TxnResponse wanted = parse(TxnResponse.getDefaultInstance(), encodings.of(TxnResponse.getDescriptor()));
             ProtoWriter writer = new ProtoWriter(0);
             write(new ResponseWriter(writer), wanted);
-            assertThat(parse(TxnResponse.getDefaultInstance(), writer.toBytes())).isEqualTo(withHeaders(wanted));
+            assertThat(parse(TxnResponse.getDefaultInstance(), writer.toBytes()))
+                    .isEqualTo(withHeaders(wanted));
             assertThat(writer.take()).isEqualTo(bytes(withHeaders(wanted)));
         }
     }
@@ -168,12 +202,17 @@ class KvCodecTest {
         TxnResponse.Builder builder = txn.toBuilder().setHeader(txn.getHeader());
         for (ResponseOp.Builder response : builder.getResponsesBuilderList()) {
             switch (response.getResponseCase()) {
-                case RESPONSE_RANGE -> response.getResponseRangeBuilder().setHeader(response.getResponseRange().getHeader());
-                case RESPONSE_PUT -> response.getResponsePutBuilder().setHeader(response.getResponsePut().getHeader());
-                case RESPONSE_DELETE_RANGE -> response.getResponseDeleteRangeBuilder()
-                        .setHeader(response.getResponseDeleteRange().getHeader());
+                case RESPONSE_RANGE ->
+                    response.getResponseRangeBuilder()
+                            .setHeader(response.getResponseRange().getHeader());
+                case RESPONSE_PUT ->
+                    response.getResponsePutBuilder()
+                            .setHeader(response.getResponsePut().getHeader());
+                case RESPONSE_DELETE_RANGE ->
+                    response.getResponseDeleteRangeBuilder()
+                            .setHeader(response.getResponseDeleteRange().getHeader());
                 case RESPONSE_TXN -> response.setResponseTxn(withHeaders(response.getResponseTxn()));
-                case RESPONSE_NOT_SET -> { }
+                case RESPONSE_NOT_SET -> {}
             }
         }
         return builder.build();
@@ -188,8 +227,9 @@ class KvCodecTest {
             ProtoWriter writer = new ProtoWriter(0);
             for (int part = random.nextInt(3); part >= 0; part--) {
                 switch (random.nextInt(3)) {
-                    case 0 -> writer.bytesField(100,
-                            encodings.of(io.binnacle.api.etcdserverpb.RequestHeader.getDescriptor()));
+                    case 0 ->
+                        writer.bytesField(
+                                100, encodings.of(io.binnacle.api.etcdserverpb.RequestHeader.getDescriptor()));
                     case 1 -> writer.varintField(1, random.nextLong());
                     default -> writer.bytesField(kind.field(), encodings.of(field.getMessageType()));
                 }
@@ -199,10 +239,17 @@ class KvCodecTest {
             RaftRequest read = RaftRequest.decode(bytes);
             assertThat(read.kind()).isEqualTo(wanted.hasField(field) ? kind : RaftRequest.Kind.NONE);
             assertThat(read.id()).isEqualTo(wanted.getID());
-            assertThat(read.header()).isEqualTo(wanted.hasHeader() ? new RequestHeader(wanted.getHeader().getID(),
-                    wanted.getHeader().getUsername(), wanted.getHeader().getAuthRevision()) : null);
+            assertThat(read.header())
+                    .isEqualTo(
+                            wanted.hasHeader()
+                                    ? new RequestHeader(
+                                            wanted.getHeader().getID(),
+                                            wanted.getHeader().getUsername(),
+                                            wanted.getHeader().getAuthRevision())
+                                    : null);
             Message request = (Message) wanted.getField(field);
-            assertThat(parse(request.getDefaultInstanceForType(), read.request())).isEqualTo(parse(request, bytes(request)));
+            assertThat(parse(request.getDefaultInstanceForType(), read.request()))
+                    .isEqualTo(parse(request, bytes(request)));
         }
     }
 
@@ -220,11 +267,13 @@ class KvCodecTest {
                     Message request = parse((Message) wanted.getField(field), encodings.of(field.getMessageType()));
                     wanted.setField(field, request);
                     assertThat(RaftRequest.encode(kind, bytes(request), new RequestHeader(id, user, id)))
-                            .as("%s", kind).isEqualTo(bytes(wanted.build()));
+                            .as("%s", kind)
+                            .isEqualTo(bytes(wanted.build()));
                 }
             }
         }
-        assertThat(KINDS).hasSize(InternalRaftRequest.getDescriptor().getFields().size() - 2); // without ID and header
+        assertThat(KINDS)
+                .hasSize(InternalRaftRequest.getDescriptor().getFields().size() - 2); // without ID and header
     }
 
     @Test
@@ -249,15 +298,31 @@ class KvCodecTest {
     @Test
     void aLegacyRequestWithoutAnEnvelopeIsReportedWhole() {
         byte[] name = {'c', 'a', 'f', (byte) 0xe9};
-        Bytes bare = Bytes.of(Request.newBuilder().setID(7).setMethod("PUT").setPath("/0/version").setVal("3.5.0").setDir(false)
-                .setPrevValue("").setPrevIndex(0).setExpiration(0).setWait(false).setSince(0).setRecursive(false).setSorted(false)
-                .setQuorum(false).setTime(0).setStream(false).build().toByteArray());
+        Bytes bare = Bytes.of(Request.newBuilder()
+                .setID(7)
+                .setMethod("PUT")
+                .setPath("/0/version")
+                .setVal("3.5.0")
+                .setDir(false)
+                .setPrevValue("")
+                .setPrevIndex(0)
+                .setExpiration(0)
+                .setWait(false)
+                .setSince(0)
+                .setRecursive(false)
+                .setSorted(false)
+                .setQuorum(false)
+                .setTime(0)
+                .setStream(false)
+                .build()
+                .toByteArray());
         RaftRequest read = RaftRequest.decode(bare);
 
         assertThat(read.kind()).isEqualTo(RaftRequest.Kind.LEGACY);
         assertThat(read.request()).isEqualTo(bare);
         assertThat(read.requestId()).isEqualTo(7);
-        assertThat(new RequestHeader(1, RawText.of(Bytes.of(name)), 2).usernameUtf8()).isEqualTo(name);
+        assertThat(new RequestHeader(1, RawText.of(Bytes.of(name)), 2).usernameUtf8())
+                .isEqualTo(name);
     }
 
     @Test
@@ -272,13 +337,17 @@ class KvCodecTest {
         for (int level = 2 * depth - 1; level >= 0; level--) writer.end(begun[level]);
         Bytes request = writer.take();
         int[] found = new int[1];
-        Thread reader = new Thread(null, () -> {
-            Op at = Txn.decode(request);
-            while (at instanceof Txn txn && !txn.success().isEmpty()) {
-                at = txn.success().getFirst();
-                found[0]++;
-            }
-        }, "small stack", 256 << 10);
+        Thread reader = new Thread(
+                null,
+                () -> {
+                    Op at = Txn.decode(request);
+                    while (at instanceof Txn txn && !txn.success().isEmpty()) {
+                        at = txn.success().getFirst();
+                        found[0]++;
+                    }
+                },
+                "small stack",
+                256 << 10);
         reader.start();
         reader.join();
 
@@ -304,8 +373,11 @@ class KvCodecTest {
             RandomEncoding encodings = new RandomEncoding(random, false, wrongTypes).oneofsTogether();
             for (int turn = 0; turn < Seed.count(2_000); turn++) {
                 Bytes bytes = encodings.of(type.getDescriptorForType());
-                assertThat(readAndWrite.apply(bytes)).as("%s of %s", type.getClass().getSimpleName(),
-                        HexFormat.of().formatHex(bytes.toByteArray())).isEqualTo(bytes(parse(type, bytes)));
+                assertThat(readAndWrite.apply(bytes))
+                        .as(
+                                "%s of %s",
+                                type.getClass().getSimpleName(), HexFormat.of().formatHex(bytes.toByteArray()))
+                        .isEqualTo(bytes(parse(type, bytes)));
             }
         }
         assertThat(RequestOp.getDescriptor().getFields()).hasSize(4);

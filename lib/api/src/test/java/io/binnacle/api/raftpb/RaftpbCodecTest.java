@@ -44,7 +44,8 @@ class RaftpbCodecTest {
             Bytes written = readAndWrite.apply(bytes);
             DynamicMessage wanted = DynamicMessage.parseFrom(type, ByteString.copyFrom(bytes.asByteBuffer()));
             DynamicMessage found = DynamicMessage.parseFrom(type, ByteString.copyFrom(written.asByteBuffer()));
-            assertThat(withoutZeros(found)).as("%s of %s", name, HexFormat.of().formatHex(bytes.toByteArray()))
+            assertThat(withoutZeros(found))
+                    .as("%s of %s", name, HexFormat.of().formatHex(bytes.toByteArray()))
                     .isEqualTo(withoutZeros(wanted));
             // Ascending order and the shortest varints: what protobuf-java makes of it is the same.
             assertThat(Bytes.of(found.toByteArray())).isEqualTo(written);
@@ -59,13 +60,16 @@ class RaftpbCodecTest {
             if (field.isRepeated()) {
                 if (!isMessage) continue;
                 for (int index = 0; index < message.getRepeatedFieldCount(field); index++) {
-                    builder.setRepeatedField(field, index,
-                            withoutZeros((DynamicMessage) message.getRepeatedField(field, index)));
+                    builder.setRepeatedField(
+                            field, index, withoutZeros((DynamicMessage) message.getRepeatedField(field, index)));
                 }
             } else if (isMessage) {
                 DynamicMessage inner = withoutZeros((DynamicMessage) message.getField(field));
-                if (inner.getAllFields().isEmpty()) builder.clearField(field);
-                else builder.setField(field, inner);
+                if (inner.getAllFields().isEmpty()) {
+                    builder.clearField(field);
+                } else {
+                    builder.setField(field, inner);
+                }
             } else if (field.getType() != FieldDescriptor.Type.BYTES
                     && message.getField(field).equals(field.getDefaultValue())) {
                 builder.clearField(field);
@@ -76,7 +80,8 @@ class RaftpbCodecTest {
 
     @Test
     void presenceOfAnEntrysTypeAndDataIsKept() {
-        for (String entry : List.of("08001002180222" + "00", "10021802", "1002180222026b76", "22026b76", "08011001180122" + "0100")) {
+        for (String entry : List.of(
+                "08001002180222" + "00", "10021802", "1002180222026b76", "22026b76", "08011001180122" + "0100")) {
             assertThat(hex(Entry.decode(bytes(entry)).encoded())).isEqualTo(entry);
         }
     }
@@ -92,7 +97,9 @@ class RaftpbCodecTest {
     @Test
     void bothFormsOfALinkHeartbeatAreKnown() {
         assertThat(Message.decode(bytes("0808")).isLinkHeartbeat()).isTrue();
-        assertThat(Message.decode(bytes("0808100018002000280030004000500058006800")).isLinkHeartbeat()).isTrue();
+        assertThat(Message.decode(bytes("0808100018002000280030004000500058006800"))
+                        .isLinkHeartbeat())
+                .isTrue();
         assertThat(Message.decode(bytes("0808")).encoded()).isEqualTo(Message.LINK_HEARTBEAT);
         assertThat(Message.decode(bytes("0808100118022003")).isLinkHeartbeat()).isFalse();
     }

@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Test;
 class RecordedBytesTest {
 
     private static final Pattern RECORD = Pattern.compile(
-            "\"crc\": ?\\d+,\\s*\"data\": ?\"([0-9a-f]*)\",(?:(?!\"crc\").)*?\"off\": ?\\d+,(?:(?!\"crc\").)*?\"type\": ?\"(entry|state|snapshot)\"",
+            "\"crc\": ?\\d+,\\s*\"data\": ?\"([0-9a-f]*)\",(?:(?!\"crc\").)*?\"off\":"
+                    + " ?\\d+,(?:(?!\"crc\").)*?\"type\": ?\"(entry|state|snapshot)\"",
             Pattern.DOTALL);
     private static final Pattern FRAME = Pattern.compile("\"hex\": ?\"([0-9a-f]+)\"");
 
@@ -37,7 +38,10 @@ class RecordedBytesTest {
                 String name = directory.getFileName().toString();
                 Path wal = directory.resolve("wal.json");
                 // Only where no 3.6 member wrote: it fills in zeros.
-                if (!Files.exists(wal) || !name.matches("(alarm|cluster|empty|history|pages|purged|segments|snaps)-3\\.7\\.1.*")) continue;
+                if (!Files.exists(wal)
+                        || !name.matches("(alarm|cluster|empty|history|pages|purged|segments|snaps)-3\\.7\\.1.*")) {
+                    continue;
+                }
                 Matcher record = RECORD.matcher(Files.readString(wal));
                 while (record.find()) {
                     Bytes data = bytes(record.group(1));
@@ -47,14 +51,21 @@ class RecordedBytesTest {
                             assertThat(entry.encoded()).as("%s", name).isEqualTo(data);
                             changes += payload(entry);
                         }
-                        case "state" -> assertThat(HardState.decode(data).encoded()).as("%s", name).isEqualTo(data);
-                        default -> assertThat(WalSnapshot.decode(data).encoded()).as("%s", name).isEqualTo(data);
+                        case "state" ->
+                            assertThat(HardState.decode(data).encoded())
+                                    .as("%s", name)
+                                    .isEqualTo(data);
+                        default ->
+                            assertThat(WalSnapshot.decode(data).encoded())
+                                    .as("%s", name)
+                                    .isEqualTo(data);
                     }
                     records++;
                 }
             }
         }
-        System.out.println("log records written byte for byte: " + records + ", configuration changes in them: " + changes);
+        System.out.println(
+                "log records written byte for byte: " + records + ", configuration changes in them: " + changes);
         assertThat(records).isGreaterThan(1_000);
         assertThat(changes).isGreaterThan(10);
     }
@@ -69,7 +80,8 @@ class RecordedBytesTest {
         }
         RaftRequest request = RaftRequest.decode(data);
         RequestHeader header = Objects.requireNonNull(request.header());
-        assertThat(RaftRequest.encode(request.kind(), request.request(), header)).isEqualTo(data);
+        assertThat(RaftRequest.encode(request.kind(), request.request(), header))
+                .isEqualTo(data);
         return 0;
     }
 
@@ -88,9 +100,24 @@ class RecordedBytesTest {
                 byType[message.type()]++;
             }
         }
-        System.out.println("recorded messages written byte for byte, by type: " + List.of(
-                "App", byType[3], "AppResp", byType[4], "Heartbeat", byType[8], "HeartbeatResp", byType[9],
-                "Vote", byType[5], "PreVote", byType[17], "Prop", byType[2], "ReadIndex", byType[15]));
+        System.out.println("recorded messages written byte for byte, by type: "
+                + List.of(
+                        "App",
+                        byType[3],
+                        "AppResp",
+                        byType[4],
+                        "Heartbeat",
+                        byType[8],
+                        "HeartbeatResp",
+                        byType[9],
+                        "Vote",
+                        byType[5],
+                        "PreVote",
+                        byType[17],
+                        "Prop",
+                        byType[2],
+                        "ReadIndex",
+                        byType[15]));
         assertThat(byType[4]).isGreaterThan(10);
         assertThat(byType[8]).isGreaterThan(10);
     }

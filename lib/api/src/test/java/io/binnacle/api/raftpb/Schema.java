@@ -15,12 +15,29 @@ final class Schema {
             message("Entry", "Type int32", "Term uint64", "Index uint64", "Data bytes"),
             message("SnapshotMetadata", "conf_state ConfState", "index uint64", "term uint64"),
             message("Snapshot", "data bytes", "metadata SnapshotMetadata"),
-            message("Message", "type int32", "to uint64", "from uint64", "term uint64", "logTerm uint64", "index uint64",
-                    "entries Entry*", "commit uint64", "snapshot Snapshot", "reject bool", "rejectHint uint64",
-                    "context bytes", "vote uint64"),
+            message(
+                    "Message",
+                    "type int32",
+                    "to uint64",
+                    "from uint64",
+                    "term uint64",
+                    "logTerm uint64",
+                    "index uint64",
+                    "entries Entry*",
+                    "commit uint64",
+                    "snapshot Snapshot",
+                    "reject bool",
+                    "rejectHint uint64",
+                    "context bytes",
+                    "vote uint64"),
             message("HardState", "term uint64", "vote uint64", "commit uint64"),
-            message("ConfState", "voters uint64*", "learners uint64*", "voters_outgoing uint64*",
-                    "learners_next uint64*", "auto_leave bool"),
+            message(
+                    "ConfState",
+                    "voters uint64*",
+                    "learners uint64*",
+                    "voters_outgoing uint64*",
+                    "learners_next uint64*",
+                    "auto_leave bool"),
             message("ConfChange", "id uint64", "type int32", "node_id uint64", "context bytes"),
             message("ConfChangeSingle", "type int32", "node_id uint64"),
             message("ConfChangeV2", "transition int32", "changes ConfChangeSingle*", "context bytes"),
@@ -39,10 +56,13 @@ final class Schema {
         DescriptorProto.Builder message = DescriptorProto.newBuilder().setName(name);
         for (String field : fields) {
             String[] words = field.split("[ *]", -1);
-            FieldDescriptorProto.Builder built = message.addFieldBuilder().setName(words[0])
+            FieldDescriptorProto.Builder built = message.addFieldBuilder()
+                    .setName(words[0])
                     .setNumber(message.getFieldCount())
-                    .setLabel(field.endsWith("*") ? FieldDescriptorProto.Label.LABEL_REPEATED
-                            : FieldDescriptorProto.Label.LABEL_OPTIONAL);
+                    .setLabel(
+                            field.endsWith("*")
+                                    ? FieldDescriptorProto.Label.LABEL_REPEATED
+                                    : FieldDescriptorProto.Label.LABEL_OPTIONAL);
             if (Character.isUpperCase(words[1].charAt(0))) {
                 built.setTypeName(words[1]).setType(FieldDescriptorProto.Type.TYPE_MESSAGE);
             } else {

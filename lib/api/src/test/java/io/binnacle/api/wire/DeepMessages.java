@@ -22,7 +22,8 @@ public final class DeepMessages {
 
     /** A transaction whose only operation is a transaction, and so on down to {@code innermost}. */
     public static Bytes transactions(int depth, Bytes innermost) {
-        byte[] all = new byte[innermost.length() + 12 * depth]; // written from its end, since a length stands before what it measures
+        // written from its end, since a length stands before what it measures
+        byte[] all = new byte[innermost.length() + 12 * depth];
         int from = all.length - innermost.length();
         innermost.copyTo(all, from);
         for (int level = 0; level < depth; level++) {

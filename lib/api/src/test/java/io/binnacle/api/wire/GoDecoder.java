@@ -31,14 +31,20 @@ final class GoDecoder {
         Process build;
         try {
             build = new ProcessBuilder("go", "build", "-o", program.toString(), "./unmarshal")
-                    .directory(SharedFolder.repository().resolve("proof/interop").resolve(module).toFile())
-                    .redirectErrorStream(true).start();
+                    .directory(SharedFolder.repository()
+                            .resolve("proof/interop")
+                            .resolve(module)
+                            .toFile())
+                    .redirectErrorStream(true)
+                    .start();
         } catch (IOException noGo) {
             SharedFolder.absent("no go command: the real decoders cannot be built");
             throw noGo;
         }
         String output = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (!build.waitFor(10, TimeUnit.MINUTES) || build.exitValue() != 0) throw new IOException("go build: " + output);
+        if (!build.waitFor(10, TimeUnit.MINUTES) || build.exitValue() != 0) {
+            throw new IOException("go build: " + output);
+        }
         return new GoDecoder(program);
     }
 
@@ -56,8 +62,10 @@ final class GoDecoder {
                     out.write(question.message.toByteArray());
                 }
             }
-            Process process = new ProcessBuilder(program.toString()).redirectInput(input.toFile())
-                    .redirectError(ProcessBuilder.Redirect.INHERIT).start();
+            Process process = new ProcessBuilder(program.toString())
+                    .redirectInput(input.toFile())
+                    .redirectError(ProcessBuilder.Redirect.INHERIT)
+                    .start();
             List<@Nullable Bytes> answers = new ArrayList<>();
             try (DataInputStream in = new DataInputStream(process.getInputStream())) {
                 for (int count = questions.size(); count > 0; count--) {

@@ -81,9 +81,26 @@ class ProtoWireTest {
     @Test
     void impossibleInputIsRefused() {
         for (String hex : new String[] {
-                "08", "0880", "0a", "0a02ff", "00", "0700", "0600", "0f", "0c", "0d000000", "0900000000000000",
-                "088080808080808080808001", "08ffffffffffffffffff02", "0affffffffffffffffff01", "fbffffffff01",
-                "0b", "0b14", "0b080c", "808080801000"}) {
+            "08",
+            "0880",
+            "0a",
+            "0a02ff",
+            "00",
+            "0700",
+            "0600",
+            "0f",
+            "0c",
+            "0d000000",
+            "0900000000000000",
+            "088080808080808080808001",
+            "08ffffffffffffffffff02",
+            "0affffffffffffffffff01",
+            "fbffffffff01",
+            "0b",
+            "0b14",
+            "0b080c",
+            "808080801000"
+        }) {
             assertThatThrownBy(() -> pass(hex)).as(hex).isInstanceOf(ProtoFormatException.class);
         }
     }
@@ -91,14 +108,22 @@ class ProtoWireTest {
     @Test
     void possibleInputIsAccepted() {
         for (String hex : new String[] {
-                "", "0800", "08ffffffffffffffffff01", "0a00", "0b0c", "0b13140c", "f8ffffff0f00", "8880808000" + "00",
-                "0bf8ffffff3f000c"}) {
+            "",
+            "0800",
+            "08ffffffffffffffffff01",
+            "0a00",
+            "0b0c",
+            "0b13140c",
+            "f8ffffff0f00",
+            "8880808000" + "00",
+            "0bf8ffffff3f000c"
+        }) {
             pass(hex);
         }
     }
 
     private static void pass(String hex) {
         ProtoReader reader = new ProtoReader(Bytes.of(HexFormat.of().parseHex(hex)));
-        for (int tag; (tag = reader.next()) != 0;) reader.skip(tag);
+        for (int tag; (tag = reader.next()) != 0; ) reader.skip(tag);
     }
 }

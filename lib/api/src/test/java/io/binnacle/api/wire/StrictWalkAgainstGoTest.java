@@ -38,20 +38,34 @@ import org.junit.jupiter.api.Test;
 class StrictWalkAgainstGoTest {
 
     /** A request type: what it is called by the programs, how our codec writes it anew, as what it is logged. */
-    private record Type(char letter, Descriptor descriptor, StrictWalk walk, @Nullable Function<Bytes, Bytes> codec,
+    private record Type(
+            char letter,
+            Descriptor descriptor,
+            StrictWalk walk,
+            @Nullable Function<Bytes, Bytes> codec,
             RaftRequest.@Nullable Kind kind) {
 
-        Type(char letter, Descriptor descriptor, @Nullable Function<Bytes, Bytes> codec, RaftRequest.@Nullable Kind kind) {
+        Type(
+                char letter,
+                Descriptor descriptor,
+                @Nullable Function<Bytes, Bytes> codec,
+                RaftRequest.@Nullable Kind kind) {
             this(letter, descriptor, StrictWalk.of(descriptor), codec, kind);
         }
     }
 
     private static final List<Type> TYPES = List.of(
             new Type('p', PutRequest.getDescriptor(), b -> Put.decode(b).encoded(), RaftRequest.Kind.PUT),
-            new Type('d', DeleteRangeRequest.getDescriptor(), b -> DeleteRange.decode(b).encoded(),
+            new Type(
+                    'd',
+                    DeleteRangeRequest.getDescriptor(),
+                    b -> DeleteRange.decode(b).encoded(),
                     RaftRequest.Kind.DELETE_RANGE),
             new Type('t', TxnRequest.getDescriptor(), b -> Txn.decode(b).encoded(), RaftRequest.Kind.TXN),
-            new Type('c', CompactionRequest.getDescriptor(), b -> Compaction.decode(b).encoded(),
+            new Type(
+                    'c',
+                    CompactionRequest.getDescriptor(),
+                    b -> Compaction.decode(b).encoded(),
                     RaftRequest.Kind.COMPACTION),
             new Type('r', RangeRequest.getDescriptor(), b -> Range.decode(b).encoded(), RaftRequest.Kind.RANGE),
             new Type('w', WatchRequest.getDescriptor(), null, null),
@@ -62,7 +76,8 @@ class StrictWalkAgainstGoTest {
     private record Case(Type type, Bytes request, StrictWalk.Verdict verdict) {}
 
     @Test
-    void whatMayBeLoggedIsReadAlikeByEveryVersionAndMalformedIsWhat37Refuses() throws IOException, InterruptedException {
+    void whatMayBeLoggedIsReadAlikeByEveryVersionAndMalformedIsWhat37Refuses()
+            throws IOException, InterruptedException {
         GoDecoder etcd37 = GoDecoder.build("etcd37");
         GoDecoder etcd36 = GoDecoder.build("etcd36");
         List<Case> cases = cases(Seed.of("StrictWalkAgainstGoTest").random(), Seed.count(40_000));
@@ -70,8 +85,11 @@ class StrictWalkAgainstGoTest {
         List<GoDecoder.Question> entries = new ArrayList<>();
         for (Case one : cases) {
             requests.add(new GoDecoder.Question(one.type.letter, one.request));
-            entries.add(new GoDecoder.Question('e', one.type.kind == null ? Bytes.EMPTY
-                    : RaftRequest.encode(one.type.kind, one.request, new RequestHeader(7, "", 0))));
+            entries.add(new GoDecoder.Question(
+                    'e',
+                    one.type.kind == null
+                            ? Bytes.EMPTY
+                            : RaftRequest.encode(one.type.kind, one.request, new RequestHeader(7, "", 0))));
         }
 
         List<@Nullable Bytes> read37 = etcd37.ask(requests);
@@ -94,12 +112,16 @@ class StrictWalkAgainstGoTest {
                     // What is never logged is not compared: 3.6 writes packed negative enums so that nobody reads them.
                     if (one.type.kind == null) yield "";
                     if (!same(one.type.descriptor, by37, by36)) yield "the versions read it differently";
-                    if (!same(InternalRaftRequest.getDescriptor(), entry37.get(index), entry36.get(index))) yield "the versions read its entry differently";
+                    if (!same(InternalRaftRequest.getDescriptor(), entry37.get(index), entry36.get(index))) {
+                        yield "the versions read its entry differently";
+                    }
                     yield "";
                 }
                 case StrictWalk.Reencode _ -> {
                     verdicts[1]++;
-                    if (by36 == null || (one.type.kind != null && !same(one.type.descriptor, by37, by36))) reencodeNeeded++;
+                    if (by36 == null || (one.type.kind != null && !same(one.type.descriptor, by37, by36))) {
+                        reencodeNeeded++;
+                    }
                     yield by37 == null ? "3.7 refuses it" : "";
                 }
                 case StrictWalk.Malformed _ -> {
@@ -107,11 +129,15 @@ class StrictWalkAgainstGoTest {
                     yield by37 != null ? "3.7 accepts it" : "";
                 }
             };
-            if (found.isEmpty() && by37 != null && one.type.codec != null
+            if (found.isEmpty()
+                    && by37 != null
+                    && one.type.codec != null
                     && !same(one.type.descriptor, by37, one.type.codec.apply(one.request))) {
                 found = "our codec reads it differently";
             }
-            if (!found.isEmpty()) wrong.add(found + ": " + one.type.letter + " " + one.verdict + " " + hex(one.request));
+            if (!found.isEmpty()) {
+                wrong.add(found + ": " + one.type.letter + " " + one.verdict + " " + hex(one.request));
+            }
         }
         System.out.println("requests: " + cases.size() + ", ok " + verdicts[0] + ", to be encoded anew " + verdicts[1]
                 + " (the versions differ on " + reencodeNeeded + "), malformed " + verdicts[2]);
@@ -125,9 +151,13 @@ class StrictWalkAgainstGoTest {
         for (int transactions : new int[] {4_999, 5_000, 5_001}) {
             Bytes request = StrictWalkTest.nested(transactions);
             Bytes entry = RaftRequest.encode(RaftRequest.Kind.TXN, request, new RequestHeader(7, "", 0));
-            boolean read = etcd37.ask(List.of(new GoDecoder.Question('e', entry))).getFirst() != null;
-            StrictWalk.Verdict verdict = StrictWalk.of(TxnRequest.getDescriptor()).judge(request);
-            assertThat(verdict instanceof StrictWalk.Ok).as("%d transactions: %s", transactions, verdict).isEqualTo(read);
+            boolean read =
+                    etcd37.ask(List.of(new GoDecoder.Question('e', entry))).getFirst() != null;
+            StrictWalk.Verdict verdict =
+                    StrictWalk.of(TxnRequest.getDescriptor()).judge(request);
+            assertThat(verdict instanceof StrictWalk.Ok)
+                    .as("%d transactions: %s", transactions, verdict)
+                    .isEqualTo(read);
         }
     }
 
@@ -136,7 +166,8 @@ class StrictWalkAgainstGoTest {
         if (one == null || other == null) return false;
         if (one.equals(other)) return true;
         try {
-            return DynamicMessage.parseFrom(type, one.toByteArray()).equals(DynamicMessage.parseFrom(type, other.toByteArray()));
+            return DynamicMessage.parseFrom(type, one.toByteArray())
+                    .equals(DynamicMessage.parseFrom(type, other.toByteArray()));
         } catch (InvalidProtocolBufferException impossible) {
             throw new AssertionError(hex(one) + " or " + hex(other), impossible);
         }
@@ -158,7 +189,9 @@ class StrictWalkAgainstGoTest {
 
     /** A few bytes changed, left out or put in, the likeliest being those that mean something to a decoder. */
     private static Bytes mutated(Bytes request, RandomGenerator random) {
-        byte[] telling = {0, 1, 2, 3, 4, 5, 6, 7, 8, 0x0a, 0x0b, 0x0c, 0x0d, 0x12, 0x13, 0x14, 0x7f, (byte) 0x80, (byte) 0xff};
+        byte[] telling = {
+            0, 1, 2, 3, 4, 5, 6, 7, 8, 0x0a, 0x0b, 0x0c, 0x0d, 0x12, 0x13, 0x14, 0x7f, (byte) 0x80, (byte) 0xff
+        };
         byte[] bytes = request.toByteArray();
         for (int times = 1 + random.nextInt(3); times > 0; times--) {
             int at = random.nextInt(bytes.length + 1);
@@ -167,7 +200,12 @@ class StrictWalkAgainstGoTest {
             writer.raw(Bytes.of(bytes, 0, at));
             int kind = random.nextInt(4);
             if (kind < 2) writer.raw(Bytes.of(new byte[] {chosen}));
-            if (kind != 3) writer.raw(Bytes.of(bytes, Math.min(bytes.length, at + (kind == 0 ? 0 : 1)), Math.max(0, bytes.length - at - (kind == 0 ? 0 : 1))));
+            if (kind != 3) {
+                writer.raw(Bytes.of(
+                        bytes,
+                        Math.min(bytes.length, at + (kind == 0 ? 0 : 1)),
+                        Math.max(0, bytes.length - at - (kind == 0 ? 0 : 1))));
+            }
             bytes = writer.toBytes().toByteArray();
         }
         return Bytes.of(bytes);

@@ -32,7 +32,8 @@ class StrictWalkTest {
     void whatOnly37ReadsIsEncodedAnew() {
         reencode(PUT, "0801"); // the key as a number
         reencode(PUT, "1a0101"); // the lease as bytes
-        reencode(TXN, "120c" + "12040a026b31" + "1204" + "12026b32"); // a put twice in one operation: merged or replaced
+        // a put twice in one operation: merged or replaced
+        reencode(TXN, "120c" + "12040a026b31" + "1204" + "12026b32");
         ok(TXN, "120a" + "0a030a0161" + "12030a0162"); // two kinds: the last one, says either
     }
 
@@ -42,7 +43,8 @@ class StrictWalkTest {
             assertThat(PUT.judge(bytes(hex))).as(hex).isInstanceOf(StrictWalk.Malformed.class);
         }
         assertThat(TXN.judge(bytes("12030a0508"))).isInstanceOf(StrictWalk.Malformed.class);
-        assertThat(PUT.judge(bytes("0801" + "0a"))).isInstanceOf(StrictWalk.Malformed.class); // odd and broken is broken
+        // odd and broken is broken
+        assertThat(PUT.judge(bytes("0801" + "0a"))).isInstanceOf(StrictWalk.Malformed.class);
     }
 
     @Test

@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One command word with its flags, its help and its children. Built once when the program starts and not changed after; the order in
- * which children are added is the order of suggestions.
+ * One command word with its flags, its help and its children. Built once when the program starts and not changed after;
+ * the order in which children are added is the order of suggestions.
  */
 public final class Command {
     /** What a command does. */
@@ -181,11 +181,13 @@ public final class Command {
         return hidden;
     }
 
-    @Nullable Command parent() {
+    @Nullable
+    Command parent() {
         return parent;
     }
 
-    @Nullable Action action() {
+    @Nullable
+    Action action() {
         return action;
     }
 
@@ -195,13 +197,17 @@ public final class Command {
 
     /** The children that help shows, by name. */
     List<Command> listed() {
-        return children.stream().filter(c -> !c.hidden).sorted(Comparator.comparing(Command::name)).toList();
+        return children.stream()
+                .filter(c -> !c.hidden)
+                .sorted(Comparator.comparing(Command::name))
+                .toList();
     }
 
     /** Its own flags by name, the help flag with them. */
     List<Flag> ownFlags() {
         return Stream.concat(Stream.of(helpFlag()), Stream.concat(local.stream(), persistent.stream()))
-                .sorted(Flag.BY_NAME).toList();
+                .sorted(Flag.BY_NAME)
+                .toList();
     }
 
     private Flag helpFlag() {
@@ -211,9 +217,7 @@ public final class Command {
     /** The flags that it has from those above it, by name. */
     public List<Flag> inheritedFlags() {
         List<Flag> flags = new ArrayList<>();
-        for (Command above = parent; above != null; above = above.parent) {
-            flags.addAll(above.persistent);
-        }
+        for (Command above = parent; above != null; above = above.parent) flags.addAll(above.persistent);
         flags.sort(Flag.BY_NAME);
         return flags;
     }
@@ -227,12 +231,20 @@ public final class Command {
         return Stream.concat(ownFlags().stream(), inheritedFlags().stream()).toList();
     }
 
-    @Nullable Flag flag(String longName) {
-        return allFlags().stream().filter(f -> f.name().equals(longName)).findFirst().orElse(null);
+    @Nullable
+    Flag flag(String longName) {
+        return allFlags().stream()
+                .filter(f -> f.name().equals(longName))
+                .findFirst()
+                .orElse(null);
     }
 
-    @Nullable Flag flag(char letter) {
-        return allFlags().stream().filter(f -> f.shorthand() == letter).findFirst().orElse(null);
+    @Nullable
+    Flag flag(char letter) {
+        return allFlags().stream()
+                .filter(f -> f.shorthand() == letter)
+                .findFirst()
+                .orElse(null);
     }
 
     /** The child of this word, as on a command line, if it is one of those named. */
@@ -242,13 +254,12 @@ public final class Command {
     }
 
     /** The child of this word: an exact name first, else the only one that the word begins. */
-    @Nullable Command child(String word) {
+    @Nullable
+    Command child(String word) {
         Command found = null;
         int matches = 0;
         for (Command child : children) {
-            if (child.name.equals(word)) {
-                return child;
-            }
+            if (child.name.equals(word)) return child;
             if (child.name.startsWith(word)) {
                 found = child;
                 matches++;

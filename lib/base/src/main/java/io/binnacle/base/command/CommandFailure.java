@@ -2,7 +2,10 @@ package io.binnacle.base.command;
 
 import org.jspecify.annotations.Nullable;
 
-/** A command that ends with an exit code other than 0; the program prints {@code Error: } and the message, where there is one. */
+/**
+ * A command that ends with an exit code other than 0; the program prints {@code Error: } and the message, where there
+ * is one.
+ */
 public final class CommandFailure extends Exception {
     private static final long serialVersionUID = 1;
     private final int exit;

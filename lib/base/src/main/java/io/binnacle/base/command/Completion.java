@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Answers the questions that completion scripts ask through the hidden command {@code __complete}, and gives those scripts. */
+/**
+ * Answers the questions that completion scripts ask through the hidden command {@code __complete}, and gives those
+ * scripts.
+ */
 public final class Completion {
     /** The shells that there is a script for. */
     public static final List<String> SHELLS = List.of("bash", "zsh", "fish", "powershell");
@@ -38,9 +41,7 @@ public final class Completion {
     /** The script of a shell for a program of this name. */
     public static String script(String shell, String program) {
         try (InputStream in = Completion.class.getResourceAsStream("completion." + shell)) {
-            if (in == null) {
-                throw new IllegalArgumentException("no script for " + shell);
-            }
+            if (in == null) throw new IllegalArgumentException("no script for " + shell);
             return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("PROGRAM", program);
         } catch (IOException e) {
             throw new UncheckedIOException("completion." + shell, e);
@@ -56,9 +57,7 @@ public final class Completion {
             command = next;
             List<String> plain = FlagParser.withoutFlags(command, before);
             next = plain.isEmpty() ? null : command.child(plain.getFirst());
-            if (next != null) {
-                before = FlagParser.without(command, before, plain.getFirst());
-            }
+            if (next != null) before = FlagParser.without(command, before, plain.getFirst());
         }
         List<String> found = new ArrayList<>();
         Directive directive = candidates(command, before, last, found);
@@ -86,14 +85,16 @@ public final class Completion {
         }
         List<String> given = FlagParser.withoutFlags(command, before);
         if (!command.words().isEmpty()) {
-            command.words().stream().filter(w -> given.isEmpty() && w.startsWith(last)).forEach(found::add);
+            command.words().stream()
+                    .filter(w -> given.isEmpty() && w.startsWith(last))
+                    .forEach(found::add);
             return Directive.NO_FILES;
         }
-        if (command.children().isEmpty()) {
-            return Directive.DEFAULT;
-        }
+        if (command.children().isEmpty()) return Directive.DEFAULT;
         if (given.isEmpty()) {
-            command.listed().stream().filter(c -> c.name().startsWith(last)).forEach(c -> found.add(c.name() + "\t" + c.summary()));
+            command.listed().stream()
+                    .filter(c -> c.name().startsWith(last))
+                    .forEach(c -> found.add(c.name() + "\t" + c.summary()));
         }
         return Directive.NO_FILES;
     }
@@ -112,15 +113,11 @@ public final class Completion {
 
     private void flags(Command command, String typed, List<String> found) {
         List<Flag> flags = new ArrayList<>(command.ownFlags());
-        if (!style.globalsHidden()) {
-            flags.addAll(command.inheritedFlags());
-        }
+        if (!style.globalsHidden()) flags.addAll(command.inheritedFlags());
         flags.sort(Flag.BY_NAME);
         flags.removeIf(Flag::hidden);
         for (Flag flag : flags) {
-            if (("--" + flag.name()).startsWith(typed)) {
-                found.add("--" + flag.name() + "\t" + flag.usage());
-            }
+            if (("--" + flag.name()).startsWith(typed)) found.add("--" + flag.name() + "\t" + flag.usage());
             if (flag.shorthand() != 0 && ("-" + flag.shorthand()).startsWith(typed)) {
                 found.add("-" + flag.shorthand() + "\t" + flag.usage());
             }

@@ -16,19 +16,21 @@ import java.util.Map;
  * @param err standard error
  * @param terminal whether standard error is a terminal, where progress may be drawn
  */
-public record Console(Map<String, String> environment, Path directory, InputStream in, Output out, Output err, boolean terminal) {
+public record Console(
+        Map<String, String> environment, Path directory, InputStream in, Output out, Output err, boolean terminal) {
     /** Copies the variables. */
     public Console {
         environment = Map.copyOf(environment);
     }
 
     /**
-     * Whether standard input (0), output (1) or error (2) is a terminal, as far as the system tells; asked of it directly, since the JDK's console
-     * takes long to load.
+     * Whether standard input (0), output (1) or error (2) is a terminal, as far as the system tells; asked of it
+     * directly, since the JDK's console takes long to load.
      */
     public static boolean onTerminal(int descriptor) {
         try {
-            String target = Files.readSymbolicLink(Path.of("/proc/self/fd", Integer.toString(descriptor))).toString();
+            String target = Files.readSymbolicLink(Path.of("/proc/self/fd", Integer.toString(descriptor)))
+                    .toString();
             return target.startsWith("/dev/pts/") || target.startsWith("/dev/tty") || target.equals("/dev/console");
         } catch (IOException e) {
             return false; // not Linux: no progress bars

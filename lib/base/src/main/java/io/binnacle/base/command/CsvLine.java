@@ -9,17 +9,13 @@ final class CsvLine {
 
     static List<String> parse(String text) throws GoNumbers.Malformed {
         List<String> fields = new ArrayList<>();
-        if (text.isEmpty()) {
-            return fields;
-        }
+        if (text.isEmpty()) return fields;
         int at = 0;
         while (true) {
             StringBuilder field = new StringBuilder();
             at = at < text.length() && text.charAt(at) == '"' ? quoted(text, at + 1, field) : plain(text, at, field);
             fields.add(field.toString());
-            if (at >= text.length()) {
-                return fields;
-            }
+            if (at >= text.length()) return fields;
             at++; // the comma
         }
     }
@@ -28,7 +24,8 @@ final class CsvLine {
         int at = from;
         while (at < text.length() && text.charAt(at) != ',') {
             if (text.charAt(at) == '"') {
-                throw new GoNumbers.Malformed("parse error on line 1, column " + (at + 1) + ": bare \" in non-quoted-field");
+                throw new GoNumbers.Malformed(
+                        "parse error on line 1, column " + (at + 1) + ": bare \" in non-quoted-field");
             }
             field.append(text.charAt(at++));
         }
@@ -47,9 +44,11 @@ final class CsvLine {
             } else if (at >= text.length() || text.charAt(at) == ',') {
                 return at;
             } else {
-                throw new GoNumbers.Malformed("parse error on line 1, column " + at + ": extraneous or missing \" in quoted-field");
+                throw new GoNumbers.Malformed(
+                        "parse error on line 1, column " + at + ": extraneous or missing \" in quoted-field");
             }
         }
-        throw new GoNumbers.Malformed("parse error on line 1, column " + (at + 1) + ": extraneous or missing \" in quoted-field");
+        throw new GoNumbers.Malformed(
+                "parse error on line 1, column " + (at + 1) + ": extraneous or missing \" in quoted-field");
     }
 }

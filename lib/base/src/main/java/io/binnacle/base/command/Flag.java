@@ -15,9 +15,19 @@ import java.util.List;
  * @param directories whether completion offers directories
  * @param hidden whether help leaves it out
  */
-public record Flag(String name, char shorthand, FlagType type, String initial, String usage, List<String> candidates, boolean directories,
+public record Flag(
+        String name,
+        char shorthand,
+        FlagType type,
+        String initial,
+        String usage,
+        List<String> candidates,
+        boolean directories,
         boolean hidden) {
-    /** A lambda of its own: that of {@link Comparator#comparing} can be serialized, so the cache of classes does not hold it. */
+    /**
+     * A lambda of its own: that of {@link Comparator#comparing} can be serialized, so the cache of classes does not
+     * hold it.
+     */
     static final Comparator<Flag> BY_NAME = (one, other) -> one.name.compareTo(other.name);
 
     /** Copies the list. */

@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the flags out of the words behind a command, by pflag's rules: anywhere, long, short, clustered, until {@code --}. */
+/**
+ * Takes the flags out of the words behind a command, by pflag's rules: anywhere, long, short, clustered, until
+ * {@code --}.
+ */
 public final class FlagParser {
     private final Command command;
     private final FlagValues values;
@@ -45,15 +48,11 @@ public final class FlagParser {
 
     private void longFlag(String word) throws CommandFailure {
         String body = word.substring(2);
-        if (body.startsWith("-") || body.startsWith("=")) {
-            throw CommandFailure.grammar("bad flag syntax: " + word);
-        }
+        if (body.startsWith("-") || body.startsWith("=")) throw CommandFailure.grammar("bad flag syntax: " + word);
         int equals = body.indexOf('=');
         String name = equals < 0 ? body : body.substring(0, equals);
         Flag flag = command.flag(name);
-        if (flag == null) {
-            throw CommandFailure.grammar("unknown flag: --" + name);
-        }
+        if (flag == null) throw CommandFailure.grammar("unknown flag: --" + name);
         if (equals >= 0) {
             set(flag, body.substring(equals + 1));
         } else if (flag.type() == FlagType.BOOL) {
@@ -68,9 +67,7 @@ public final class FlagParser {
         while (!rest.isEmpty()) {
             char letter = rest.charAt(0);
             Flag flag = command.flag(letter);
-            if (flag == null) {
-                throw CommandFailure.grammar("unknown shorthand flag: '" + letter + "' in -" + rest);
-            }
+            if (flag == null) throw CommandFailure.grammar("unknown shorthand flag: '" + letter + "' in -" + rest);
             if (rest.length() > 2 && rest.charAt(1) == '=') {
                 set(flag, rest.substring(2));
                 return;
@@ -79,16 +76,18 @@ public final class FlagParser {
                 set(flag, "true");
                 rest = rest.substring(1);
             } else {
-                set(flag, rest.length() > 1 ? rest.substring(1) : next("flag needs an argument: '" + letter + "' in -" + rest));
+                set(
+                        flag,
+                        rest.length() > 1
+                                ? rest.substring(1)
+                                : next("flag needs an argument: '" + letter + "' in -" + rest));
                 return;
             }
         }
     }
 
     private String next(String complaint) throws CommandFailure {
-        if (at >= words.size()) {
-            throw CommandFailure.grammar(complaint);
-        }
+        if (at >= words.size()) throw CommandFailure.grammar(complaint);
         return words.get(at++);
     }
 
@@ -96,8 +95,8 @@ public final class FlagParser {
         try {
             values.set(flag.name(), text);
         } catch (GoNumbers.Malformed e) {
-            throw CommandFailure.grammar(
-                    "invalid argument " + GoQuote.quote(text) + " for \"" + flag.shown() + "\" flag: " + e.getMessage());
+            throw CommandFailure.grammar("invalid argument " + GoQuote.quote(text) + " for \"" + flag.shown()
+                    + "\" flag: " + e.getMessage());
         }
     }
 
@@ -107,13 +106,9 @@ public final class FlagParser {
         int at = 0;
         while (at < words.size()) {
             String word = words.get(at++);
-            if (word.equals("--")) {
-                break;
-            }
+            if (word.equals("--")) break;
             if (takesNext(command, word)) {
-                if (words.size() - at <= 1) {
-                    break;
-                }
+                if (words.size() - at <= 1) break;
                 at++;
             } else if (!word.isEmpty() && !word.startsWith("-")) {
                 plain.add(word);
@@ -127,9 +122,7 @@ public final class FlagParser {
         List<String> rest = new ArrayList<>(words);
         for (int at = 0; at < rest.size(); at++) {
             String word = rest.get(at);
-            if (word.equals("--")) {
-                return rest;
-            }
+            if (word.equals("--")) return rest;
             if (takesNext(command, word)) {
                 at++;
             } else if (!word.startsWith("-") && word.equals(name)) {
@@ -141,17 +134,18 @@ public final class FlagParser {
     }
 
     private static boolean takesNext(Command command, String word) {
-        if (word.indexOf('=') >= 0) {
-            return false;
-        }
-        if (word.startsWith("--")) {
-            return !isSwitch(command, command.flag(word.substring(2)));
-        }
+        if (word.indexOf('=') >= 0) return false;
+        if (word.startsWith("--")) return !isSwitch(command, command.flag(word.substring(2)));
         return word.length() == 2 && word.startsWith("-") && !isSwitch(command, command.flag(word.charAt(1)));
     }
 
-    /** Cobra adds a help flag once the command is found; until then it is unknown, and such a flag takes the word behind it. */
+    /**
+     * Cobra adds a help flag once the command is found; until then it is unknown, and such a flag takes the word behind
+     * it.
+     */
     private static boolean isSwitch(Command command, @Nullable Flag flag) {
-        return flag != null && flag.type() == FlagType.BOOL && (command.knowsHelp() || !flag.name().equals("help"));
+        return flag != null
+                && flag.type() == FlagType.BOOL
+                && (command.knowsHelp() || !flag.name().equals("help"));
     }
 }

@@ -2,7 +2,10 @@ package io.binnacle.base.command;
 
 import java.util.List;
 
-/** What values a flag takes. A parsed value is a Boolean, a String, a list of strings, or a Long (integers; durations in nanoseconds). */
+/**
+ * What values a flag takes. A parsed value is a Boolean, a String, a list of strings, or a Long (integers; durations in
+ * nanoseconds).
+ */
 public enum FlagType {
     /** A truth value; given without a value it is true. */
     BOOL(""),

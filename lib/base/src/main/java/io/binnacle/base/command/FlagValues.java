@@ -17,7 +17,8 @@ public final class FlagValues {
         for (Flag flag : known) {
             flags.put(flag.name(), flag);
             try {
-                values.put(flag.name(), flag.type().parse(flag.initial().isEmpty() ? empty(flag.type()) : flag.initial()));
+                values.put(
+                        flag.name(), flag.type().parse(flag.initial().isEmpty() ? empty(flag.type()) : flag.initial()));
             } catch (GoNumbers.Malformed e) {
                 throw new IllegalArgumentException("initial value of --" + flag.name(), e);
             }
@@ -38,7 +39,8 @@ public final class FlagValues {
         Object value = flag.type().parse(text);
         if (flag.type() == FlagType.STRINGS && given.contains(name)) {
             List<String> more = FlagType.strings(value);
-            value = java.util.stream.Stream.concat(strings(name).stream(), more.stream()).toList();
+            value = java.util.stream.Stream.concat(strings(name).stream(), more.stream())
+                    .toList();
         }
         values.put(name, value);
         given.add(name);
@@ -53,9 +55,7 @@ public final class FlagValues {
 
     private Flag known(String name) {
         Flag flag = flags.get(name);
-        if (flag == null) {
-            throw new IllegalArgumentException("no flag --" + name);
-        }
+        if (flag == null) throw new IllegalArgumentException("no flag --" + name);
         return flag;
     }
 
@@ -101,9 +101,7 @@ public final class FlagValues {
 
     private Object value(String name) {
         Object value = values.get(known(name).name());
-        if (value == null) {
-            throw new IllegalArgumentException("no value of --" + name);
-        }
+        if (value == null) throw new IllegalArgumentException("no value of --" + name);
         return value;
     }
 }

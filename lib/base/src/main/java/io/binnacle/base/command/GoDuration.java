@@ -8,7 +8,22 @@ import java.util.Map;
 /** Go's text form of durations; the value is in nanoseconds. */
 public final class GoDuration {
     private static final Map<String, Long> UNITS = Map.of(
-            "ns", 1L, "us", 1_000L, "µs", 1_000L, "μs", 1_000L, "ms", 1_000_000L, "s", 1_000_000_000L, "m", 60_000_000_000L, "h", 3_600_000_000_000L);
+            "ns",
+            1L,
+            "us",
+            1_000L,
+            "µs",
+            1_000L,
+            "μs",
+            1_000L,
+            "ms",
+            1_000_000L,
+            "s",
+            1_000_000_000L,
+            "m",
+            60_000_000_000L,
+            "h",
+            3_600_000_000_000L);
 
     private GoDuration() {}
 
@@ -16,12 +31,8 @@ public final class GoDuration {
     public static long parse(String text) throws GoNumbers.Malformed {
         boolean negative = text.startsWith("-");
         String rest = negative || text.startsWith("+") ? text.substring(1) : text;
-        if (rest.equals("0")) {
-            return 0;
-        }
-        if (rest.isEmpty()) {
-            throw malformed("invalid duration", text);
-        }
+        if (rest.equals("0")) return 0;
+        if (rest.isEmpty()) throw malformed("invalid duration", text);
         long nanos = 0;
         while (!rest.isEmpty()) {
             int number = span(rest, 0, true);
@@ -31,12 +42,11 @@ public final class GoDuration {
             }
             int end = span(rest, number, false);
             String unit = rest.substring(number, end);
-            if (unit.isEmpty()) {
-                throw malformed("missing unit in duration", text);
-            }
+            if (unit.isEmpty()) throw malformed("missing unit in duration", text);
             Long factor = UNITS.get(unit);
             if (factor == null) {
-                throw new GoNumbers.Malformed("time: unknown unit " + GoQuote.quote(unit) + " in duration " + GoQuote.quote(text));
+                throw new GoNumbers.Malformed(
+                        "time: unknown unit " + GoQuote.quote(unit) + " in duration " + GoQuote.quote(text));
             }
             try {
                 nanos = Math.addExact(nanos, times(digits, factor));
@@ -48,17 +58,21 @@ public final class GoDuration {
         return negative ? -nanos : nanos;
     }
 
-    /** Whole numbers do without {@link BigDecimal}, whose first use costs each start of a program ten milliseconds or more. */
+    /**
+     * Whole numbers do without {@link BigDecimal}, whose first use costs each start of a program ten milliseconds or
+     * more.
+     */
     private static long times(String digits, long factor) {
         if (digits.indexOf('.') < 0) return Math.multiplyExact(Long.parseLong(digits), factor);
-        return new BigDecimal(digits.startsWith(".") ? "0" + digits : digits).multiply(BigDecimal.valueOf(factor)).toBigInteger().longValueExact();
+        return new BigDecimal(digits.startsWith(".") ? "0" + digits : digits)
+                .multiply(BigDecimal.valueOf(factor))
+                .toBigInteger()
+                .longValueExact();
     }
 
     private static int span(String text, int from, boolean number) {
         int at = from;
-        while (at < text.length() && ofNumber(text.charAt(at)) == number) {
-            at++;
-        }
+        while (at < text.length() && ofNumber(text.charAt(at)) == number) at++;
         return at;
     }
 
@@ -74,35 +88,27 @@ public final class GoDuration {
     private static String quoted(String text) {
         StringBuilder quoted = new StringBuilder("\"");
         for (byte each : text.getBytes(StandardCharsets.UTF_8)) {
-            if (each < ' ') quoted.append("\\x").append(HexFormat.of().toHexDigits(each));
-            else if (each == '"' || each == '\\') quoted.append('\\').append((char) each);
-            else quoted.append((char) each);
+            if (each < ' ') {
+                quoted.append("\\x").append(HexFormat.of().toHexDigits(each));
+            } else if (each == '"' || each == '\\') {
+                quoted.append('\\').append((char) each);
+            } else {
+                quoted.append((char) each);
+            }
         }
         return quoted.append('"').toString();
     }
 
     /** Writes {@code 1m0.5s}, {@code 1.366466ms}, {@code 0s}. */
     public static String format(long nanos) {
-        if (nanos == 0) {
-            return "0s";
-        }
-        if (nanos < 0) {
-            return "-" + format(-nanos);
-        }
-        if (nanos < 1_000) {
-            return nanos + "ns";
-        }
-        if (nanos < 1_000_000) {
-            return decimal(nanos, 1_000) + "µs";
-        }
-        if (nanos < 1_000_000_000) {
-            return decimal(nanos, 1_000_000) + "ms";
-        }
+        if (nanos == 0) return "0s";
+        if (nanos < 0) return "-" + format(-nanos);
+        if (nanos < 1_000) return nanos + "ns";
+        if (nanos < 1_000_000) return decimal(nanos, 1_000) + "µs";
+        if (nanos < 1_000_000_000) return decimal(nanos, 1_000_000) + "ms";
         long minutes = nanos / 60_000_000_000L;
         String seconds = decimal(nanos % 60_000_000_000L, 1_000_000_000) + "s";
-        if (minutes == 0) {
-            return seconds;
-        }
+        if (minutes == 0) return seconds;
         return (minutes < 60 ? "" : minutes / 60 + "h") + minutes % 60 + "m" + seconds;
     }
 

@@ -20,9 +20,7 @@ public final class GoNumbers {
         long magnitude = magnitude("ParseInt", text, digits, base);
         // As an unsigned number the magnitude may be 2^63 for the smallest value only.
         boolean fits = negative ? Long.compareUnsigned(magnitude, Long.MIN_VALUE) <= 0 : magnitude >= 0;
-        if (!fits) {
-            throw outOfRange("ParseInt", text);
-        }
+        if (!fits) throw outOfRange("ParseInt", text);
         return negative ? -magnitude : magnitude;
     }
 
@@ -34,9 +32,7 @@ public final class GoNumbers {
     /** {@code strconv.ParseUint} with 32 bits. */
     public static long parseUint32(String text, int base) throws Malformed {
         long value = magnitude("ParseUint", text, text, base);
-        if (value >>> Integer.SIZE != 0) {
-            throw outOfRange("ParseUint", text);
-        }
+        if (value >>> Integer.SIZE != 0) throw outOfRange("ParseUint", text);
         return value;
     }
 
@@ -60,18 +56,12 @@ public final class GoNumbers {
             };
             rest = digits.substring(Character.isDigit(digits.charAt(1)) || digits.charAt(1) == '_' ? 1 : 2);
         }
-        if (base == 0 && underscoresMisplaced(digits)) {
-            throw invalid(function, whole);
-        }
+        if (base == 0 && underscoresMisplaced(digits)) throw invalid(function, whole);
         String plain = base == 0 ? rest.replace("_", "") : rest;
-        if (plain.isEmpty()) {
-            throw invalid(function, whole);
-        }
+        if (plain.isEmpty()) throw invalid(function, whole);
         for (int i = 0; i < plain.length(); i++) {
             char c = plain.charAt(i);
-            if (c > 127 || Character.digit(c, radix) < 0) {
-                throw invalid(function, whole);
-            }
+            if (c > 127 || Character.digit(c, radix) < 0) throw invalid(function, whole);
         }
         try {
             return Long.parseUnsignedLong(plain, radix);
@@ -82,8 +72,7 @@ public final class GoNumbers {
 
     /** Underscores may stand between digits, or between a prefix and a digit, and only in numbers with a prefix. */
     private static boolean underscoresMisplaced(String digits) {
-        return digits.indexOf('_') >= 0
-                && (digits.contains("__") || digits.endsWith("_") || digits.charAt(0) != '0');
+        return digits.indexOf('_') >= 0 && (digits.contains("__") || digits.endsWith("_") || digits.charAt(0) != '0');
     }
 
     private static Malformed invalid(String function, String text) {

@@ -63,8 +63,13 @@ public final class GoQuote {
     /** Go's idea of printable: letters, marks, numbers, punctuation, symbols and the ASCII blank. */
     private static boolean printable(int rune) {
         return switch (Character.getType(rune)) {
-            case Character.CONTROL, Character.FORMAT, Character.SURROGATE, Character.PRIVATE_USE, Character.UNASSIGNED,
-                    Character.LINE_SEPARATOR, Character.PARAGRAPH_SEPARATOR -> false;
+            case Character.CONTROL,
+                    Character.FORMAT,
+                    Character.SURROGATE,
+                    Character.PRIVATE_USE,
+                    Character.UNASSIGNED,
+                    Character.LINE_SEPARATOR,
+                    Character.PARAGRAPH_SEPARATOR -> false;
             case Character.SPACE_SEPARATOR -> rune == ' ';
             default -> true;
         };

@@ -32,43 +32,50 @@ final class HelpText {
         if (!command.example().isEmpty()) {
             text.append("\nExamples:\n").append(command.example()).append('\n');
         }
-        if (!listed.isEmpty()) {
-            appendChildren(text, command, listed);
-        }
+        if (!listed.isEmpty()) appendChildren(text, command, listed);
         List<Flag> own = command.ownFlags().stream()
                 .filter(f -> command.parent() != null || !style.globalsHidden())
-                .filter(f -> helpFlag || !f.name().equals("help")).toList();
-        if (!own.isEmpty()) {
-            text.append("\nFlags:\n").append(flags(own));
-        }
+                .filter(f -> helpFlag || !f.name().equals("help"))
+                .toList();
+        if (!own.isEmpty()) text.append("\nFlags:\n").append(flags(own));
         List<Flag> inherited = visible(command);
-        if (!inherited.isEmpty()) {
-            text.append("\nGlobal Flags:\n").append(flags(inherited));
-        }
+        if (!inherited.isEmpty()) text.append("\nGlobal Flags:\n").append(flags(inherited));
         if (!listed.isEmpty()) {
-            text.append("\nUse \"").append(command.path()).append(" [command] --help\" for more information about a command.\n");
+            text.append("\nUse \"")
+                    .append(command.path())
+                    .append(" [command] --help\" for more information about a command.\n");
         }
         return text.toString();
     }
 
     private String useLine(Command command) {
-        if (!command.children().isEmpty()) {
-            return command.path() + " [command]";
-        }
+        if (!command.children().isEmpty()) return command.path() + " [command]";
         Command parent = command.parent();
         String line = (parent == null ? "" : parent.path() + " ") + command.use();
         return command.words().isEmpty() ? line + " [flags]" : line;
     }
 
     private void appendChildren(StringBuilder text, Command command, List<Command> listed) {
-        int width = Math.max(NAME_WIDTH_MIN, listed.stream().mapToInt(c -> c.name().length()).max().orElse(0));
-        List<String> groups = command.children().stream().map(Command::group).filter(g -> !g.isEmpty()).distinct()
-                .sorted(Comparator.comparingInt(style.groups()::indexOf)).toList();
+        int width = Math.max(
+                NAME_WIDTH_MIN,
+                listed.stream().mapToInt(c -> c.name().length()).max().orElse(0));
+        List<String> groups = command.children().stream()
+                .map(Command::group)
+                .filter(g -> !g.isEmpty())
+                .distinct()
+                .sorted(Comparator.comparingInt(style.groups()::indexOf))
+                .toList();
         for (String group : groups.isEmpty() ? List.of("") : groups) {
-            text.append('\n').append(group.isEmpty() ? "Available Commands:" : group).append('\n');
+            text.append('\n')
+                    .append(group.isEmpty() ? "Available Commands:" : group)
+                    .append('\n');
             for (Command child : listed) {
                 if (child.group().equals(group)) {
-                    text.append("  ").append(pad(child.name(), width)).append(' ').append(child.summary()).append('\n');
+                    text.append("  ")
+                            .append(pad(child.name(), width))
+                            .append(' ')
+                            .append(child.summary())
+                            .append('\n');
                 }
             }
         }
@@ -78,9 +85,7 @@ final class HelpText {
         List<Flag> inherited = new ArrayList<>(command.inheritedFlags());
         if (style.globalsHidden()) {
             Command root = command;
-            for (Command above = command.parent(); above != null; above = above.parent()) {
-                root = above;
-            }
+            for (Command above = command.parent(); above != null; above = above.parent()) root = above;
             inherited.removeAll(root.persistentOnes());
         }
         return inherited;
@@ -94,14 +99,19 @@ final class HelpText {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < flags.size(); i++) {
             Flag flag = flags.get(i);
-            text.append(pad(names.get(i), width)).append("   ").append(flag.usage()).append(initial(flag)).append('\n');
+            text.append(pad(names.get(i), width))
+                    .append("   ")
+                    .append(flag.usage())
+                    .append(initial(flag))
+                    .append('\n');
         }
         return text.toString();
     }
 
     private static String name(Flag flag) {
         String shorthand = flag.shorthand() == 0 ? "      " : "  -" + flag.shorthand() + ", ";
-        return shorthand + "--" + flag.name() + (flag.type() == FlagType.BOOL ? "" : " " + flag.type().shown());
+        return shorthand + "--" + flag.name()
+                + (flag.type() == FlagType.BOOL ? "" : " " + flag.type().shown());
     }
 
     private static String initial(Flag flag) {

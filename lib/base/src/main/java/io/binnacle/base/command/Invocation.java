@@ -11,7 +11,8 @@ import java.util.List;
  * @param line the whole command line behind the program's name
  * @param console what surrounds it
  */
-public record Invocation(Command command, FlagValues flags, List<String> arguments, List<String> line, Console console) {
+public record Invocation(
+        Command command, FlagValues flags, List<String> arguments, List<String> line, Console console) {
     /** Copies the lists. */
     public Invocation {
         arguments = List.copyOf(arguments);

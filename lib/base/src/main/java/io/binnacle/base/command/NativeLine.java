@@ -18,9 +18,7 @@ public final class NativeLine {
 
     /** The words behind the main class; {@code decoded} are those that the JVM gave. */
     public static List<String> of(String[] decoded) {
-        if (plain(decoded)) {
-            return List.of(decoded);
-        }
+        if (plain(decoded)) return List.of(decoded);
         byte[] line;
         try {
             line = Files.readAllBytes(LINE);
@@ -31,7 +29,10 @@ public final class NativeLine {
         return words.size() < decoded.length ? List.of(decoded) : words;
     }
 
-    /** The words of such a line or the variables of a process, each of which ends with a zero byte; no more than the last {@code count}. */
+    /**
+     * The words of such a line or the variables of a process, each of which ends with a zero byte; no more than the
+     * last {@code count}.
+     */
     public static List<String> split(byte[] line, int count) {
         List<String> words = new ArrayList<>();
         int from = 0;

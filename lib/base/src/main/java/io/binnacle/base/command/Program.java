@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command line program: finds the command, parses its flags, prints help or runs it, and says how it ended. The order of these steps
- * is cobra's, since scripts see it. One thread.
+ * A command line program: finds the command, parses its flags, prints help or runs it, and says how it ended. The order
+ * of these steps is cobra's, since scripts see it. One thread.
  */
 public final class Program {
     /** The exit code of a run whose reader went away: that of a process killed by SIGPIPE. */
@@ -21,12 +21,11 @@ public final class Program {
         this.root = root;
         this.style = style;
         this.help = new HelpText(style);
-        root.children(
-                new Command("help [command]", "Help about any command")
-                        .describes("Help provides help for any command in the application.\nSimply type " + root.name()
-                                + " help [path to command] for full details.")
-                        .group(helpGroup)
-                        .runs(this::help));
+        root.children(new Command("help [command]", "Help about any command")
+                .describes("Help provides help for any command in the application.\nSimply type " + root.name()
+                        + " help [path to command] for full details.")
+                .group(helpGroup)
+                .runs(this::help));
     }
 
     /** Runs a command line and gives the exit code. Everything written has been flushed, unless its reader is gone. */
@@ -43,8 +42,10 @@ public final class Program {
     }
 
     private int runUnflushed(List<String> line, Console console) {
-        if (!line.isEmpty() && (line.getFirst().equals("__complete") || line.getFirst().equals("__completeNoDesc"))) {
-            new Completion(root, style).complete(line.subList(1, line.size()), line.getFirst().equals("__complete"), console);
+        if (!line.isEmpty()
+                && (line.getFirst().equals("__complete") || line.getFirst().equals("__completeNoDesc"))) {
+            new Completion(root, style)
+                    .complete(line.subList(1, line.size()), line.getFirst().equals("__complete"), console);
             return 0;
         }
         Command command = root;
@@ -53,14 +54,10 @@ public final class Program {
             command = next;
             List<String> plain = FlagParser.withoutFlags(command, words);
             next = plain.isEmpty() ? null : command.child(plain.getFirst());
-            if (next != null) {
-                words = FlagParser.without(command, words, plain.getFirst());
-            }
+            if (next != null) words = FlagParser.without(command, words, plain.getFirst());
         }
         List<String> plain = FlagParser.withoutFlags(command, words);
-        if (command == root && !plain.isEmpty()) {
-            return unknown(plain.getFirst(), console);
-        }
+        if (command == root && !plain.isEmpty()) return unknown(plain.getFirst(), console);
         try {
             execute(command, words, line, console);
             return 0;
@@ -82,7 +79,9 @@ public final class Program {
             return;
         }
         checkWords(command, parser.positionals());
-        List<String> absent = command.required().stream().filter(f -> !parser.values().given(f)).toList();
+        List<String> absent = command.required().stream()
+                .filter(f -> !parser.values().given(f))
+                .toList();
         if (!absent.isEmpty()) {
             throw CommandFailure.grammar("required flag(s) \"" + String.join("\", \"", absent) + "\" not set");
         }
@@ -94,7 +93,8 @@ public final class Program {
             throw CommandFailure.grammar("accepts " + command.exactly() + " arg(s), received " + arguments.size());
         }
         if (!command.words().isEmpty() && !command.words().contains(arguments.getFirst())) {
-            throw CommandFailure.grammar("invalid argument " + GoQuote.quote(arguments.getFirst()) + " for \"" + command.path() + "\"");
+            throw CommandFailure.grammar(
+                    "invalid argument " + GoQuote.quote(arguments.getFirst()) + " for \"" + command.path() + "\"");
         }
     }
 
@@ -112,7 +112,8 @@ public final class Program {
     }
 
     private int unknown(String word, Console console) {
-        StringBuilder text = new StringBuilder("Error: unknown command " + GoQuote.quote(word) + " for \"" + root.name() + "\"");
+        StringBuilder text =
+                new StringBuilder("Error: unknown command " + GoQuote.quote(word) + " for \"" + root.name() + "\"");
         List<String> near = suggestions(word);
         if (!near.isEmpty()) {
             text.append("\n\nDid you mean this?\n");
@@ -128,8 +129,11 @@ public final class Program {
     private List<String> suggestions(String word) {
         List<String> near = new ArrayList<>();
         for (Command child : root.children()) {
-            if (!child.hidden() && (edits(word, child.name()) <= 2 || child.name().toLowerCase(java.util.Locale.ROOT)
-                    .startsWith(word.toLowerCase(java.util.Locale.ROOT)))) {
+            if (!child.hidden()
+                    && (edits(word, child.name()) <= 2
+                            || child.name()
+                                    .toLowerCase(java.util.Locale.ROOT)
+                                    .startsWith(word.toLowerCase(java.util.Locale.ROOT)))) {
                 near.add(child.name());
             }
         }
@@ -141,9 +145,7 @@ public final class Program {
         String a = left.toLowerCase(java.util.Locale.ROOT);
         String b = right.toLowerCase(java.util.Locale.ROOT);
         int[] row = new int[b.length() + 1];
-        for (int j = 0; j <= b.length(); j++) {
-            row[j] = j;
-        }
+        for (int j = 0; j <= b.length(); j++) row[j] = j;
         for (int i = 1; i <= a.length(); i++) {
             int diagonal = row[0];
             row[0] = i;
@@ -162,13 +164,17 @@ public final class Program {
         Command command = root;
         for (String word : call.arguments()) {
             @Nullable Command next = command.child(word);
-            if (next == null) {
-                break;
-            }
+            if (next == null) break;
             command = next;
         }
         if (command == root && !call.arguments().isEmpty()) {
-            call.err().print("Unknown help topic [" + String.join(" ", call.arguments().stream().map(w -> "`" + w + "`").toList()) + "]\n");
+            call.err()
+                    .print("Unknown help topic ["
+                            + String.join(
+                                    " ",
+                                    call.arguments().stream()
+                                            .map(w -> "`" + w + "`")
+                                            .toList()) + "]\n");
             call.err().print(help.usage(root, false));
             return;
         }
@@ -177,7 +183,8 @@ public final class Program {
 
     /** The flags that every command has, as a table; those that {@code shown} accepts. */
     public static String globalFlags(Command root) {
-        return HelpText.flags(root.ownFlags().stream().filter(f -> !f.name().equals("help")).toList());
+        return HelpText.flags(
+                root.ownFlags().stream().filter(f -> !f.name().equals("help")).toList());
     }
 
     /**

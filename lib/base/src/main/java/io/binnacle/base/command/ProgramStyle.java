@@ -11,7 +11,8 @@ import java.util.List;
  * @param groups headings of the root's children, in the order of help
  * @param errorsTwice whether a command line error is printed a second time at the end
  */
-public record ProgramStyle(boolean descriptions, boolean globalsHidden, String hint, List<String> groups, boolean errorsTwice) {
+public record ProgramStyle(
+        boolean descriptions, boolean globalsHidden, String hint, List<String> groups, boolean errorsTwice) {
     /** Copies the list. */
     public ProgramStyle {
         groups = List.copyOf(groups);

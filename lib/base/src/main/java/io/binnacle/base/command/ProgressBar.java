@@ -50,9 +50,7 @@ public final class ProgressBar {
 
     /** Draws at once, since the next step reports no progress until it is done. */
     public void show() {
-        if (drawn) {
-            draw(clockNanos.getAsLong());
-        }
+        if (drawn) draw(clockNanos.getAsLong());
     }
 
     /** Draws the last state and ends the line. */
@@ -67,10 +65,16 @@ public final class ProgressBar {
         StringBuilder line = new StringBuilder("\r").append(what).append("  ").append(HumanBytes.format(done));
         if (total > 0) {
             int filled = (int) Math.min(WIDTH, done * WIDTH / total);
-            line.append(" / ").append(HumanBytes.format(total)).append(" [").append("#".repeat(filled)).append(".".repeat(WIDTH - filled))
-                    .append("] ").append(String.format(Locale.ROOT, "%3d%%", Math.min(100, done * 100 / total)));
+            line.append(" / ")
+                    .append(HumanBytes.format(total))
+                    .append(" [")
+                    .append("#".repeat(filled))
+                    .append(".".repeat(WIDTH - filled))
+                    .append("] ")
+                    .append(String.format(Locale.ROOT, "%3d%%", Math.min(100, done * 100 / total)));
         }
         double seconds = Math.max(1, now - began) / 1e9;
-        out.print(line + "  " + HumanBytes.format((long) (done / seconds)) + "/s ").flush();
+        out.print(line + "  " + HumanBytes.format((long) (done / seconds)) + "/s ")
+                .flush();
     }
 }

@@ -40,12 +40,8 @@ public final class RawText {
     /** The bytes of this string. */
     public static byte[] bytes(String text) {
         boolean plain = true;
-        for (int i = 0; i < text.length() && plain; i++) {
-            plain = !Character.isSurrogate(text.charAt(i));
-        }
-        if (plain) {
-            return text.getBytes(StandardCharsets.UTF_8);
-        }
+        for (int i = 0; i < text.length() && plain; i++) plain = !Character.isSurrogate(text.charAt(i));
+        if (plain) return text.getBytes(StandardCharsets.UTF_8);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(text.length() + 16);
         int at = 0;
         while (at < text.length()) {
@@ -77,26 +73,23 @@ public final class RawText {
         return rune >= ESCAPE && rune < ESCAPE + 0x100;
     }
 
-    /** How many bytes the UTF-8 character at this place has; 0 where there is none. Overlong forms and surrogates are none. */
+    /**
+     * How many bytes the UTF-8 character at this place has; 0 where there is none. Overlong forms and surrogates are
+     * none.
+     */
     static int runeBytes(byte[] bytes, int at) {
         int first = bytes[at] & 0xff;
-        if (first < 0x80) {
-            return 1;
-        }
-        int length = first >= 0xc2 && first < 0xe0 ? 2 : first >= 0xe0 && first < 0xf0 ? 3 : first >= 0xf0 && first < 0xf5 ? 4 : 0;
-        if (length == 0 || at + length > bytes.length) {
-            return 0;
-        }
+        if (first < 0x80) return 1;
+        int length = first >= 0xc2 && first < 0xe0
+                ? 2
+                : first >= 0xe0 && first < 0xf0 ? 3 : first >= 0xf0 && first < 0xf5 ? 4 : 0;
+        if (length == 0 || at + length > bytes.length) return 0;
         int second = bytes[at + 1] & 0xff;
         int low = first == 0xe0 ? 0xa0 : first == 0xf0 ? 0x90 : 0x80;
         int high = first == 0xed ? 0x9f : first == 0xf4 ? 0x8f : 0xbf;
-        if (second < low || second > high) {
-            return 0;
-        }
+        if (second < low || second > high) return 0;
         for (int i = 2; i < length; i++) {
-            if ((bytes[at + i] & 0xc0) != 0x80) {
-                return 0;
-            }
+            if ((bytes[at + i] & 0xc0) != 0x80) return 0;
         }
         return length;
     }

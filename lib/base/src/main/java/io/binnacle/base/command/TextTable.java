@@ -12,7 +12,9 @@ public final class TextTable {
     /** A table with this header; it is printed in capitals, with blanks for underscores. */
     public TextTable(String... header) {
         columns = header.length;
-        rows.add(List.of(header).stream().map(h -> h.toUpperCase(Locale.ROOT).replace('_', ' ')).toList());
+        rows.add(List.of(header).stream()
+                .map(h -> h.toUpperCase(Locale.ROOT).replace('_', ' '))
+                .toList());
     }
 
     /** Adds a line. */
@@ -35,9 +37,7 @@ public final class TextTable {
         rule(out, widths, '┌', '┬', '┐');
         for (int r = 0; r < rows.size(); r++) {
             append(out, rows.get(r), widths, r == 0);
-            if (r == 0 && rows.size() > 1) {
-                rule(out, widths, '├', '┼', '┤');
-            }
+            if (r == 0 && rows.size() > 1) rule(out, widths, '├', '┼', '┤');
         }
         rule(out, widths, '└', '┴', '┘');
         return out.toString();
@@ -51,14 +51,19 @@ public final class TextTable {
     }
 
     private static void append(StringBuilder out, List<String> row, int[] widths, boolean centred) {
-        int lines = row.stream().mapToInt(cell -> cell.split("\n", -1).length).max().orElse(1);
+        int lines =
+                row.stream().mapToInt(cell -> cell.split("\n", -1).length).max().orElse(1);
         for (int line = 0; line < lines; line++) {
             for (int i = 0; i < widths.length; i++) {
                 String[] parts = row.get(i).split("\n", -1);
                 String part = line < parts.length ? parts[line] : "";
                 int room = widths[i] - part.codePointCount(0, part.length());
                 int before = centred ? room / 2 : room;
-                out.append("│ ").append(" ".repeat(before)).append(part).append(" ".repeat(room - before)).append(' ');
+                out.append("│ ")
+                        .append(" ".repeat(before))
+                        .append(part)
+                        .append(" ".repeat(room - before))
+                        .append(' ');
             }
             out.append("│\n");
         }

@@ -9,8 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A JSON document as a tree, for the small ones that members store and send each other. What is asked of a value that is not there, or is
- * of another kind, is absent, empty, false or null as well. Immutable.
+ * A JSON document as a tree, for the small ones that members store and send each other. What is asked of a value that
+ * is not there, or is of another kind, is absent, empty, false or null as well. Immutable.
  */
 public final class Json {
 
@@ -63,7 +63,8 @@ public final class Json {
         values.ended();
         Bytes document = switch (values.next()) {
             case JsonValues.Value(Bytes json) -> json;
-            case JsonValues.Broken(String reason) when !reason.equals(JsonValues.CUT_SHORT) -> throw new BadJson(reason);
+            case JsonValues.Broken(String reason)
+            when !reason.equals(JsonValues.CUT_SHORT) -> throw new BadJson(reason);
             default -> throw new BadJson("unexpected end of JSON input");
         };
         checkEnd(text, document.length());
@@ -76,7 +77,9 @@ public final class Json {
         while (JsonValues.isBlank(text.at(at))) at++;
         for (at += documentBytes; at < text.length(); at++) {
             int c = text.at(at) & 0xff;
-            if (!JsonValues.isBlank(c)) throw new BadJson("invalid character " + JsonValues.quoted(c) + " after top-level value");
+            if (!JsonValues.isBlank(c)) {
+                throw new BadJson("invalid character " + JsonValues.quoted(c) + " after top-level value");
+            }
         }
     }
 
@@ -96,7 +99,8 @@ public final class Json {
     private static Json object(JsonText text, int depth) throws BadJson {
         Map<String, Json> fields = new LinkedHashMap<>();
         text.take();
-        while (text.peek() != '}') fields.put(text.string(), value(text, depth + 1)); // of equal names the last counts, as in Go
+        // of equal names the last counts, as in Go
+        while (text.peek() != '}') fields.put(text.string(), value(text, depth + 1));
         text.take();
         return new Json(Kind.OBJECT, "", List.of(), Collections.unmodifiableMap(fields));
     }

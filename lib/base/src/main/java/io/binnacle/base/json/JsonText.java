@@ -71,8 +71,11 @@ public final class JsonText {
         do {
             int first = peek();
             token();
-            if (first == '{' || first == '[') open++;
-            else if (first == '}' || first == ']') open--;
+            if (first == '{' || first == '[') {
+                open++;
+            } else if (first == '}' || first == ']') {
+                open--;
+            }
         } while (open > 0);
     }
 
@@ -103,7 +106,10 @@ public final class JsonText {
         for (int each = from; each < to && ascii; each++) ascii = array[each] >= 0;
         if (ascii) return new String(array, from, to - from, StandardCharsets.ISO_8859_1);
         try {
-            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(array, from, to - from)).toString();
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(array, from, to - from))
+                    .toString();
         } catch (CharacterCodingException noUtf8) {
             throw syntax(token, "invalid UTF-8 in string");
         }
@@ -144,8 +150,11 @@ public final class JsonText {
         for (int each = from; each < to; each++) {
             byte next = array[each];
             if (next == '"' || next == '\\') text.append('\\');
-            if (next < 0x20) text.append(String.format("\\x%02x", next));
-            else text.append((char) next);
+            if (next < 0x20) {
+                text.append(String.format("\\x%02x", next));
+            } else {
+                text.append((char) next);
+            }
         }
         return text.toString();
     }

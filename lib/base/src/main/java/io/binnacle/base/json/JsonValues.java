@@ -37,17 +37,36 @@ public final class JsonValues {
 
     /** What the next byte may be. */
     private enum State {
-        VALUE, VALUE_OR_CLOSE, KEY, KEY_OR_CLOSE, AFTER, STRING, ESCAPE, HEX, MINUS, ZERO, DIGITS, POINT, FRACTION, EXPONENT,
-        EXPONENT_SIGN, EXPONENT_DIGITS, LITERAL
+        VALUE,
+        VALUE_OR_CLOSE,
+        KEY,
+        KEY_OR_CLOSE,
+        AFTER,
+        STRING,
+        ESCAPE,
+        HEX,
+        MINUS,
+        ZERO,
+        DIGITS,
+        POINT,
+        FRACTION,
+        EXPONENT,
+        EXPONENT_SIGN,
+        EXPONENT_DIGITS,
+        LITERAL
     }
 
     /** What became of a byte. */
     private enum Step {
-        TAKEN, ENDS_VALUE, NEXT_VALUES, WRONG
+        TAKEN,
+        ENDS_VALUE,
+        NEXT_VALUES,
+        WRONG
     }
 
     /** What is open: its parts in turn. */
     private static final byte OBJECT_KEY = 1;
+
     private static final byte OBJECT_VALUE = 2;
     private static final byte ARRAY = 3;
 
@@ -74,7 +93,9 @@ public final class JsonValues {
     public void feed(Bytes piece) {
         if (end + piece.length() > buffer.length) {
             int kept = end - start;
-            byte[] target = kept + piece.length() <= buffer.length ? buffer : new byte[Math.max(2 * kept, kept + piece.length())];
+            byte[] target = kept + piece.length() <= buffer.length
+                    ? buffer
+                    : new byte[Math.max(2 * kept, kept + piece.length())];
             System.arraycopy(buffer, start, target, 0, kept);
             buffer = target;
             at -= start;

@@ -50,11 +50,12 @@ public record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
         if (labels.isEmpty()) throw new CertificateException("tls: failed to find any PEM data in certificate input");
         if (!labels.contains(CERTIFICATE)) {
             boolean switched = labels.size() == 1 && labels.getFirst().endsWith(KEY_SUFFIX);
-            throw new CertificateException(switched
-                    ? "tls: failed to find certificate PEM data in certificate input, but did find a private key; PEM inputs may have "
-                            + "been switched"
-                    : "tls: failed to find \"CERTIFICATE\" PEM block in certificate input after skipping PEM blocks of the following "
-                            + "types: " + String.join(" ", labels));
+            throw new CertificateException(
+                    switched
+                            ? "tls: failed to find certificate PEM data in certificate input, but did find a private"
+                                    + " key; PEM inputs may have been switched"
+                            : "tls: failed to find \"CERTIFICATE\" PEM block in certificate input after skipping PEM"
+                                    + " blocks of the following types: " + String.join(" ", labels));
         }
         CertifiedKey pair = new CertifiedKey(certificates(certificate), keyOf(key));
         PublicKey shown = pair.chain.getFirst().getPublicKey();
@@ -65,9 +66,13 @@ public record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
         return pair;
     }
 
-    /** Whether they have the same modulus, or where there is none, whether what the one signs the other finds genuine. */
+    /**
+     * Whether they have the same modulus, or where there is none, whether what the one signs the other finds genuine.
+     */
     private static boolean belongTogether(PrivateKey key, PublicKey shown) throws GeneralSecurityException {
-        if (key instanceof RSAKey one && shown instanceof RSAKey other) return one.getModulus().equals(other.getModulus());
+        if (key instanceof RSAKey one && shown instanceof RSAKey other) {
+            return one.getModulus().equals(other.getModulus());
+        }
         String algorithm = key.getAlgorithm().equals("EC") ? "SHA256withECDSA" : key.getAlgorithm();
         byte[] text = {1};
         Signature signing = Signature.getInstance(algorithm);
@@ -91,10 +96,12 @@ public record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
         List<String> labels = PemFile.labels(text);
         if (labels.isEmpty()) throw new InvalidKeyException("tls: failed to find any PEM data in key input");
         if (labels.stream().noneMatch(label -> label.endsWith(KEY_SUFFIX))) {
-            throw new InvalidKeyException(labels.size() == 1 && labels.getFirst().equals(CERTIFICATE)
-                    ? "tls: found a certificate rather than a key in the PEM for the private key"
-                    : "tls: failed to find PEM block with type ending in \"PRIVATE KEY\" in key input after skipping PEM blocks of the "
-                            + "following types: [" + String.join(" ", labels) + "]");
+            throw new InvalidKeyException(
+                    labels.size() == 1 && labels.getFirst().equals(CERTIFICATE)
+                            ? "tls: found a certificate rather than a key in the PEM for the private key"
+                            : "tls: failed to find PEM block with type ending in \"PRIVATE KEY\" in key input after"
+                                    + " skipping PEM blocks of the following types: [" + String.join(" ", labels)
+                                    + "]");
         }
         try {
             return PemFile.privateKey(text);

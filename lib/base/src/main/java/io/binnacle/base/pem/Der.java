@@ -30,9 +30,13 @@ public final class Der {
     public static byte[] of(int tag, byte[]... content) {
         byte[] body = concat(content);
         byte[] length;
-        if (body.length < 0x80) length = new byte[] {(byte) body.length};
-        else if (body.length < 0x100) length = new byte[] {(byte) 0x81, (byte) body.length};
-        else length = new byte[] {(byte) 0x82, (byte) (body.length >> 8), (byte) body.length};
+        if (body.length < 0x80) {
+            length = new byte[] {(byte) body.length};
+        } else if (body.length < 0x100) {
+            length = new byte[] {(byte) 0x81, (byte) body.length};
+        } else {
+            length = new byte[] {(byte) 0x82, (byte) (body.length >> 8), (byte) body.length};
+        }
         return concat(new byte[] {(byte) tag}, length, body);
     }
 

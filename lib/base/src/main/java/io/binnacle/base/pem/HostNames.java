@@ -63,18 +63,22 @@ public final class HostNames {
         InetAddress address = literal(bare);
         String shown = address == null ? host : bare;
         List<String> names = address == null ? dnsNames(certificate) : addresses(certificate);
-        boolean valid = address == null ? names.stream().anyMatch(name -> matches(name, host)) : names.contains(text(address));
+        boolean valid =
+                address == null ? names.stream().anyMatch(name -> matches(name, host)) : names.contains(text(address));
         if (valid) return "";
         if (!hasAlternatives(certificate) && matches(commonName(certificate), shown)) {
             return "x509: certificate relies on legacy Common Name field, use SANs instead";
         }
         if (!names.isEmpty()) return validFor(names, shown);
-        return address == null ? "x509: certificate is not valid for any names, but wanted to match " + shown
+        return address == null
+                ? "x509: certificate is not valid for any names, but wanted to match " + shown
                 : "x509: cannot validate certificate for " + shown + " because it doesn't contain any IP SANs";
     }
 
     private static String validFor(List<String> names, String host) {
-        if (names.size() >= LISTED_MAX) return "x509: certificate is valid for " + names.size() + " names, but none matched " + host;
+        if (names.size() >= LISTED_MAX) {
+            return "x509: certificate is valid for " + names.size() + " names, but none matched " + host;
+        }
         return "x509: certificate is valid for " + String.join(", ", names) + ", not " + host;
     }
 
@@ -82,7 +86,8 @@ public final class HostNames {
         String pattern = name.toLowerCase(Locale.ROOT);
         String wanted = (host.endsWith(".") ? host.substring(0, host.length() - 1) : host).toLowerCase(Locale.ROOT);
         int dot = wanted.indexOf('.');
-        boolean wild = pattern.startsWith("*.") && dot > 0 && wanted.substring(dot).equals(pattern.substring(1));
+        boolean wild =
+                pattern.startsWith("*.") && dot > 0 && wanted.substring(dot).equals(pattern.substring(1));
         return !wanted.isEmpty() && (wild || pattern.equals(wanted));
     }
 
@@ -131,7 +136,9 @@ public final class HostNames {
     /** The common name of the subject, the last one if there are several; empty without one. */
     public static String commonName(X509Certificate certificate) {
         try {
-            for (Rdn part : new LdapName(certificate.getSubjectX500Principal().getName()).getRdns().reversed()) {
+            for (Rdn part : new LdapName(certificate.getSubjectX500Principal().getName())
+                    .getRdns()
+                    .reversed()) {
                 if (part.getType().equalsIgnoreCase("CN")) return String.valueOf(part.getValue());
             }
             return "";

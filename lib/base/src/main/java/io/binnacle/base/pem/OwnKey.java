@@ -8,8 +8,9 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 
 /**
- * Shows one certificate to every server that asks for one, whichever authorities the server names, as etcd does. The JDK's own managers
- * take keys from a store, which encrypts a key and decrypts it again: a third of a second in a young JVM. Immutable.
+ * Shows one certificate to every server that asks for one, whichever authorities the server names, as etcd does. The
+ * JDK's own managers take keys from a store, which encrypts a key and decrypts it again: a third of a second in a young
+ * JVM. Immutable.
  */
 public final class OwnKey extends X509ExtendedKeyManager {
 

@@ -22,13 +22,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Keys and certificates of a PEM text (RFC 7468), in the forms that OpenSSL and Go write: PKCS #8, PKCS #1 and SEC 1 for
- * private keys, X.509 for public keys and certificates. Pure functions.
+ * Keys and certificates of a PEM text (RFC 7468), in the forms that OpenSSL and Go write: PKCS #8, PKCS #1 and SEC 1
+ * for private keys, X.509 for public keys and certificates. Pure functions.
  */
 public final class PemFile {
 
-    private static final Pattern BLOCK =
-            Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----\\r?\\n([^-]*)-----END \\1-----");
+    private static final Pattern BLOCK = Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----\\r?\\n([^-]*)-----END \\1-----");
     /** INTEGER 0, the version of a PKCS #8 structure. */
     private static final byte[] VERSION = Der.integer(BigInteger.ZERO);
     /** The algorithm of an RSA key, with NULL for its parameters. */
@@ -36,7 +35,9 @@ public final class PemFile {
     /** A key on an elliptic curve. */
     private static final byte[] EC = Der.oid("1.2.840.10045.2.1");
     /** P-256, P-384 and P-521. */
-    private static final List<byte[]> CURVES = List.of(Der.oid("1.2.840.10045.3.1.7"), Der.oid("1.3.132.0.34"), Der.oid("1.3.132.0.35"));
+    private static final List<byte[]> CURVES =
+            List.of(Der.oid("1.2.840.10045.3.1.7"), Der.oid("1.3.132.0.34"), Der.oid("1.3.132.0.35"));
+
     private static final List<String> KEY_ALGORITHMS = List.of("RSA", "EC", "Ed25519");
 
     private PemFile() {}
@@ -74,7 +75,8 @@ public final class PemFile {
                     return pkcs8(wrapped(RSA, block.der.toByteArray()));
                 }
                 case "EC PRIVATE KEY" -> {
-                    return pkcs8(wrapped(Der.of(Der.SEQUENCE, EC, curveOf(block.der.toByteArray())), block.der.toByteArray()));
+                    return pkcs8(wrapped(
+                            Der.of(Der.SEQUENCE, EC, curveOf(block.der.toByteArray())), block.der.toByteArray()));
                 }
                 default -> {} // parameters of a curve, or certificates, may stand before the key
             }
@@ -114,7 +116,8 @@ public final class PemFile {
         Matcher matcher = BLOCK.matcher(new String(text.toByteArray(), StandardCharsets.ISO_8859_1));
         while (matcher.find()) {
             try {
-                blocks.add(new Block(matcher.group(1), Bytes.of(Base64.getMimeDecoder().decode(matcher.group(2)))));
+                blocks.add(new Block(
+                        matcher.group(1), Bytes.of(Base64.getMimeDecoder().decode(matcher.group(2)))));
             } catch (IllegalArgumentException notBase64) {
                 // No block, as for Go's reader.
             }

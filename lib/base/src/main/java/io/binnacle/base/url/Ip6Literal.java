@@ -16,7 +16,8 @@ final class Ip6Literal {
         String address = percent < 0 ? text : text.substring(0, percent);
         if (isIp4(text)) throw new Invalid("invalid IP-literal");
         if (percent == text.length() - 1 || !isIp6(address)) {
-            throw new Invalid("invalid host: ParseAddr(" + GoQuote.quote(UrlParts.bytes(text)) + "): unable to parse IP");
+            throw new Invalid(
+                    "invalid host: ParseAddr(" + GoQuote.quote(UrlParts.bytes(text)) + "): unable to parse IP");
         }
     }
 
@@ -43,9 +44,13 @@ final class Ip6Literal {
         String[] parts = text.split(":", -1);
         int count = 0;
         for (int at = 0; at < parts.length; at++) {
-            if (at == parts.length - 1 && isIp4(parts[at])) count += 2;
-            else if (parts[at].matches("[0-9a-fA-F]{1,4}")) count++;
-            else return -1;
+            if (at == parts.length - 1 && isIp4(parts[at])) {
+                count += 2;
+            } else if (parts[at].matches("[0-9a-fA-F]{1,4}")) {
+                count++;
+            } else {
+                return -1;
+            }
         }
         return count;
     }

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The URL of a member, read by the rules of etcd and so of Go: for flags, for requests and for what is dialled. Any text is either read or
- * refused with {@link Invalid}.
+ * The URL of a member, read by the rules of etcd and so of Go: for flags, for requests and for what is dialled. Any
+ * text is either read or refused with {@link Invalid}.
  *
  * @param text as etcd stores and prints it
  * @param scheme http, https, unix or unixs
@@ -41,8 +41,12 @@ public record MemberUrl(String text, String scheme, String host, String port, St
                 if (colon < 0) throw new Invalid("URL address does not have the form \"host:port\": " + text);
                 if (!parts.path().isEmpty()) throw new Invalid("URL must not contain a path: " + text);
                 String host = parts.address().substring(0, colon);
-                return new MemberUrl(RawText.of(UrlParts.bytes(parts.text())), parts.scheme(), utf8(host.startsWith("[") ? host.substring(1, host.length() - 1) : host),
-                        parts.address().substring(colon + 1), "");
+                return new MemberUrl(
+                        RawText.of(UrlParts.bytes(parts.text())),
+                        parts.scheme(),
+                        utf8(host.startsWith("[") ? host.substring(1, host.length() - 1) : host),
+                        parts.address().substring(colon + 1),
+                        "");
             }
             default -> throw new Invalid("URL scheme must be http, https, unix, or unixs: " + text);
         }

@@ -10,7 +10,10 @@ public final class ResolvedUrls {
 
     private ResolvedUrls() {}
 
-    /** The URLs, sorted. Socket files stay as they are, and so does {@code localhost}: for etcd it is another place than its address. */
+    /**
+     * The URLs, sorted. Socket files stay as they are, and so does {@code localhost}: for etcd it is another place than
+     * its address.
+     */
     public static List<String> of(List<String> urls) throws UnknownHostException {
         List<String> resolved = new ArrayList<>();
         for (String url : urls) resolved.add(of(MemberUrl.again(url)));

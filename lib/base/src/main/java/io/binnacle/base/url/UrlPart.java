@@ -3,7 +3,10 @@ package io.binnacle.base.url;
 import io.binnacle.base.command.GoQuote;
 import io.binnacle.base.url.MemberUrl.Invalid;
 
-/** What may stand in the parts of a URL, as it is or escaped ({@code %41}), by Go's rules. Strings hold one byte in each character. */
+/**
+ * What may stand in the parts of a URL, as it is or escaped ({@code %41}), by Go's rules. Strings hold one byte in each
+ * character.
+ */
 enum UrlPart {
     /** A name or its password. */
     USER("$&+,;=", "$&+,;=!'()*:%@"),
@@ -22,7 +25,10 @@ enum UrlPart {
     private final String plain;
     private final String admitted;
 
-    /** {@code plain}: printed without escape, besides letters and digits; {@code admitted}: left as they are in a text that has them. */
+    /**
+     * {@code plain}: printed without escape, besides letters and digits; {@code admitted}: left as they are in a text
+     * that has them.
+     */
     UrlPart(String plain, String admitted) {
         this.plain = plain;
         this.admitted = admitted;
@@ -55,11 +61,13 @@ enum UrlPart {
         int high = escape.length() < 3 ? -1 : Character.digit(escape.charAt(1), 16);
         int low = escape.length() < 3 ? -1 : Character.digit(escape.charAt(2), 16);
         char value = (char) (high << 4 | low);
-        boolean fits = high >= 0 && low >= 0 && switch (this) {
-            case HOST -> value >= 0x80 || value == '%'; // escapes are for other alphabets
-            case ZONE -> value == '%' || value == ' ' || isPlain(value);
-            case USER, PATH, FRAGMENT -> true;
-        };
+        boolean fits = high >= 0
+                && low >= 0
+                && switch (this) {
+                    case HOST -> value >= 0x80 || value == '%'; // escapes are for other alphabets
+                    case ZONE -> value == '%' || value == ' ' || isPlain(value);
+                    case USER, PATH, FRAGMENT -> true;
+                };
         if (!fits) throw new Invalid("invalid URL escape " + GoQuote.quote(UrlParts.bytes(escape)));
         return value;
     }
@@ -69,8 +77,11 @@ enum UrlPart {
         StringBuilder text = new StringBuilder(bytes.length());
         for (int at = 0; at < bytes.length(); at++) {
             char c = bytes.charAt(at);
-            if (isPlain(c)) text.append(c);
-            else text.append('%').append(HEX.charAt(c >> 4)).append(HEX.charAt(c & 15));
+            if (isPlain(c)) {
+                text.append(c);
+            } else {
+                text.append('%').append(HEX.charAt(c >> 4)).append(HEX.charAt(c & 15));
+            }
         }
         return text.toString();
     }

@@ -7,7 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /**
- * The parts of a URL as Go reads them. All strings here hold one byte in each character, since escapes may stand for any bytes.
+ * The parts of a URL as Go reads them. All strings here hold one byte in each character, since escapes may stand for
+ * any bytes.
  *
  * @param scheme in small letters; empty for none
  * @param opaque what follows the scheme where no slash does
@@ -40,7 +41,9 @@ record UrlParts(String scheme, String opaque, String address, String path, Strin
     }
 
     private static UrlParts read(String url) throws Invalid {
-        if (url.chars().anyMatch(c -> c < ' ' || c == 0x7f)) throw new Invalid("net/url: invalid control character in URL");
+        if (url.chars().anyMatch(c -> c < ' ' || c == 0x7f)) {
+            throw new Invalid("net/url: invalid control character in URL");
+        }
         int colon = schemeEnd(url);
         String scheme = colon < 0 ? "" : url.substring(0, colon).toLowerCase(Locale.ROOT);
         String begin = colon < 0 ? "" : scheme + ":";
@@ -55,7 +58,8 @@ record UrlParts(String scheme, String opaque, String address, String path, Strin
             }
         }
         if (!place.startsWith("//") || (colon < 0 && place.startsWith("///"))) {
-            return new UrlParts(scheme, "", "", UrlPart.PATH.decoded(place), begin + UrlPart.PATH.printed(place) + query);
+            return new UrlParts(
+                    scheme, "", "", UrlPart.PATH.decoded(place), begin + UrlPart.PATH.printed(place) + query);
         }
         int slash = place.indexOf('/', 2);
         String authority = slash < 0 ? place.substring(2) : place.substring(2, slash);
@@ -87,7 +91,10 @@ record UrlParts(String scheme, String opaque, String address, String path, Strin
                 + UrlPart.USER.encoded(UrlPart.USER.decoded(text.substring(colon + 1)));
     }
 
-    /** Host and port, decoded; with {@code strict} a host without brackets has no colon, as Go wants it in URLs of the web alone. */
+    /**
+     * Host and port, decoded; with {@code strict} a host without brackets has no colon, as Go wants it in URLs of the
+     * web alone.
+     */
     private static String address(String text, boolean strict) throws Invalid {
         int open = text.lastIndexOf('[');
         if (open < 0) {
@@ -101,14 +108,16 @@ record UrlParts(String scheme, String opaque, String address, String path, Strin
         checkPort(text.substring(end + 1));
         String inner = text.substring(1, end);
         int zone = inner.indexOf("%25");
-        String address = zone < 0 ? UrlPart.HOST.decoded(inner)
+        String address = zone < 0
+                ? UrlPart.HOST.decoded(inner)
                 : UrlPart.HOST.decoded(inner.substring(0, zone)) + UrlPart.ZONE.decoded(inner.substring(zone));
         Ip6Literal.check(address);
         return "[" + address + "]" + text.substring(end + 1);
     }
 
     private static void checkPort(String port) throws Invalid {
-        boolean digits = port.isEmpty() || (port.startsWith(":") && port.chars().skip(1).allMatch(c -> c >= '0' && c <= '9'));
+        boolean digits =
+                port.isEmpty() || (port.startsWith(":") && port.chars().skip(1).allMatch(c -> c >= '0' && c <= '9'));
         if (!digits) throw new Invalid("invalid port " + GoQuote.quote(bytes(port)) + " after host");
     }
 }

@@ -29,7 +29,8 @@ final class GoFormsTest {
 
     @Test
     void quotedFormsAreGos() {
-        assertThat(GoQuote.quote("a\"b\\\n\t\u0000é\u2028\u00ad")).isEqualTo("\"a\\\"b\\\\\\n\\t\\x00é\\u2028\\u00ad\"");
+        assertThat(GoQuote.quote("a\"b\\\n\t\u0000é\u2028\u00ad"))
+                .isEqualTo("\"a\\\"b\\\\\\n\\t\\x00é\\u2028\\u00ad\"");
         assertThat(GoQuote.quote(new byte[] {(byte) 0xff, 'k'})).isEqualTo("\"\\xffk\"");
     }
 
@@ -41,8 +42,10 @@ final class GoFormsTest {
         assertThat(GoNumbers.parseInt("0x1_0", 0)).isEqualTo(16);
         assertThat(GoNumbers.parseInt("-9223372036854775808", 10)).isEqualTo(Long.MIN_VALUE);
         assertThat(GoNumbers.parseUint("ffffffffffffffff", 16)).isEqualTo(-1L);
-        assertThatThrownBy(() -> GoNumbers.parseInt("zz", 16)).hasMessage("strconv.ParseInt: parsing \"zz\": invalid syntax");
-        assertThatThrownBy(() -> GoNumbers.parseInt("9223372036854775808", 10)).hasMessage("strconv.ParseInt: parsing \"9223372036854775808\": value out of range");
+        assertThatThrownBy(() -> GoNumbers.parseInt("zz", 16))
+                .hasMessage("strconv.ParseInt: parsing \"zz\": invalid syntax");
+        assertThatThrownBy(() -> GoNumbers.parseInt("9223372036854775808", 10))
+                .hasMessage("strconv.ParseInt: parsing \"9223372036854775808\": value out of range");
     }
 
     @Test
@@ -58,9 +61,26 @@ final class GoFormsTest {
     @Test
     void durationsArePrintedLikeGosAndReadBack() throws GoNumbers.Malformed {
         Map<Long, String> printed = new TreeMap<>(Map.of(
-                0L, "0s", 1L, "1ns", 1_500L, "1.5µs", 100_000_000L, "100ms", 1_000_000_000L, "1s",
-                5_400_000_000_000L, "1h30m0s", 7_200_000_000_000L, "2h0m0s", 60_000_000_000L, "1m0s",
-                -3_000_000_000L, "-3s", 1_000_000_001L, "1.000000001s"));
+                0L,
+                "0s",
+                1L,
+                "1ns",
+                1_500L,
+                "1.5µs",
+                100_000_000L,
+                "100ms",
+                1_000_000_000L,
+                "1s",
+                5_400_000_000_000L,
+                "1h30m0s",
+                7_200_000_000_000L,
+                "2h0m0s",
+                60_000_000_000L,
+                "1m0s",
+                -3_000_000_000L,
+                "-3s",
+                1_000_000_001L,
+                "1.000000001s"));
         for (Map.Entry<Long, String> each : printed.entrySet()) {
             assertThat(GoDuration.format(each.getKey())).isEqualTo(each.getValue());
         }
@@ -69,7 +89,9 @@ final class GoFormsTest {
         for (int each = 0; each < 2000; each++) {
             long nanos = random.nextLong() >> random.nextInt(63);
             if (nanos == Long.MIN_VALUE) continue;
-            assertThat(GoDuration.parse(GoDuration.format(nanos))).as("-Dtest.seed=%d", seed).isEqualTo(nanos);
+            assertThat(GoDuration.parse(GoDuration.format(nanos)))
+                    .as("-Dtest.seed=%d", seed)
+                    .isEqualTo(nanos);
         }
     }
 }

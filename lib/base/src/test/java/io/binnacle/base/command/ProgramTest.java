@@ -19,11 +19,19 @@ final class ProgramTest {
     private final List<Invocation> runs = new ArrayList<>();
 
     private int run(String... line) {
-        Command root = new Command("tool", "A tool.").persistentFlags(Flag.of(FlagType.STRING, "write", "simple", "form").letter('w'))
-                .children(new Command("get <key>", "Gets").flags(Flag.bool("prefix", "all"), Flag.of(FlagType.INT, "rev", "0", "at"))
+        Command root = new Command("tool", "A tool.")
+                .persistentFlags(
+                        Flag.of(FlagType.STRING, "write", "simple", "form").letter('w'))
+                .children(
+                        new Command("get <key>", "Gets")
+                                .flags(Flag.bool("prefix", "all"), Flag.of(FlagType.INT, "rev", "0", "at"))
                                 .runs(runs::add),
-                        new Command("group", "A group").children(new Command("one", "First").runs(runs::add), new Command("other", "Second").runs(runs::add)));
-        Console console = new Console(Map.of(), Path.of(""), InputStream.nullInputStream(), new Output(out), new Output(err), false);
+                        new Command("group", "A group")
+                                .children(
+                                        new Command("one", "First").runs(runs::add),
+                                        new Command("other", "Second").runs(runs::add)));
+        Console console = new Console(
+                Map.of(), Path.of(""), InputStream.nullInputStream(), new Output(out), new Output(err), false);
         return new Program(root, new ProgramStyle(true, true, "", List.of(), false), "").run(List.of(line), console);
     }
 
@@ -61,7 +69,8 @@ final class ProgramTest {
         assertThat(run("get", "--help", "a", "b")).isZero();
 
         assertThat(runs).isEmpty();
-        assertThat(out.toString(StandardCharsets.UTF_8)).startsWith("Gets\n\nUsage:\n  tool get <key> [flags]\n\nFlags:\n");
+        assertThat(out.toString(StandardCharsets.UTF_8))
+                .startsWith("Gets\n\nUsage:\n  tool get <key> [flags]\n\nFlags:\n");
     }
 
     @Test
@@ -83,7 +92,12 @@ final class ProgramTest {
         assertThat(runs.getFirst().command().name()).isEqualTo("one");
 
         assertThat(run("g")).isEqualTo(1);
-        assertThat(errors()).isEqualTo("Error: unknown command \"g\" for \"tool\"\n\nDid you mean this?\n\tget\n\tgroup\n\nRun 'tool --help' for usage.\n");
+        assertThat(errors())
+                .isEqualTo("Error: unknown command \"g\" for \"tool\"\n\n"
+                        + "Did you mean this?\n"
+                        + "\tget\n"
+                        + "\tgroup\n\n"
+                        + "Run 'tool --help' for usage.\n");
     }
 
     @Test
@@ -101,9 +115,13 @@ final class ProgramTest {
                 throw new IOException("Broken pipe");
             }
         };
-        Command root = new Command("tool", "A tool.").children(new Command("say", "Says").runs(call -> call.out().line("word")));
-        Console console = new Console(Map.of(), Path.of(""), InputStream.nullInputStream(), new Output(gone), new Output(err), false);
+        Command root = new Command("tool", "A tool.")
+                .children(new Command("say", "Says").runs(call -> call.out().line("word")));
+        Console console = new Console(
+                Map.of(), Path.of(""), InputStream.nullInputStream(), new Output(gone), new Output(err), false);
 
-        assertThat(new Program(root, new ProgramStyle(true, true, "", List.of(), false), "").run(List.of("say"), console)).isEqualTo(141);
+        assertThat(new Program(root, new ProgramStyle(true, true, "", List.of(), false), "")
+                        .run(List.of("say"), console))
+                .isEqualTo(141);
     }
 }

@@ -10,7 +10,9 @@ import org.junit.jupiter.api.Test;
 
 class RawTextTest {
 
-    private static final String[] PARTS = {"a", "é", "€", "\ufffd", "😀", "\u00ff", "\u00e2\u0082", "\u00f0\u009f", "\u0080", "\u00ed\u00a0\u0080"};
+    private static final String[] PARTS = {
+        "a", "é", "€", "\ufffd", "😀", "\u00ff", "\u00e2\u0082", "\u00f0\u009f", "\u0080", "\u00ed\u00a0\u0080"
+    };
 
     @Test
     void anyBytesComeBack() {
@@ -26,8 +28,11 @@ class RawTextTest {
             String text = RawText.of(wanted);
 
             assertThat(RawText.bytes(text)).as("seed %d", seed).isEqualTo(wanted.toByteArray());
-            assertThat(RawText.isUtf8(text)).as("seed %d", seed).isEqualTo(Bytes.utf8(wanted.toUtf8()).equals(wanted));
-            assertThat(StandardCharsets.UTF_8.newEncoder().canEncode(RawText.shown(text))).isTrue();
+            assertThat(RawText.isUtf8(text))
+                    .as("seed %d", seed)
+                    .isEqualTo(Bytes.utf8(wanted.toUtf8()).equals(wanted));
+            assertThat(StandardCharsets.UTF_8.newEncoder().canEncode(RawText.shown(text)))
+                    .isTrue();
         }
     }
 }

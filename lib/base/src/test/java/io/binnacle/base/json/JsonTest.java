@@ -12,11 +12,14 @@ class JsonTest {
     @Test
     void aMemberIsRead() throws BadJson {
         Json member = Json.parse(Bytes.utf8(
-                " {\"id\":18446744073709551615,\"peerURLs\":[\"http://a:1\",\"http://b:2\"],\"isLearner\":true,\"name\":\"m\\u00e9\\n\",\"x\":null} "));
+                " {\"id\":18446744073709551615,\"peerURLs\":[\"http://a:1\",\"http://b:2\"],\"isLearner\":true,\"name\":\"m\\u00e9\\n"
+                    + "\",\"x\":null} "));
 
         assertThat(member.kind()).isEqualTo(Json.Kind.OBJECT);
         assertThat(member.get("id").text()).isEqualTo("18446744073709551615");
-        assertThat(member.get("id").whole()).as("more than a signed number holds").isNull();
+        assertThat(member.get("id").whole())
+                .as("more than a signed number holds")
+                .isNull();
         assertThat(member.get("peerURLs").texts()).containsExactly("http://a:1", "http://b:2");
         assertThat(member.get("isLearner").isTrue()).isTrue();
         assertThat(member.get("name").text()).isEqualTo("mé\n");
@@ -37,7 +40,9 @@ class JsonTest {
 
     @Test
     void numbersAreWholeAsTheyAreWritten() throws BadJson {
-        assertThat(Json.parse(Bytes.utf8("[0, -5, 2.5, 1e3, \"7\"]")).elements()).extracting(Json::whole).containsExactly(0L, -5L, null, null, null);
+        assertThat(Json.parse(Bytes.utf8("[0, -5, 2.5, 1e3, \"7\"]")).elements())
+                .extracting(Json::whole)
+                .containsExactly(0L, -5L, null, null, null);
     }
 
     @Test
@@ -53,7 +58,9 @@ class JsonTest {
     }
 
     private static void refused(String text, String why) {
-        assertThatThrownBy(() -> Json.parse(Bytes.utf8(text))).as(text.substring(0, Math.min(20, text.length())))
-                .isInstanceOf(BadJson.class).hasMessageContaining(why);
+        assertThatThrownBy(() -> Json.parse(Bytes.utf8(text)))
+                .as(text.substring(0, Math.min(20, text.length())))
+                .isInstanceOf(BadJson.class)
+                .hasMessageContaining(why);
     }
 }

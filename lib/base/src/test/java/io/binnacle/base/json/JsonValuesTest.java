@@ -13,34 +13,57 @@ class JsonValuesTest {
     @Test
     void valuesAreFoundWhereverThePiecesAreCut() {
         String text = " {\"a\":[1,-2.5e+3,true,\"x\\u00e9\\\"}\"],\"b\":{}}{} [ ] \"s\" 12\nnull ";
-        List<String> whole = List.of("{\"a\":[1,-2.5e+3,true,\"x\\u00e9\\\"}\"],\"b\":{}}", "{}", "[ ]", "\"s\"", "12", "null", "end");
+        List<String> whole = List.of(
+                "{\"a\":[1,-2.5e+3,true,\"x\\u00e9\\\"}\"],\"b\":{}}", "{}", "[ ]", "\"s\"", "12", "null", "end");
 
-        for (int size = 1; size <= text.length(); size++) assertThat(all(text, size)).as("pieces of %d", size).isEqualTo(whole);
+        for (int size = 1; size <= text.length(); size++) {
+            assertThat(all(text, size)).as("pieces of %d", size).isEqualTo(whole);
+        }
     }
 
     @Test
     void whatIsNoJsonIsToldInGosWords() {
         List<String> cases = List.of(
-                "{", "unexpected EOF",
-                "tru", "unexpected EOF",
-                "-", "unexpected EOF",
-                "key=Zm9v", "invalid character 'k' looking for beginning of value",
-                "not json", "invalid character 'o' in literal null (expecting 'u')",
-                "{a", "invalid character 'a' looking for beginning of object key string",
-                "{\"a\",", "invalid character ',' after object key",
-                "{\"a\":1 2", "invalid character '2' after object key:value pair",
-                "{\"a\":1,}", "invalid character '}' looking for beginning of object key string",
-                "[1 2", "invalid character '2' after array element",
-                "[1,]", "invalid character ']' looking for beginning of value",
-                "\"a\n", "invalid character '\\n' in string literal",
-                "\"\\x", "invalid character 'x' in string escape code",
-                "\"\\u12g", "invalid character 'g' in \\u hexadecimal character escape",
-                "-a", "invalid character 'a' in numeric literal",
-                "1.a", "invalid character 'a' after decimal point in numeric literal",
-                "1e'", "invalid character '\\'' in exponent of numeric literal",
-                "1e+\"", "invalid character '\"' in exponent of numeric literal",
-                "\u0001", "invalid character '\\x01' looking for beginning of value",
-                "[".repeat(10_001), "invalid character '[' exceeded max depth");
+                "{",
+                "unexpected EOF",
+                "tru",
+                "unexpected EOF",
+                "-",
+                "unexpected EOF",
+                "key=Zm9v",
+                "invalid character 'k' looking for beginning of value",
+                "not json",
+                "invalid character 'o' in literal null (expecting 'u')",
+                "{a",
+                "invalid character 'a' looking for beginning of object key string",
+                "{\"a\",",
+                "invalid character ',' after object key",
+                "{\"a\":1 2",
+                "invalid character '2' after object key:value pair",
+                "{\"a\":1,}",
+                "invalid character '}' looking for beginning of object key string",
+                "[1 2",
+                "invalid character '2' after array element",
+                "[1,]",
+                "invalid character ']' looking for beginning of value",
+                "\"a\n",
+                "invalid character '\\n' in string literal",
+                "\"\\x",
+                "invalid character 'x' in string escape code",
+                "\"\\u12g",
+                "invalid character 'g' in \\u hexadecimal character escape",
+                "-a",
+                "invalid character 'a' in numeric literal",
+                "1.a",
+                "invalid character 'a' after decimal point in numeric literal",
+                "1e'",
+                "invalid character '\\'' in exponent of numeric literal",
+                "1e+\"",
+                "invalid character '\"' in exponent of numeric literal",
+                "\u0001",
+                "invalid character '\\x01' looking for beginning of value",
+                "[".repeat(10_001),
+                "invalid character '[' exceeded max depth");
 
         for (int at = 0; at < cases.size(); at += 2) {
             assertThat(all(cases.get(at), 3)).as(cases.get(at)).isEqualTo(List.of(cases.get(at + 1)));

@@ -15,13 +15,17 @@ class ResolvedUrlsTest {
         String name = InetAddress.getLocalHost().getHostName(); // stands in the machine's own table
         String address = InetAddress.getByName(name).getHostAddress();
 
-        assertThat(ResolvedUrls.of(List.of("http://localhost:2380", "http://" + name + ":2380", "unix://localhost:2380")))
-                .containsExactlyInAnyOrder("http://localhost:2380", "http://" + address + ":2380", "unix://localhost:2380");
-        assertThat(ResolvedUrls.of(List.of("https://[::1]:2380", "http://127.0.0.1:2380"))).containsExactly("http://127.0.0.1:2380", "https://[::1]:2380");
+        assertThat(ResolvedUrls.of(
+                        List.of("http://localhost:2380", "http://" + name + ":2380", "unix://localhost:2380")))
+                .containsExactlyInAnyOrder(
+                        "http://localhost:2380", "http://" + address + ":2380", "unix://localhost:2380");
+        assertThat(ResolvedUrls.of(List.of("https://[::1]:2380", "http://127.0.0.1:2380")))
+                .containsExactly("http://127.0.0.1:2380", "https://[::1]:2380");
     }
 
     @Test
     void aNameThatNobodyKnowsIsSaid() {
-        assertThatThrownBy(() -> ResolvedUrls.of(List.of("http://nobody.invalid:2380"))).isInstanceOf(UnknownHostException.class);
+        assertThatThrownBy(() -> ResolvedUrls.of(List.of("http://nobody.invalid:2380")))
+                .isInstanceOf(UnknownHostException.class);
     }
 }

@@ -42,8 +42,12 @@ record Answer(int code, boolean lame, List<SrvRecord> records) {
             int flags = unsigned(in);
             int questions = unsigned(in);
             in.position(in.position() + 6);
-            return id == question.id() && (flags & IS_ANSWER) != 0 && questions == 1 && name(in).equalsIgnoreCase(question.name())
-                    && unsigned(in) == Question.SRV && unsigned(in) == Question.INTERNET;
+            return id == question.id()
+                    && (flags & IS_ANSWER) != 0
+                    && questions == 1
+                    && name(in).equalsIgnoreCase(question.name())
+                    && unsigned(in) == Question.SRV
+                    && unsigned(in) == Question.INTERNET;
         } catch (Garbled | BufferUnderflowException | IllegalArgumentException _) {
             return false;
         }
@@ -67,9 +71,7 @@ record Answer(int code, boolean lame, List<SrvRecord> records) {
             var _ = name(in);
             in.position(in.position() + 4);
             List<SrvRecord> records = new ArrayList<>();
-            for (int left = answers; left > 0; left--) {
-                record(in, records);
-            }
+            for (int left = answers; left > 0; left--) record(in, records);
             int known = AUTHORITATIVE | RECURSION_AVAILABLE;
             return new Answer(flags & CODE, (flags & known) == 0 && answers == 0 && others == 0, records);
         } catch (BufferUnderflowException | IllegalArgumentException cut) {
@@ -86,9 +88,7 @@ record Answer(int code, boolean lame, List<SrvRecord> records) {
         int end = in.position() + length;
         if (type == Question.SRV) {
             records.add(new SrvRecord(unsigned(in), unsigned(in), unsigned(in), name(in)));
-            if (in.position() != end) {
-                throw new Garbled("a record's length is not that of its fields");
-            }
+            if (in.position() != end) throw new Garbled("a record's length is not that of its fields");
         }
         in.position(end);
     }
@@ -105,9 +105,7 @@ record Answer(int code, boolean lame, List<SrvRecord> records) {
         for (int length = at.get() & 0xff; length != 0; length = at.get() & 0xff) {
             if ((length & POINTER) == POINTER) { // the rest stands elsewhere
                 int place = (length & ~POINTER) << 8 | (at.get() & 0xff);
-                if (++pointers > POINTERS_MAX) {
-                    throw new Garbled("a name goes in circles");
-                }
+                if (++pointers > POINTERS_MAX) throw new Garbled("a name goes in circles");
                 at = in.duplicate().position(place);
                 continue;
             }
@@ -117,9 +115,7 @@ record Answer(int code, boolean lame, List<SrvRecord> records) {
             byte[] label = new byte[length];
             at.get(label);
             String text = new String(label, StandardCharsets.ISO_8859_1);
-            if (text.indexOf('.') >= 0) {
-                throw new Garbled("a dot inside a label");
-            }
+            if (text.indexOf('.') >= 0) throw new Garbled("a dot inside a label");
             name.append(text).append('.');
         }
         return name.isEmpty() ? "." : name.toString();

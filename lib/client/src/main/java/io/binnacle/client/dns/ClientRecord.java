@@ -27,16 +27,15 @@ public record ClientRecord(String scheme, SrvRecord record) {
         List<String> failures = new ArrayList<>();
         for (String scheme : new String[] {"https", "http"}) {
             try {
-                for (SrvRecord record : records.lookUp((scheme.equals("https") ? "etcd-client-ssl" : "etcd-client") + ending, domain)) {
+                for (SrvRecord record :
+                        records.lookUp((scheme.equals("https") ? "etcd-client-ssl" : "etcd-client") + ending, domain)) {
                     found.add(new ClientRecord(scheme, record));
                 }
             } catch (LookupFailure failure) {
                 failures.add(failure.getMessage());
             }
         }
-        if (failures.size() == 2) {
-            throw new LookupFailure("dns lookup errors: " + String.join(" and ", failures));
-        }
+        if (failures.size() == 2) throw new LookupFailure("dns lookup errors: " + String.join(" and ", failures));
         return found;
     }
 }

@@ -9,13 +9,9 @@ final class DomainName {
 
     /** Whether it is one: letters, digits, underscores, hyphens inside, and not digits alone. */
     static boolean isValid(String name) {
-        if (name.equals(".")) {
-            return true;
-        }
+        if (name.equals(".")) return true;
         String labels = name.endsWith(".") ? name.substring(0, name.length() - 1) : name;
-        if (labels.length() >= CHARACTERS_MAX) {
-            return false;
-        }
+        if (labels.length() >= CHARACTERS_MAX) return false;
         boolean word = false;
         for (String label : labels.split("\\.", -1)) {
             if (label.isEmpty() || label.length() > LABEL_MAX || label.startsWith("-") || label.endsWith("-")) {
@@ -24,7 +20,11 @@ final class DomainName {
             for (int at = 0; at < label.length(); at++) {
                 char each = label.charAt(at);
                 boolean digit = each >= '0' && each <= '9';
-                if (!digit && each != '-' && each != '_' && !(each >= 'a' && each <= 'z') && !(each >= 'A' && each <= 'Z')) {
+                if (!digit
+                        && each != '-'
+                        && each != '_'
+                        && !(each >= 'a' && each <= 'z')
+                        && !(each >= 'A' && each <= 'Z')) {
                     return false;
                 }
                 word |= !digit;

@@ -14,7 +14,10 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/** Asks one name server one question: by datagram, then by stream where the answer is too long for one. Messages of failures are Go's. */
+/**
+ * Asks one name server one question: by datagram, then by stream where the answer is too long for one. Messages of
+ * failures are Go's.
+ */
 final class Exchange {
     private final InetSocketAddress server;
     private final int timeoutMillis;
@@ -29,9 +32,7 @@ final class Exchange {
     byte[] ask(Question question, boolean streamOnly) throws IOException {
         if (!streamOnly) {
             byte[] message = byDatagram(question);
-            if (!Answer.isTruncated(message)) {
-                return message;
-            }
+            if (!Answer.isTruncated(message)) return message;
         }
         return byStream(question);
     }
@@ -47,18 +48,20 @@ final class Exchange {
             try {
                 byte[] asked = question.encoded();
                 socket.send(new DatagramPacket(asked, asked.length));
-                DatagramPacket packet = new DatagramPacket(new byte[Question.DATAGRAM_BYTES_MAX], Question.DATAGRAM_BYTES_MAX);
+                DatagramPacket packet =
+                        new DatagramPacket(new byte[Question.DATAGRAM_BYTES_MAX], Question.DATAGRAM_BYTES_MAX);
                 while (true) { // what answers another question may be forged, and is passed over until the time is up
                     socket.setSoTimeout(millisLeft(end));
                     packet.setLength(Question.DATAGRAM_BYTES_MAX);
                     socket.receive(packet);
                     byte[] message = Arrays.copyOf(packet.getData(), packet.getLength());
-                    if (Answer.answers(message, question)) {
-                        return message;
-                    }
+                    if (Answer.answers(message, question)) return message;
                 }
             } catch (IOException silent) {
-                throw failure("read udp " + address(socket.getLocalAddress(), socket.getLocalPort()) + "->" + address(), "read", silent);
+                throw failure(
+                        "read udp " + address(socket.getLocalAddress(), socket.getLocalPort()) + "->" + address(),
+                        "read",
+                        silent);
             }
         }
     }
@@ -74,27 +77,31 @@ final class Exchange {
             }
             try {
                 byte[] asked = question.encoded();
-                socket.getOutputStream().write(ByteBuffer.allocate(2 + asked.length).putShort((short) asked.length).put(asked).array());
+                socket.getOutputStream()
+                        .write(ByteBuffer.allocate(2 + asked.length)
+                                .putShort((short) asked.length)
+                                .put(asked)
+                                .array());
                 byte[] length = read(socket, 2, end);
-                message = read(socket, Short.toUnsignedInt(ByteBuffer.wrap(length).getShort()), end);
+                message =
+                        read(socket, Short.toUnsignedInt(ByteBuffer.wrap(length).getShort()), end);
             } catch (IOException silent) {
-                throw failure("read tcp " + address(socket.getLocalAddress(), socket.getLocalPort()) + "->" + address(), "read", silent);
+                throw failure(
+                        "read tcp " + address(socket.getLocalAddress(), socket.getLocalPort()) + "->" + address(),
+                        "read",
+                        silent);
             }
         }
-        if (!Answer.answers(message, question)) {
-            throw new IOException("invalid DNS response");
-        }
+        if (!Answer.answers(message, question)) throw new IOException("invalid DNS response");
         return message;
     }
 
     private static byte[] read(Socket socket, int length, long end) throws IOException {
         byte[] bytes = new byte[length];
-        for (int at = 0; at < length;) {
+        for (int at = 0; at < length; ) {
             socket.setSoTimeout(millisLeft(end));
             int read = socket.getInputStream().read(bytes, at, length - at);
-            if (read < 0) {
-                throw new EOFException("EOF");
-            }
+            if (read < 0) throw new EOFException("EOF");
             at += read;
         }
         return bytes;
@@ -106,9 +113,7 @@ final class Exchange {
 
     private static int millisLeft(long end) throws SocketTimeoutException {
         long millis = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
-        if (millis <= 0) {
-            throw new SocketTimeoutException();
-        }
+        if (millis <= 0) throw new SocketTimeoutException();
         return (int) millis;
     }
 
@@ -123,9 +128,11 @@ final class Exchange {
     }
 
     private static IOException failure(String where, String step, IOException why) {
-        String what = why instanceof SocketTimeoutException ? "i/o timeout"
-                : why instanceof PortUnreachableException ? step + ": connection refused"
-                : step + ": " + String.valueOf(why.getMessage()).toLowerCase(Locale.ROOT);
+        String what = why instanceof SocketTimeoutException
+                ? "i/o timeout"
+                : why instanceof PortUnreachableException
+                        ? step + ": connection refused"
+                        : step + ": " + String.valueOf(why.getMessage()).toLowerCase(Locale.ROOT);
         return new IOException(where + ": " + what, why);
     }
 }

@@ -27,7 +27,11 @@ record Question(int id, String name) {
             out.put((byte) label.length()).put(label.getBytes(StandardCharsets.US_ASCII));
         }
         out.putShort((short) SRV).putShort((short) INTERNET);
-        out.put((byte) 0).putShort((short) SETTINGS).putShort((short) DATAGRAM_BYTES_MAX).putInt(0).putShort((short) 0);
+        out.put((byte) 0)
+                .putShort((short) SETTINGS)
+                .putShort((short) DATAGRAM_BYTES_MAX)
+                .putInt(0)
+                .putShort((short) 0);
         byte[] bytes = new byte[out.position()];
         out.flip().get(bytes);
         return bytes;

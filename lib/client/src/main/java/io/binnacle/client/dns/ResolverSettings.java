@@ -22,8 +22,14 @@ import java.util.StringTokenizer;
  * @param rotate whether each name begins with another server
  * @param streamOnly whether datagrams are not used
  */
-public record ResolverSettings(List<InetSocketAddress> servers, List<String> search, int dotsMin, int timeoutMillis, int attempts,
-        boolean rotate, boolean streamOnly) {
+public record ResolverSettings(
+        List<InetSocketAddress> servers,
+        List<String> search,
+        int dotsMin,
+        int timeoutMillis,
+        int attempts,
+        boolean rotate,
+        boolean streamOnly) {
     private static final int PORT = 53;
     private static final int SERVERS_MAX = 3;
     private static final int SEARCH_MAX = 32; // Kubernetes writes no more
@@ -59,9 +65,7 @@ public record ResolverSettings(List<InetSocketAddress> servers, List<String> sea
         boolean streamOnly = false;
         for (String line : lines) {
             List<String> words = words(line);
-            if (words.size() < 2 || line.startsWith(";") || line.startsWith("#")) {
-                continue;
-            }
+            if (words.size() < 2 || line.startsWith(";") || line.startsWith("#")) continue;
             List<String> values = words.subList(1, words.size());
             switch (words.getFirst()) {
                 case "nameserver" -> addServer(values.getFirst(), servers);
@@ -76,11 +80,11 @@ public record ResolverSettings(List<InetSocketAddress> servers, List<String> sea
                             case "attempts:" -> attempts = number(option, 1, ATTEMPTS_MAX);
                             case "rotate" -> rotate = true;
                             case "use-vc", "usevc", "tcp" -> streamOnly = true;
-                            default -> { } // nothing that matters here
+                            default -> {} // nothing that matters here
                         }
                     }
                 }
-                default -> { } // nor this
+                default -> {} // nor this
             }
         }
         if (servers.isEmpty()) {
@@ -91,22 +95,19 @@ public record ResolverSettings(List<InetSocketAddress> servers, List<String> sea
         if (search.isEmpty() && dot >= 0 && dot < hostName.length() - 1) {
             search = rooted(List.of(hostName.substring(dot + 1)));
         }
-        return new ResolverSettings(List.copyOf(servers), search, dotsMin, seconds * 1_000, attempts, rotate, streamOnly);
+        return new ResolverSettings(
+                List.copyOf(servers), search, dotsMin, seconds * 1_000, attempts, rotate, streamOnly);
     }
 
     private static List<String> words(String line) {
         StringTokenizer words = new StringTokenizer(line, " \t\r\n");
         List<String> all = new ArrayList<>();
-        while (words.hasMoreTokens()) {
-            all.add(words.nextToken());
-        }
+        while (words.hasMoreTokens()) all.add(words.nextToken());
         return all;
     }
 
     private static void addServer(String address, List<InetSocketAddress> servers) {
-        if (servers.size() == SERVERS_MAX) {
-            return;
-        }
+        if (servers.size() == SERVERS_MAX) return;
         try {
             servers.add(new InetSocketAddress(InetAddress.ofLiteral(address), PORT));
         } catch (IllegalArgumentException _) {
@@ -115,14 +116,19 @@ public record ResolverSettings(List<InetSocketAddress> servers, List<String> sea
     }
 
     private static List<String> rooted(List<String> domains) {
-        return domains.stream().map(domain -> domain.endsWith(".") ? domain : domain + ".").filter(domain -> !domain.equals("."))
-                .limit(SEARCH_MAX).toList();
+        return domains.stream()
+                .map(domain -> domain.endsWith(".") ? domain : domain + ".")
+                .filter(domain -> !domain.equals("."))
+                .limit(SEARCH_MAX)
+                .toList();
     }
 
     /** The digits behind the colon, as far as they go. */
     private static int number(String option, int min, int max) {
         int value = 0;
-        for (int at = option.indexOf(':') + 1; at < option.length() && Character.digit(option.charAt(at), 10) >= 0 && value <= max; at++) {
+        for (int at = option.indexOf(':') + 1;
+                at < option.length() && Character.digit(option.charAt(at), 10) >= 0 && value <= max;
+                at++) {
             value = value * 10 + Character.digit(option.charAt(at), 10);
         }
         return Math.clamp(value, min, max);
@@ -134,12 +140,11 @@ public record ResolverSettings(List<InetSocketAddress> servers, List<String> sea
         if (name.endsWith(".")) {
             names.add(name);
         } else {
-            for (String domain : search) {
-                names.add(name + "." + domain);
-            }
+            for (String domain : search) names.add(name + "." + domain);
             names.add(name.chars().filter(each -> each == '.').count() >= dotsMin ? 0 : names.size(), name + ".");
         }
-        names.removeIf(each -> !DomainName.isValid(each) || each.toLowerCase(Locale.ROOT).endsWith(".onion."));
+        names.removeIf(each ->
+                !DomainName.isValid(each) || each.toLowerCase(Locale.ROOT).endsWith(".onion."));
         return names;
     }
 }

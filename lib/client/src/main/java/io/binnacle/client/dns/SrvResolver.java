@@ -48,7 +48,8 @@ public final class SrvResolver implements SrvRecords {
                 if (outcome.records().stream().allMatch(record -> DomainName.isValid(record.target()))) {
                     return ordered(outcome.records());
                 }
-                throw new LookupFailure("lookup " + domain + ": DNS response contained records which contain invalid names");
+                throw new LookupFailure(
+                        "lookup " + domain + ": DNS response contained records which contain invalid names");
             }
             failure = "lookup " + name + outcome.trouble();
         }
@@ -74,12 +75,11 @@ public final class SrvResolver implements SrvRecords {
                 byte[] message = new Exchange(server, settings.timeoutMillis())
                         .ask(new Question(random.nextInt(IDS), name), settings.streamOnly());
                 Answer answer = Answer.of(message);
-                if (answer.code() == Answer.NO_SUCH_NAME || (answer.code() == 0 && answer.records().isEmpty() && !answer.lame())) {
+                if (answer.code() == Answer.NO_SUCH_NAME
+                        || (answer.code() == 0 && answer.records().isEmpty() && !answer.lame())) {
                     return new Outcome(List.of(), said + "no such host"); // others would say the same
                 }
-                if (answer.code() == 0 && !answer.lame()) {
-                    return new Outcome(answer.records(), "");
-                }
+                if (answer.code() == 0 && !answer.lame()) return new Outcome(answer.records(), "");
                 trouble = said + (answer.lame() && answer.code() == 0 ? "lame referral" : "server misbehaving");
             } catch (Garbled _) {
                 trouble = said + "cannot unmarshal DNS message";

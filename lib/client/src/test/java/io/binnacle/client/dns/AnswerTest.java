@@ -18,7 +18,8 @@ class AnswerTest {
     @Test
     void changedAndCutMessagesAreReadOrRefusedInAShortTime() {
         SplittableRandom random = new SplittableRandom(SEED);
-        byte[] whole = ASKED.records(new SrvRecord(1, 2, 3, "m0.example.test."), new SrvRecord(4, 5, 6, "m1.example.test."));
+        byte[] whole =
+                ASKED.records(new SrvRecord(1, 2, 3, "m0.example.test."), new SrvRecord(4, 5, 6, "m1.example.test."));
         int read = 0;
         int refused = 0;
         for (int round = 0; round < 100_000; round++) {
@@ -44,7 +45,8 @@ class AnswerTest {
     @Test
     void aNameThatPointsAtItselfIsRefused() {
         byte[] message = ASKED.records(new SrvRecord(1, 2, 3, "m0.example.test."));
-        int name = QUESTION.encoded().length - 11; // behind the question; the last 11 bytes of that are a record of its own
+        // behind the question; the last 11 bytes of that are a record of its own
+        int name = QUESTION.encoded().length - 11;
         message[name] = (byte) 0xc0;
         message[name + 1] = (byte) name;
 

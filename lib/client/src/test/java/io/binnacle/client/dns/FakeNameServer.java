@@ -59,8 +59,13 @@ final class FakeNameServer implements AutoCloseable {
             ByteBuffer out = answer(ANSWER, records.length);
             for (SrvRecord record : records) {
                 byte[] target = wire(record.target());
-                out.putShort((short) (0xc000 | HEADER_BYTES)).putShort((short) SRV).putShort((short) 1).putInt(60);
-                out.putShort((short) (6 + target.length)).putShort((short) record.priority()).putShort((short) record.weight());
+                out.putShort((short) (0xc000 | HEADER_BYTES))
+                        .putShort((short) SRV)
+                        .putShort((short) 1)
+                        .putInt(60);
+                out.putShort((short) (6 + target.length))
+                        .putShort((short) record.priority())
+                        .putShort((short) record.weight());
                 out.putShort((short) record.port()).put(target);
             }
             return bytes(out);
@@ -78,8 +83,13 @@ final class FakeNameServer implements AutoCloseable {
 
         private ByteBuffer answer(int flags, int records) {
             int end = HEADER_BYTES + wire(name).length + 4;
-            return ByteBuffer.allocate(1 << 16).put(message, 0, 2).putShort((short) flags).putShort((short) 1).putShort((short) records)
-                    .putInt(0).put(message, HEADER_BYTES, end - HEADER_BYTES);
+            return ByteBuffer.allocate(1 << 16)
+                    .put(message, 0, 2)
+                    .putShort((short) flags)
+                    .putShort((short) 1)
+                    .putShort((short) records)
+                    .putInt(0)
+                    .put(message, HEADER_BYTES, end - HEADER_BYTES);
         }
     }
 
@@ -145,7 +155,8 @@ final class FakeNameServer implements AutoCloseable {
     private List<byte[]> answers(byte[] message, boolean stream) {
         StringBuilder name = new StringBuilder();
         for (int at = HEADER_BYTES; message[at] != 0; at += message[at] + 1) {
-            name.append(new String(message, at + 1, message[at], StandardCharsets.US_ASCII)).append('.');
+            name.append(new String(message, at + 1, message[at], StandardCharsets.US_ASCII))
+                    .append('.');
         }
         asked.add(name.toString());
         return script.answers(new Asked(name.toString(), stream, message));

@@ -21,28 +21,52 @@ class ResolverSettingsTest {
 
     @Test
     void theFileOfAKubernetesPodIsRead() {
-        assertThat(of("search ns.svc.cluster.local svc.cluster.local cluster.local", "nameserver 10.96.0.10", "options ndots:5"))
-                .isEqualTo(new ResolverSettings(List.of(server("10.96.0.10")),
-                        List.of("ns.svc.cluster.local.", "svc.cluster.local.", "cluster.local."), 5, 5_000, 2, false, false));
+        assertThat(of(
+                        "search ns.svc.cluster.local svc.cluster.local cluster.local",
+                        "nameserver 10.96.0.10",
+                        "options ndots:5"))
+                .isEqualTo(new ResolverSettings(
+                        List.of(server("10.96.0.10")),
+                        List.of("ns.svc.cluster.local.", "svc.cluster.local.", "cluster.local."),
+                        5,
+                        5_000,
+                        2,
+                        false,
+                        false));
     }
 
     @Test
     void withoutTheFileThisMachineIsAskedAndTheHostsOwnDomainSearched() {
-        assertThat(ResolverSettings.of(List.of(), "host.example.test")).isEqualTo(new ResolverSettings(
-                List.of(server("127.0.0.1"), server("::1")), List.of("example.test."), 1, 5_000, 2, false, false));
+        assertThat(ResolverSettings.of(List.of(), "host.example.test"))
+                .isEqualTo(new ResolverSettings(
+                        List.of(server("127.0.0.1"), server("::1")),
+                        List.of("example.test."),
+                        1,
+                        5_000,
+                        2,
+                        false,
+                        false));
     }
 
     @Test
     void theLastWordOnTheSearchListCountsAndCommentsDoNot() {
-        assertThat(of("domain a.test b.test", "#search c.test", ";search c.test").search()).containsExactly("a.test.");
+        assertThat(of("domain a.test b.test", "#search c.test", ";search c.test")
+                        .search())
+                .containsExactly("a.test.");
         assertThat(of("search a.test", "domain d.test").search()).containsExactly("d.test.");
         assertThat(of("domain d.test", "search a.test .\tb.test.").search()).containsExactly("a.test.", "b.test.");
     }
 
     @Test
     void threeServersAreTakenAndOnlyByAddress() {
-        assertThat(of("nameserver ns.test", "nameserver 1.1.1.1", "nameserver fe80::1", "nameserver", "nameserver 3.3.3.3",
-                "nameserver 4.4.4.4").servers())
+        assertThat(of(
+                                "nameserver ns.test",
+                                "nameserver 1.1.1.1",
+                                "nameserver fe80::1",
+                                "nameserver",
+                                "nameserver 3.3.3.3",
+                                "nameserver 4.4.4.4")
+                        .servers())
                 .containsExactly(server("1.1.1.1"), server("fe80::1"), server("3.3.3.3"));
     }
 
@@ -50,9 +74,11 @@ class ResolverSettingsTest {
     void optionsHaveBounds() {
         assertThat(of("options ndots:99999999999 timeout:0 attempts:x rotate use-vc edns0 strange"))
                 .isEqualTo(new ResolverSettings(of().servers(), List.of(), 15, 1_000, 1, true, true));
-        assertThat(of("options timeout:9999 attempts:9999 ndots:")).isEqualTo(
-                new ResolverSettings(of().servers(), List.of(), 0, 30_000, 5, false, false));
-        assertThat(of("search " + String.join(" ", Collections.nCopies(100, "a.test"))).search()).hasSize(32);
+        assertThat(of("options timeout:9999 attempts:9999 ndots:"))
+                .isEqualTo(new ResolverSettings(of().servers(), List.of(), 0, 30_000, 5, false, false));
+        assertThat(of("search " + String.join(" ", Collections.nCopies(100, "a.test")))
+                        .search())
+                .hasSize(32);
     }
 
     @Test

@@ -15,13 +15,15 @@ import org.junit.jupiter.api.Test;
 
 /** Names are looked up as Go's resolver does it, with its words for what went wrong. */
 class SrvResolverTest {
-    private static final List<String> KUBERNETES = List.of("ns.svc.cluster.local.", "svc.cluster.local.", "cluster.local.");
+    private static final List<String> KUBERNETES =
+            List.of("ns.svc.cluster.local.", "svc.cluster.local.", "cluster.local.");
     private static final SrvRecord RECORD = new SrvRecord(0, 0, 2379, "m0.etcd.ns.svc.cluster.local.");
     private static final int SHORT_MILLIS = 200;
     private static final int LONG_MILLIS = 20_000;
 
     private static SrvResolver resolver(int dotsMin, int timeoutMillis, int attempts, List<InetSocketAddress> servers) {
-        return new SrvResolver(new ResolverSettings(servers, KUBERNETES, dotsMin, timeoutMillis, attempts, false, false),
+        return new SrvResolver(
+                new ResolverSettings(servers, KUBERNETES, dotsMin, timeoutMillis, attempts, false, false),
                 new SplittableRandom(1));
     }
 
@@ -31,33 +33,40 @@ class SrvResolverTest {
 
     /** Knows the records of one name. */
     private static Script knowing(String name, SrvRecord... records) {
-        return asked -> List.of(asked.name().equals(name) ? asked.records(records) : asked.refused(FakeNameServer.NO_SUCH_NAME));
+        return asked -> List.of(
+                asked.name().equals(name) ? asked.records(records) : asked.refused(FakeNameServer.NO_SUCH_NAME));
     }
 
     @Test
     void aNameWithFewDotsIsFirstLookedForInTheDomainsOfTheSearchList() throws Exception {
         try (FakeNameServer server = new FakeNameServer(knowing("_etcd-client._tcp.etcd.svc.cluster.local.", RECORD))) {
             assertThat(asking(server).lookUp("etcd-client", "etcd")).containsExactly(RECORD);
-            assertThat(server.asked()).containsExactly("_etcd-client._tcp.etcd.ns.svc.cluster.local.",
-                    "_etcd-client._tcp.etcd.svc.cluster.local.");
+            assertThat(server.asked())
+                    .containsExactly(
+                            "_etcd-client._tcp.etcd.ns.svc.cluster.local.",
+                            "_etcd-client._tcp.etcd.svc.cluster.local.");
         }
     }
 
     @Test
     void aNameWithManyDotsIsFirstLookedForAsItIs() throws Exception {
-        try (FakeNameServer server = new FakeNameServer(knowing("_etcd-client._tcp.example.test.cluster.local.", RECORD))) {
+        try (FakeNameServer server =
+                new FakeNameServer(knowing("_etcd-client._tcp.example.test.cluster.local.", RECORD))) {
             assertThat(resolver(3, LONG_MILLIS, 2, List.of(server.address())).lookUp("etcd-client", "example.test"))
                     .containsExactly(RECORD);
-            assertThat(server.asked()).startsWith("_etcd-client._tcp.example.test.",
-                    "_etcd-client._tcp.example.test.ns.svc.cluster.local.");
+            assertThat(server.asked())
+                    .startsWith(
+                            "_etcd-client._tcp.example.test.", "_etcd-client._tcp.example.test.ns.svc.cluster.local.");
         }
     }
 
     @Test
     void aNameWithADotAtItsEndIsLookedForNowhereElse() throws Exception {
         try (FakeNameServer server = new FakeNameServer(knowing("none."))) {
-            assertThatThrownBy(() -> asking(server).lookUp("etcd-client", "etcd.")).isInstanceOf(LookupFailure.class)
-                    .hasMessage("lookup _etcd-client._tcp.etcd. on 127.0.0.1:" + server.address().getPort() + ": no such host");
+            assertThatThrownBy(() -> asking(server).lookUp("etcd-client", "etcd."))
+                    .isInstanceOf(LookupFailure.class)
+                    .hasMessage("lookup _etcd-client._tcp.etcd. on 127.0.0.1:"
+                            + server.address().getPort() + ": no such host");
             assertThat(server.asked()).containsExactly("_etcd-client._tcp.etcd.");
         }
     }
@@ -66,7 +75,8 @@ class SrvResolverTest {
     void whatNoNameCanBeIsAskedOfNobody() throws Exception {
         try (FakeNameServer server = new FakeNameServer(knowing("none."))) {
             for (String domain : List.of("bad name", "a..b", "-a", "a".repeat(64), "a.".repeat(130) + "a")) {
-                assertThatThrownBy(() -> asking(server).lookUp("etcd-client", domain)).as(domain)
+                assertThatThrownBy(() -> asking(server).lookUp("etcd-client", domain))
+                        .as(domain)
                         .hasMessage("lookup _etcd-client._tcp." + domain + ": no such host");
             }
             assertThat(server.asked()).isEmpty();
@@ -77,7 +87,8 @@ class SrvResolverTest {
     void aServerThatFailsIsAskedAgainAndIsNotTakenForOneThatKnowsNoSuchName() throws Exception {
         try (FakeNameServer server = new FakeNameServer(asked -> List.of(asked.refused(FakeNameServer.FAILURE)))) {
             assertThatThrownBy(() -> asking(server).lookUp("etcd-client", "etcd."))
-                    .hasMessage("lookup _etcd-client._tcp.etcd. on 127.0.0.1:" + server.address().getPort() + ": server misbehaving");
+                    .hasMessage("lookup _etcd-client._tcp.etcd. on 127.0.0.1:"
+                            + server.address().getPort() + ": server misbehaving");
             assertThat(server.asked()).hasSize(2);
         }
     }
@@ -90,7 +101,8 @@ class SrvResolverTest {
                     return List.of(Arrays.copyOf(whole, whole.length - 3));
                 });
                 FakeNameServer good = new FakeNameServer(asked -> List.of(asked.records(RECORD)))) {
-            SrvResolver resolver = resolver(5, SHORT_MILLIS, 1, List.of(silent.address(), mad.address(), good.address()));
+            SrvResolver resolver =
+                    resolver(5, SHORT_MILLIS, 1, List.of(silent.address(), mad.address(), good.address()));
             assertThat(resolver.lookUp("etcd-client", "etcd.")).containsExactly(RECORD);
         }
     }
@@ -98,8 +110,10 @@ class SrvResolverTest {
     @Test
     void silenceHasAnEndAndIsNamed() throws Exception {
         try (FakeNameServer server = new FakeNameServer(asked -> List.of())) {
-            assertThatThrownBy(() -> resolver(5, SHORT_MILLIS, 3, List.of(server.address())).lookUp("etcd-client", "etcd."))
-                    .message().matches("lookup _etcd-client\\._tcp\\.etcd\\. on (127\\.0\\.0\\.1:\\d+): "
+            assertThatThrownBy(() -> resolver(5, SHORT_MILLIS, 3, List.of(server.address()))
+                            .lookUp("etcd-client", "etcd."))
+                    .message()
+                    .matches("lookup _etcd-client\\._tcp\\.etcd\\. on (127\\.0\\.0\\.1:\\d+): "
                             + "read udp 127\\.0\\.0\\.1:\\d+->\\1: i/o timeout");
             assertThat(server.asked()).hasSize(3);
         }
@@ -112,7 +126,8 @@ class SrvResolverTest {
             nobody = (InetSocketAddress) once.getLocalSocketAddress();
         }
         assertThatThrownBy(() -> resolver(5, LONG_MILLIS, 1, List.of(nobody)).lookUp("etcd-client", "etcd."))
-                .message().endsWith("->127.0.0.1:" + nobody.getPort() + ": read: connection refused");
+                .message()
+                .endsWith("->127.0.0.1:" + nobody.getPort() + ": read: connection refused");
     }
 
     @Test
@@ -146,17 +161,17 @@ class SrvResolverTest {
     @Test
     void whatIsTooLongForADatagramComesByStream() throws Exception {
         SrvRecord[] many = new SrvRecord[500];
-        for (int at = 0; at < many.length; at++) {
-            many[at] = new SrvRecord(at, 0, 2379, "m" + at + ".example.test.");
-        }
-        try (FakeNameServer server = new FakeNameServer(asked -> List.of(asked.stream() ? asked.records(many) : asked.truncated()))) {
+        for (int at = 0; at < many.length; at++) many[at] = new SrvRecord(at, 0, 2379, "m" + at + ".example.test.");
+        try (FakeNameServer server =
+                new FakeNameServer(asked -> List.of(asked.stream() ? asked.records(many) : asked.truncated()))) {
             assertThat(asking(server).lookUp("etcd-client", "etcd.")).containsExactly(many);
         }
     }
 
     @Test
     void recordsWithNamesThatNoHostHasAreRefused() throws Exception {
-        try (FakeNameServer server = new FakeNameServer(asked -> List.of(asked.records(RECORD, new SrvRecord(1, 0, 1, "bad name.x."))))) {
+        try (FakeNameServer server =
+                new FakeNameServer(asked -> List.of(asked.records(RECORD, new SrvRecord(1, 0, 1, "bad name.x."))))) {
             assertThatThrownBy(() -> asking(server).lookUp("etcd-client", "etcd."))
                     .hasMessage("lookup etcd.: DNS response contained records which contain invalid names");
         }

@@ -9,7 +9,8 @@ public sealed interface DiskFault {
     @FunctionalInterface
     interface Plan {
         /** The fault of this operation, or null to let it succeed. */
-        @Nullable DiskFault of(DiskOperation operation);
+        @Nullable
+        DiskFault of(DiskOperation operation);
     }
 
     /**

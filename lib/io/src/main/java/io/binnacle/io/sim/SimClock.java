@@ -11,6 +11,7 @@ public final class SimClock implements Clock {
     private final SimTime time;
     /** The monotonic face showed {@code localBase} when true time was {@code trueBase}. */
     private long trueBase;
+
     private long localBase;
     /** Local nanoseconds per true one. */
     private double rate = 1.0;

@@ -34,6 +34,7 @@ final class SimContent {
     private final Map<Long, MemorySegment> pages = new HashMap<>();
     /** Versions since the last sync, oldest first. Sorted, so that chance is drawn in the same order each time. */
     private final TreeMap<Long, List<Version>> dirty = new TreeMap<>();
+
     private final List<LengthChange> lengths = new ArrayList<>();
     private long length;
     private long durableLength;
@@ -62,8 +63,11 @@ final class SimContent {
             int within = (int) (at % SECTOR);
             int piece = Math.min(SECTOR - within, total - done);
             byte[] sector = visible.get(at / SECTOR);
-            if (sector == null) Arrays.fill(target, offset + done, offset + done + piece, (byte) 0);
-            else System.arraycopy(sector, within, target, offset + done, piece);
+            if (sector == null) {
+                Arrays.fill(target, offset + done, offset + done + piece, (byte) 0);
+            } else {
+                System.arraycopy(sector, within, target, offset + done, piece);
+            }
             done += piece;
         }
         return total;
@@ -99,7 +103,9 @@ final class SimContent {
         if (newLength < length) {
             long firstGone = (newLength + SECTOR - 1) / SECTOR;
             List<Long> gone = new ArrayList<>();
-            for (Long sector : visible.keySet()) if (sector >= firstGone) gone.add(sector);
+            for (Long sector : visible.keySet()) {
+                if (sector >= firstGone) gone.add(sector);
+            }
             for (Long sector : durable.keySet()) {
                 if (sector >= firstGone && !visible.containsKey(sector)) gone.add(sector);
             }
@@ -118,8 +124,11 @@ final class SimContent {
 
     private void put(long sector, byte @Nullable [] bytes, boolean truncation) {
         pages.remove(sector * SECTOR / PAGE);
-        if (bytes == null) visible.remove(sector);
-        else visible.put(sector, bytes);
+        if (bytes == null) {
+            visible.remove(sector);
+        } else {
+            visible.put(sector, bytes);
+        }
         dirty.computeIfAbsent(sector, _ -> new ArrayList<>()).add(new Version(sequence, bytes, truncation));
         sequence++;
     }
@@ -147,7 +156,9 @@ final class SimContent {
         settle(random);
     }
 
-    /** What a power loss leaves: for length and each sector one of the versions since the last sync, or the one before. */
+    /**
+     * What a power loss leaves: for length and each sector one of the versions since the last sync, or the one before.
+     */
     void powerLoss(RandomGenerator random) {
         settle(random);
         pages.clear();
@@ -215,7 +226,10 @@ final class SimContent {
     }
 
     private static void store(Map<Long, byte[]> target, Long sector, byte @Nullable [] bytes) {
-        if (bytes == null) target.remove(sector);
-        else target.put(sector, bytes);
+        if (bytes == null) {
+            target.remove(sector);
+        } else {
+            target.put(sector, bytes);
+        }
     }
 }

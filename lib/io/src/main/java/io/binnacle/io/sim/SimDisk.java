@@ -66,7 +66,10 @@ public final class SimDisk implements Disk {
         releaseLocks(root);
     }
 
-    /** Whether the machine has lost its power by a {@link DiskFault.PowerLoss} and not come back yet: nothing can run on it. */
+    /**
+     * Whether the machine has lost its power by a {@link DiskFault.PowerLoss} and not come back yet: nothing can run on
+     * it.
+     */
     public synchronized boolean isOff() {
         return off;
     }
@@ -118,7 +121,9 @@ public final class SimDisk implements Disk {
         SimNode parent = parent(path, "open");
         SimNode node = parent.entries.get(name(path));
         boolean create = how != Open.READ && how != Open.WRITE;
-        if (node == null && !create) throw new NoSuchFileException(path.toString(), null, "open: No such file or directory");
+        if (node == null && !create) {
+            throw new NoSuchFileException(path.toString(), null, "open: No such file or directory");
+        }
         if (node != null && how == Open.CREATE_NEW) {
             throw new FileAlreadyExistsException(path.toString(), null, "create: File exists");
         }
@@ -323,7 +328,9 @@ public final class SimDisk implements Disk {
 
     private SimNode existing(Path path, String operation) throws IOException {
         SimNode node = find(path);
-        if (node == null) throw new NoSuchFileException(path.toString(), null, operation + ": No such file or directory");
+        if (node == null) {
+            throw new NoSuchFileException(path.toString(), null, operation + ": No such file or directory");
+        }
         return node;
     }
 

@@ -117,7 +117,8 @@ final class SimFile implements DiskFile {
                     yield true;
                 }
                 case FLOCK_EXCLUSIVE -> {
-                    boolean shared = !node.flockSharers.isEmpty() && !(node.flockSharers.size() == 1 && node.flockSharers.contains(this));
+                    boolean shared = !node.flockSharers.isEmpty()
+                            && !(node.flockSharers.size() == 1 && node.flockSharers.contains(this));
                     if (shared || (node.flockHolder != null && node.flockHolder != this)) yield false;
                     node.flockSharers.remove(this);
                     node.flockHolder = this;
@@ -191,8 +192,8 @@ final class SimFile implements DiskFile {
         public void committedLength(long length) throws IOException {
             synchronized (disk) {
                 if (length < 0 || length > content.length()) {
-                    throw new IOException("commit " + path + ": length " + length + " of a file of "
-                            + content.length() + " bytes");
+                    throw new IOException(
+                            "commit " + path + ": length " + length + " of a file of " + content.length() + " bytes");
                 }
                 committed = length;
             }

@@ -19,7 +19,9 @@ final class SimJournal {
 
     private record Change(List<Edit> edits) {
         boolean touches(Set<SimNode> directories) {
-            for (Edit edit : edits) if (directories.contains(edit.directory())) return true;
+            for (Edit edit : edits) {
+                if (directories.contains(edit.directory())) return true;
+            }
             return false;
         }
 
@@ -29,8 +31,11 @@ final class SimJournal {
 
         void arrive() {
             for (Edit edit : edits) {
-                if (edit.target() == null) edit.directory().durableEntries.remove(edit.name());
-                else edit.directory().durableEntries.put(edit.name(), edit.target());
+                if (edit.target() == null) {
+                    edit.directory().durableEntries.remove(edit.name());
+                } else {
+                    edit.directory().durableEntries.put(edit.name(), edit.target());
+                }
             }
         }
     }
@@ -53,8 +58,11 @@ final class SimJournal {
         }
         List<Change> left = new ArrayList<>();
         for (int index = 0; index < arrives.length; index++) {
-            if (arrives[index]) pending.get(index).arrive();
-            else left.add(pending.get(index));
+            if (arrives[index]) {
+                pending.get(index).arrive();
+            } else {
+                left.add(pending.get(index));
+            }
         }
         pending = left;
     }
@@ -63,13 +71,17 @@ final class SimJournal {
         int mode = random.nextInt(4);
         Set<SimNode> stuck = new HashSet<>();
         for (Change change : pending) {
-            boolean lost = change.touches(stuck) || switch (mode) {
-                case 0 -> true;
-                case 1 -> false;
-                default -> random.nextInt(3) == 0;
-            };
-            if (lost) change.addDirectoriesTo(stuck);
-            else change.arrive();
+            boolean lost = change.touches(stuck)
+                    || switch (mode) {
+                        case 0 -> true;
+                        case 1 -> false;
+                        default -> random.nextInt(3) == 0;
+                    };
+            if (lost) {
+                change.addDirectoriesTo(stuck);
+            } else {
+                change.arrive();
+            }
         }
         pending.clear();
     }

@@ -14,10 +14,16 @@ final class SimNode {
     final @Nullable SimContent content;
     /** A directory's names as seen by the program, and as they are surely on the platter. */
     final TreeMap<String, SimNode> entries = new TreeMap<>();
+
     final TreeMap<String, SimNode> durableEntries = new TreeMap<>();
     int mode;
-    @Nullable SimFile ofdHolder;
-    @Nullable SimFile flockHolder;
+
+    @Nullable
+    SimFile ofdHolder;
+
+    @Nullable
+    SimFile flockHolder;
+
     final Set<SimFile> flockSharers = new HashSet<>();
 
     SimNode(@Nullable SimContent content, int mode) {

@@ -42,7 +42,10 @@ public final class SimScheduler {
             runnable = true;
         }
 
-        /** Gives the agent no turns for a while, as a disk does that does not answer; what wakes it meanwhile counts afterwards. */
+        /**
+         * Gives the agent no turns for a while, as a disk does that does not answer; what wakes it meanwhile counts
+         * afterwards.
+         */
         public void stall(boolean stall) {
             stalled = stall;
         }
@@ -120,8 +123,11 @@ public final class SimScheduler {
         steps++;
         boolean timerDue = !timers.isEmpty() && timers.peek().dueNanos() <= time.nanos();
         int chosen = random.nextInt(ready.size() + (timerDue ? 1 : 0));
-        if (chosen == ready.size()) due(timers.poll());
-        else turn(ready.get(chosen));
+        if (chosen == ready.size()) {
+            due(timers.poll());
+        } else {
+            turn(ready.get(chosen));
+        }
         return true;
     }
 

@@ -113,7 +113,9 @@ class SimDiskTest {
             byte[] left = content(disk, path);
             for (int at = 700; at < left.length; at++) {
                 boolean cutArrived = left.length != 4096;
-                assertThat(left[at]).as("seed %d byte %d of %d", seed, at, left.length).isEqualTo((byte) (cutArrived ? 0 : 5));
+                assertThat(left[at])
+                        .as("seed %d byte %d of %d", seed, at, left.length)
+                        .isEqualTo((byte) (cutArrived ? 0 : 5));
             }
         }
     }
@@ -126,9 +128,12 @@ class SimDiskTest {
         file.truncate(10_000);
         file.sync();
         disk.faults(operation -> operation.kind() == DiskOperation.Kind.WRITE ? new DiskFault.ShortWrite(3) : null);
-        assertThatThrownBy(() -> file.write(0, ByteBuffer.wrap(new byte[] {1, 1, 1, 1}))).hasMessageContaining("No space left");
+        assertThatThrownBy(() -> file.write(0, ByteBuffer.wrap(new byte[] {1, 1, 1, 1})))
+                .hasMessageContaining("No space left");
         disk.faults(operation -> operation.kind() == DiskOperation.Kind.SYNC ? new DiskFault.IoError() : null);
-        assertThatThrownBy(file::datasync).hasMessageContaining("Input/output error").hasMessageContaining("/d/f");
+        assertThatThrownBy(file::datasync)
+                .hasMessageContaining("Input/output error")
+                .hasMessageContaining("/d/f");
         disk.faults(_ -> null);
         file.datasync();
         assertThat(content(disk, path)).startsWith(1, 1, 1, 0);
@@ -190,7 +195,8 @@ class SimDiskTest {
             disk.flipBit(path, 5000, 3);
             PageSource pages = file.pages();
             disk.faults(operation -> operation.kind() == DiskOperation.Kind.PAGE_READ && operation.position() == 0
-                    ? new DiskFault.IoError() : null);
+                    ? new DiskFault.IoError()
+                    : null);
             assertThatThrownBy(() -> pages.read(0, 4096)).isInstanceOf(IOException.class);
             assertThat(pages.read(4096, 4096).get(ValueLayout.JAVA_BYTE, 904)).isEqualTo((byte) 8);
             assertThatThrownBy(() -> pages.read(4096, 4097)).isInstanceOf(IOException.class);

@@ -88,31 +88,35 @@ class SimSchedulerTest {
         List<String> failures = new ArrayList<>();
         SimScheduler scheduler = new SimScheduler(new Random(1), time, (agent, why) -> failures.add(why.getMessage()));
         SimClock clock = new SimClock(time, 0);
-        scheduler.add(new Agent() {
-            @Override
-            public String name() {
-                return "failing";
-            }
+        scheduler.add(
+                new Agent() {
+                    @Override
+                    public String name() {
+                        return "failing";
+                    }
 
-            @Override
-            public int doWork() throws Exception {
-                throw new java.io.IOException("disk");
-            }
-        }, clock);
+                    @Override
+                    public int doWork() throws Exception {
+                        throw new java.io.IOException("disk");
+                    }
+                },
+                clock);
         assertThat(scheduler.runUntil(() -> false, 100)).isFalse();
         assertThat(failures).containsExactly("disk");
 
-        scheduler.add(new Agent() {
-            @Override
-            public String name() {
-                return "spinning";
-            }
+        scheduler.add(
+                new Agent() {
+                    @Override
+                    public String name() {
+                        return "spinning";
+                    }
 
-            @Override
-            public int doWork() {
-                return 1;
-            }
-        }, clock);
+                    @Override
+                    public int doWork() {
+                        return 1;
+                    }
+                },
+                clock);
         assertThatThrownBy(() -> scheduler.runUntil(() -> false, 100)).isInstanceOf(IllegalStateException.class);
     }
 }

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Whether a client's certificate is valid for the address that the client comes from: by that address itself, or by a name that leads
- * to it or that it leads to. Pure functions but for look-ups.
+ * Whether a client's certificate is valid for the address that the client comes from: by that address itself, or by a
+ * name that leads to it or that it leads to. Pure functions but for look-ups.
  */
 final class AddressCheck {
 

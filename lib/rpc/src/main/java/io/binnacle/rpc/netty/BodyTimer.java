@@ -2,7 +2,9 @@ package io.binnacle.rpc.netty;
 
 import java.util.concurrent.TimeUnit;
 
-/** Notices a client that leaves a body unfinished: nothing comes though it is awaited. Owned by the connection's loop. */
+/**
+ * Notices a client that leaves a body unfinished: nothing comes though it is awaited. Owned by the connection's loop.
+ */
 final class BodyTimer {
 
     private final NettyLoop loop;
@@ -30,11 +32,18 @@ final class BodyTimer {
     /** One timer at a time, which a body that flows never moves. */
     private void look(long inNanos) {
         scheduled = true;
-        var _ = loop.eventLoop().schedule(() -> {
-            scheduled = false;
-            long left = patienceNanos - (loop.nanoTime() - sinceNanos);
-            if (awaited && left > 0) look(left);
-            else if (awaited) silent.run();
-        }, inNanos, TimeUnit.NANOSECONDS);
+        var _ = loop.eventLoop()
+                .schedule(
+                        () -> {
+                            scheduled = false;
+                            long left = patienceNanos - (loop.nanoTime() - sinceNanos);
+                            if (awaited && left > 0) {
+                                look(left);
+                            } else if (awaited) {
+                                silent.run();
+                            }
+                        },
+                        inNanos,
+                        TimeUnit.NANOSECONDS);
     }
 }

@@ -4,8 +4,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Bounds what a client causes by calls that it cancels at once: how often it may do so, and how many of them may have work going on elsewhere
- * that nobody waits for any more. Owned by the connection's loop; the beginning and end of such work may be told from any thread.
+ * Bounds what a client causes by calls that it cancels at once: how often it may do so, and how many of them may have
+ * work going on elsewhere that nobody waits for any more. Owned by the connection's loop; the beginning and end of such
+ * work may be told from any thread.
  */
 final class CallLimits {
 

@@ -18,7 +18,9 @@ record CallLoop(NettyLoop whole, Owner owner) implements Loop {
         /** That work has ended, however it did; any thread. */
         default void asideEnds() {}
 
-        /** Something was thrown on behalf of this request: reports it and ends the request. On the loop; throws nothing. */
+        /**
+         * Something was thrown on behalf of this request: reports it and ends the request. On the loop; throws nothing.
+         */
         void broken(Throwable thrown);
     }
 

@@ -32,8 +32,8 @@ import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges the certificates that the other end shows: valid now, valid for its host, signed by an authority, meant for this use; in
- * this order and in the words of Go's x509, which people look for in logs. Safe for all threads.
+ * Judges the certificates that the other end shows: valid now, valid for its host, signed by an authority, meant for
+ * this use; in this order and in the words of Go's x509, which people look for in logs. Safe for all threads.
  */
 final class ChainCheck {
 
@@ -86,7 +86,8 @@ final class ChainCheck {
      *
      * @param host that it must be valid for; null for any
      */
-    @Nullable Flaw flaw(List<X509Certificate> shown, @Nullable String host) {
+    @Nullable
+    Flaw flaw(List<X509Certificate> shown, @Nullable String host) {
         X509Certificate own = shown.getFirst();
         Instant now = Instant.now();
         String untimely = untimely(own, now);
@@ -117,11 +118,15 @@ final class ChainCheck {
             String untimely = untimely(link, now);
             if (!untimely.isEmpty()) return new Flaw(untimely, Kind.UNTIMELY);
         }
-        return chain.stream().allMatch(this::allowsUsage) ? null
+        return chain.stream().allMatch(this::allowsUsage)
+                ? null
                 : new Flaw("x509: certificate specifies an incompatible key usage", Kind.REJECTED);
     }
 
-    /** What the constraints of a chain's authority forbid, which the JDK looks at in intermediate certificates only; empty if nothing. */
+    /**
+     * What the constraints of a chain's authority forbid, which the JDK looks at in intermediate certificates only;
+     * empty if nothing.
+     */
     private static String barred(List<X509Certificate> chain) {
         X509Certificate authority = chain.getLast();
         if (authority.getBasicConstraints() >= 0 && chain.size() - 2 > authority.getBasicConstraints()) {
@@ -135,7 +140,8 @@ final class ChainCheck {
         } catch (IOException malformed) {
             return "x509: invalid NameConstraints extension";
         }
-        return chain.subList(0, chain.size() - 1).stream().allMatch(permitted::match) ? ""
+        return chain.subList(0, chain.size() - 1).stream().allMatch(permitted::match)
+                ? ""
                 : "x509: a root or intermediate certificate is not authorized to sign for this name";
     }
 
@@ -146,7 +152,8 @@ final class ChainCheck {
     }
 
     /** The certificates from the first shown to one of these authorities, both included. */
-    private List<X509Certificate> chain(List<X509Certificate> shown, Instant now, Set<TrustAnchor> to) throws GeneralSecurityException {
+    private List<X509Certificate> chain(List<X509Certificate> shown, Instant now, Set<TrustAnchor> to)
+            throws GeneralSecurityException {
         if (to.isEmpty()) throw new CertPathBuilderException("no authority");
         X509CertSelector target = new X509CertSelector();
         target.setCertificate(shown.getFirst());
@@ -155,7 +162,8 @@ final class ChainCheck {
         parameters.setRevocationEnabled(false); // a list of one's own is looked at elsewhere
         parameters.setDate(Date.from(now));
         parameters.setMaxPathLength(CHAIN_MAX);
-        var built = (PKIXCertPathBuilderResult) CertPathBuilder.getInstance("PKIX").build(parameters);
+        var built =
+                (PKIXCertPathBuilderResult) CertPathBuilder.getInstance("PKIX").build(parameters);
         List<X509Certificate> chain = new ArrayList<>();
         for (Certificate link : built.getCertPath().getCertificates()) chain.add((X509Certificate) link);
         chain.add(built.getTrustAnchor().getTrustedCert());
@@ -181,8 +189,9 @@ final class ChainCheck {
             if (issuer == null || issuer.equals(link)) break;
             String refused = refusedSignature(link, issuer);
             if (!refused.isEmpty()) {
-                return unknown(" (possibly because of \"" + refused + "\" while trying to verify candidate authority certificate \""
-                        + HostNames.commonName(issuer) + "\")");
+                return unknown(" (possibly because of \"" + refused
+                        + "\" while trying to verify candidate authority certificate \"" + HostNames.commonName(issuer)
+                        + "\")");
             }
             String untimely = untimely(issuer, now);
             if (!untimely.isEmpty()) return new Flaw(untimely, Kind.UNTIMELY);
@@ -228,6 +237,7 @@ final class ChainCheck {
     }
 
     private static String text(Instant at, ZoneId zone) {
-        return DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(OffsetDateTime.ofInstant(at.truncatedTo(ChronoUnit.SECONDS), zone));
+        return DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(
+                OffsetDateTime.ofInstant(at.truncatedTo(ChronoUnit.SECONDS), zone));
     }
 }

@@ -88,8 +88,12 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Net
             NettyClientCall present = call;
             if (present == null) { // an answer that nobody asked for
                 ctx.close();
-            } else if (message instanceof HttpObject part && !part.decoderResult().isSuccess()) {
-                breakOff(ctx, "malformed HTTP response: " + part.decoderResult().cause().getMessage());
+            } else if (message instanceof HttpObject part
+                    && !part.decoderResult().isSuccess()) {
+                breakOff(
+                        ctx,
+                        "malformed HTTP response: "
+                                + part.decoderResult().cause().getMessage());
             } else if (message instanceof HttpResponse head && head.status().code() < 100) {
                 breakOff(ctx, "malformed HTTP status code \"" + head.status().code() + "\"");
             } else {
@@ -114,7 +118,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Net
 
     private void body(NettyClientCall present, HttpContent content) {
         if (!interim && !answering) return; // the connection ended after an interim answer, as its end will tell
-        if (!interim && content.content().isReadable()) present.chunk(Bytes.of(ByteBufUtil.getBytes(content.content())));
+        if (!interim && content.content().isReadable()) {
+            present.chunk(Bytes.of(ByteBufUtil.getBytes(content.content())));
+        }
         if (!(content instanceof LastHttpContent)) return;
         if (interim) {
             interim = false;
@@ -124,8 +130,11 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Net
         call = null;
         boolean keep = reusable && present.bodyComplete() && context().channel().isActive();
         context().channel().config().setAutoRead(true); // an ended call no longer holds it back
-        if (keep) owner.keep(this, target);
-        else context().close();
+        if (keep) {
+            owner.keep(this, target);
+        } else {
+            context().close();
+        }
         present.complete();
     }
 
@@ -154,8 +163,13 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Net
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         boolean network = cause instanceof IOException || cause instanceof DecoderException;
-        if (!network) owner.loop().failed(cause); // a receiver threw: the owner decides; the connection ends in any case
+        // a receiver threw: the owner decides; the connection ends in any case
+        if (!network) owner.loop().failed(cause);
         Throwable inner = cause instanceof DecoderException && cause.getCause() != null ? cause.getCause() : cause;
-        breakOff(ctx, inner instanceof SSLException ? TlsFailure.ofServer(inner, ctx.channel()) : String.valueOf(cause.getMessage()));
+        breakOff(
+                ctx,
+                inner instanceof SSLException
+                        ? TlsFailure.ofServer(inner, ctx.channel())
+                        : String.valueOf(cause.getMessage()));
     }
 }

@@ -41,6 +41,7 @@ final class ClientConnections {
 
     /** Servers close what was idle for 5 s; whoever comes close to that may lose a request. */
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(3);
+
     private static final int IDLE_MAX = 4; // per server
     private static final int PORT_MAX = 65_535;
     private static final int HEADER_BYTES_MAX = 64 * 1024;
@@ -60,8 +61,13 @@ final class ClientConnections {
         InetAddress[] addresses(String name) throws UnknownHostException;
     }
 
-    ClientConnections(NettyLoop loop, RpcLoops loops, Consumer<Runnable> lookups,
-            NettyHttpClient.@Nullable Encryption encryption, @Nullable SocketAddress from, Names names) {
+    ClientConnections(
+            NettyLoop loop,
+            RpcLoops loops,
+            Consumer<Runnable> lookups,
+            NettyHttpClient.@Nullable Encryption encryption,
+            @Nullable SocketAddress from,
+            Names names) {
         this.loop = loop;
         this.loops = loops;
         this.lookups = lookups;
@@ -100,7 +106,12 @@ final class ClientConnections {
             return;
         }
         if (target.socketFile()) {
-            new Dial(target, call, loop.nanoTime() + connectNanos, loops.nativeAddress(UnixDomainSocketAddress.of(target.host()))).next();
+            new Dial(
+                            target,
+                            call,
+                            loop.nanoTime() + connectNanos,
+                            loops.nativeAddress(UnixDomainSocketAddress.of(target.host())))
+                    .next();
             return;
         }
         if (target.port() < 0 || target.port() > PORT_MAX) { // URLs of members may have any digits
@@ -109,7 +120,12 @@ final class ClientConnections {
         }
         byte[] literal = NetUtil.createByteArrayFromIpAddressString(target.host());
         if (literal != null) {
-            new Dial(target, call, loop.nanoTime() + connectNanos, new InetSocketAddress(address(target.host(), literal), target.port())).next();
+            new Dial(
+                            target,
+                            call,
+                            loop.nanoTime() + connectNanos,
+                            new InetSocketAddress(address(target.host(), literal), target.port()))
+                    .next();
             return;
         }
         long deadlineNanos = loop.nanoTime() + connectNanos;
@@ -117,9 +133,13 @@ final class ClientConnections {
         lookups.accept(calls.elsewhere(() -> {
             SocketAddress[] found = lookUp(target);
             calls.execute(() -> {
-                if (found.length == 0) call.fail("dial tcp: lookup " + target.host() + ": no such host");
-                else if (deadlineNanos - loop.nanoTime() <= 0) call.fail("dial tcp: lookup " + target.host() + ": i/o timeout");
-                else new Dial(target, call, deadlineNanos, found).next();
+                if (found.length == 0) {
+                    call.fail("dial tcp: lookup " + target.host() + ": no such host");
+                } else if (deadlineNanos - loop.nanoTime() <= 0) {
+                    call.fail("dial tcp: lookup " + target.host() + ": i/o timeout");
+                } else {
+                    new Dial(target, call, deadlineNanos, found).next();
+                }
             });
         }));
     }
@@ -142,7 +162,8 @@ final class ClientConnections {
 
     private SocketAddress[] lookUp(HttpTarget target) {
         try {
-            return Arrays.stream(names.addresses(target.host())).map(each -> new InetSocketAddress(each, target.port()))
+            return Arrays.stream(names.addresses(target.host()))
+                    .map(each -> new InetSocketAddress(each, target.port()))
                     .toArray(SocketAddress[]::new);
         } catch (UnknownHostException unknown) {
             return new SocketAddress[0]; // told to the call
@@ -175,8 +196,11 @@ final class ClientConnections {
         void failed(Throwable cause) {
             String where = target.socketFile() ? "unix " + target.host() : "tcp " + NettyHttpClient.hostOf(target);
             if (failure.isEmpty()) failure = "dial " + where + ": " + textOf(cause);
-            if (tried < addresses.length && deadlineNanos - loop.nanoTime() > 0) next();
-            else call.fail(failure);
+            if (tried < addresses.length && deadlineNanos - loop.nanoTime() > 0) {
+                next();
+            } else {
+                call.fail(failure);
+            }
         }
     }
 
@@ -198,9 +222,13 @@ final class ClientConnections {
             bootstrap.option(ChannelOption.TCP_NODELAY, true).localAddress(from);
             loops.probing().forEach((option, value) -> bootstrap.option(RpcLoops.untyped(option), value));
         }
-        bootstrap.group(loop.eventLoop()).channel(loops.clientChannel(target.socketFile())).disableResolver()
+        bootstrap
+                .group(loop.eventLoop())
+                .channel(loops.clientChannel(target.socketFile()))
+                .disableResolver()
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, millis)
-                .option(ChannelOption.WRITE_BUFFER_WATER_MARK,
+                .option(
+                        ChannelOption.WRITE_BUFFER_WATER_MARK,
                         new WriteBufferWaterMark(RpcConfig.SOCKET_BYTES_LOW, RpcConfig.SOCKET_BYTES_HIGH))
                 .handler(new ChannelInitializer<Channel>() {
                     @Override
@@ -212,13 +240,20 @@ final class ClientConnections {
                 .addListener((ChannelFutureListener) done -> connected(done.channel(), done.cause(), dial, connection));
     }
 
-    private static void fill(Channel channel, @Nullable SslHandler tls, ClientConnection connection, int handshakeMillis) {
+    private static void fill(
+            Channel channel, @Nullable SslHandler tls, ClientConnection connection, int handshakeMillis) {
         if (tls != null) {
             tls.setHandshakeTimeoutMillis(handshakeMillis);
             channel.pipeline().addLast(tls);
         }
-        channel.pipeline().addLast(new HttpClientCodec(new HttpDecoderConfig().setMaxHeaderSize(HEADER_BYTES_MAX)
-                .setMaxInitialLineLength(HEADER_BYTES_MAX).setMaxChunkSize(CHUNK_BYTES_MAX), false, false));
+        channel.pipeline()
+                .addLast(new HttpClientCodec(
+                        new HttpDecoderConfig()
+                                .setMaxHeaderSize(HEADER_BYTES_MAX)
+                                .setMaxInitialLineLength(HEADER_BYTES_MAX)
+                                .setMaxChunkSize(CHUNK_BYTES_MAX),
+                        false,
+                        false));
         channel.pipeline().addLast(connection);
     }
 
@@ -244,8 +279,11 @@ final class ClientConnections {
     }
 
     private static void ready(ClientConnection connection, NettyClientCall call, Channel channel) {
-        if (call.ended()) channel.close();
-        else connection.serve(call);
+        if (call.ended()) {
+            channel.close();
+        } else {
+            connection.serve(call);
+        }
     }
 
     /** In the words of Go's dialler, which operators search for. */

@@ -15,10 +15,12 @@ import org.jspecify.annotations.Nullable;
  * @param protocols by ALPN
  * @param serverName that the client asks for; empty if it does not say
  */
-record ClientHello(int legacyVersion, List<Integer> versions, List<Integer> suites, List<String> protocols, String serverName) {
+record ClientHello(
+        int legacyVersion, List<Integer> versions, List<Integer> suites, List<String> protocols, String serverName) {
 
     /** What stands for a hello that was not understood. */
     static final ClientHello NONE = new ClientHello(0, List.of(), List.of(), List.of(), "");
+
     private static final int HELLO = 1;
     private static final int HEAD_BYTES = 4;
     private static final int RANDOM_BYTES = 32;
@@ -73,14 +75,18 @@ record ClientHello(int legacyVersion, List<Integer> versions, List<Integer> suit
 
     private static List<String> protocols(ByteBuf from) {
         List<String> names = new ArrayList<>();
-        while (from.isReadable()) names.add(from.readCharSequence(from.readUnsignedByte(), StandardCharsets.ISO_8859_1).toString());
+        while (from.isReadable()) {
+            names.add(from.readCharSequence(from.readUnsignedByte(), StandardCharsets.ISO_8859_1)
+                    .toString());
+        }
         return names;
     }
 
     private static String name(ByteBuf from) {
         ByteBuf list = from.readSlice(from.readUnsignedShort());
         list.skipBytes(1); // the one kind of names
-        String name = list.readCharSequence(list.readUnsignedShort(), StandardCharsets.US_ASCII).toString();
+        String name = list.readCharSequence(list.readUnsignedShort(), StandardCharsets.US_ASCII)
+                .toString();
         return name.endsWith(".") ? "" : name;
     }
 
@@ -102,7 +108,12 @@ record ClientHello(int legacyVersion, List<Integer> versions, List<Integer> suit
     /** The protocols offered, as Go prints them. */
     String offeredProtocols() {
         StringBuilder text = new StringBuilder("[");
-        for (String protocol : protocols) text.append(text.length() > 1 ? " " : "").append('"').append(protocol).append('"');
+        for (String protocol : protocols) {
+            text.append(text.length() > 1 ? " " : "")
+                    .append('"')
+                    .append(protocol)
+                    .append('"');
+        }
         return text.append(']').toString();
     }
 

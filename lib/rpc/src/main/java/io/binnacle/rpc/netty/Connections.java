@@ -23,9 +23,11 @@ final class Connections {
 
     /** What is read at once grows with what comes: of a whole database each turn through the pipeline counts. */
     private static final int READ_BYTES_MIN = 64;
+
     private static final int READ_BYTES_FIRST = 2048;
     private static final int READ_BYTES_MAX = 256 * 1024;
-    private static final RecvByteBufAllocator READING = new AdaptiveRecvByteBufAllocator(READ_BYTES_MIN, READ_BYTES_FIRST, READ_BYTES_MAX);
+    private static final RecvByteBufAllocator READING =
+            new AdaptiveRecvByteBufAllocator(READ_BYTES_MIN, READ_BYTES_FIRST, READ_BYTES_MAX);
 
     private final RpcLoops loops;
     private final RpcConfig config;
@@ -39,8 +41,13 @@ final class Connections {
     private volatile boolean serving;
     private volatile boolean draining;
 
-    Connections(RpcLoops loops, RpcConfig config, List<MethodTable> tables, @Nullable HttpHandler http,
-            RpcServer.@Nullable Encryption encryption, RpcObserver observer) {
+    Connections(
+            RpcLoops loops,
+            RpcConfig config,
+            List<MethodTable> tables,
+            @Nullable HttpHandler http,
+            RpcServer.@Nullable Encryption encryption,
+            RpcObserver observer) {
         this.loops = loops;
         this.config = config;
         this.tables = List.copyOf(tables);
@@ -111,7 +118,9 @@ final class Connections {
         }
         // in plain text HTTP/2 is for gRPC alone; over TLS it is what every client comes with
         HttpHandler others = peer.secure() ? handler : null;
-        ctx.pipeline().addLast(new GrpcConnection(Http2Codec.of(config, peer.secure()), config, loop, tables.get(loop.index()), peer, others));
+        ctx.pipeline()
+                .addLast(new GrpcConnection(
+                        Http2Codec.of(config, peer.secure()), config, loop, tables.get(loop.index()), peer, others));
         ctx.pipeline().addLast(new CloseOnHalfClose());
     }
 
@@ -123,7 +132,9 @@ final class Connections {
         }
         HttpCodec codec = new HttpCodec(new RequestDecoder(config.headerBytesMax(), READ_BYTES_MAX, timer));
         ctx.pipeline().addLast(codec);
-        ctx.pipeline().addLast(new HttpConnection(loop, handler, Peer.of(ctx.channel()), gate, codec, config.bodySilenceNanos()));
+        ctx.pipeline()
+                .addLast(new HttpConnection(
+                        loop, handler, Peer.of(ctx.channel()), gate, codec, config.bodySilenceNanos()));
     }
 
     /** An HTTP/2 client that closes its sending side can't even acknowledge, so its connection is over. */
@@ -141,8 +152,11 @@ final class Connections {
         for (Channel channel : open) {
             channel.eventLoop().execute(() -> {
                 ServedConnection served = served(channel);
-                if (served == null) channel.close();
-                else served.drain();
+                if (served == null) {
+                    channel.close();
+                } else {
+                    served.drain();
+                }
             });
         }
         if (open.isEmpty()) gone.complete(null);
@@ -154,8 +168,11 @@ final class Connections {
         for (Channel channel : open) {
             channel.eventLoop().execute(() -> {
                 ServedConnection served = served(channel);
-                if (served == null) channel.close();
-                else served.stop();
+                if (served == null) {
+                    channel.close();
+                } else {
+                    served.stop();
+                }
             });
         }
     }

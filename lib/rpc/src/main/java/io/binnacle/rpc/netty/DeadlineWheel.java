@@ -63,8 +63,11 @@ final class DeadlineWheel {
         Deadline next = deadline.next;
         Deadline previous = deadline.previous;
         if (next != null) next.previous = previous;
-        if (previous != null) previous.next = next;
-        else slots[(int) (deadline.atTick & (SLOTS - 1))] = next;
+        if (previous != null) {
+            previous.next = next;
+        } else {
+            slots[(int) (deadline.atTick & (SLOTS - 1))] = next;
+        }
         deadline.next = null;
         deadline.previous = null;
         deadline.atTick = -1;

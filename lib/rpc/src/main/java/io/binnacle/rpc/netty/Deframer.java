@@ -135,9 +135,11 @@ final class Deframer {
     }
 
     private void end() {
-        if (message != null) broken(new Status(Code.UNKNOWN, "unexpected EOF"));
-        else if (prefixFilled > 0 || single) broken(new Status(Code.UNKNOWN, "EOF"));
-        else {
+        if (message != null) {
+            broken(new Status(Code.UNKNOWN, "unexpected EOF"));
+        } else if (prefixFilled > 0 || single) {
+            broken(new Status(Code.UNKNOWN, "EOF"));
+        } else {
             stopped = true;
             target.inboundEnd();
         }
@@ -159,13 +161,14 @@ final class Deframer {
         prefixFilled += take;
         if (prefixFilled < PREFIX_BYTES) return false;
         int flag = prefix[0] & 0xff;
-        long length = ((prefix[1] & 0xffL) << 24) | ((prefix[2] & 0xff) << 16) | ((prefix[3] & 0xff) << 8)
+        long length = ((prefix[1] & 0xffL) << 24)
+                | ((prefix[2] & 0xff) << 16)
+                | ((prefix[3] & 0xff) << 8)
                 | (prefix[4] & 0xff);
-        if (flag > 1) {
-            return refuse(Code.INTERNAL, "grpc: received unexpected payload format " + flag);
-        }
+        if (flag > 1) return refuse(Code.INTERNAL, "grpc: received unexpected payload format " + flag);
         if (length > bytesMax) {
-            return refuse(Code.RESOURCE_EXHAUSTED,
+            return refuse(
+                    Code.RESOURCE_EXHAUSTED,
                     "grpc: received message larger than max (" + length + " vs. " + bytesMax + ")");
         }
         prefixFilled = 0;
@@ -213,7 +216,8 @@ final class Deframer {
                 return;
             }
             if (whole.length() > bytesMax) {
-                broken(new Status(Code.RESOURCE_EXHAUSTED,
+                broken(new Status(
+                        Code.RESOURCE_EXHAUSTED,
                         "grpc: received message after decompression larger than max " + bytesMax));
                 return;
             }

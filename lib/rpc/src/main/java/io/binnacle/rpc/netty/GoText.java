@@ -17,8 +17,11 @@ final class GoText {
                 case '\r' -> quoted.append("\\r");
                 case '\t' -> quoted.append("\\t");
                 default -> {
-                    if (c >= 0x20 && c < 0x7f) quoted.append(c);
-                    else quoted.append(String.format("\\x%02x", (int) c & 0xff));
+                    if (c >= 0x20 && c < 0x7f) {
+                        quoted.append(c);
+                    } else {
+                        quoted.append(String.format("\\x%02x", (int) c & 0xff));
+                    }
                 }
             }
         }

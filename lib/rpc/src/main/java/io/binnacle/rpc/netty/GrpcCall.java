@@ -51,8 +51,13 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
     private @Nullable Status finishStatus; // finish() while the body is still being pulled
     private Metadata finishTrailers = Metadata.EMPTY;
 
-    GrpcCall(GrpcConnection connection, Http2Stream stream, MethodTable.Entry method, Http2Headers headers,
-            RequestHead request, AsciiString contentType) {
+    GrpcCall(
+            GrpcConnection connection,
+            Http2Stream stream,
+            MethodTable.Entry method,
+            Http2Headers headers,
+            RequestHead request,
+            AsciiString contentType) {
         this.connection = connection;
         this.stream = stream;
         this.method = method;
@@ -63,9 +68,13 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
         long timeout = request.timeoutNanos();
         // Half the range keeps differences of two times within a long; a wait of 146 years counts as one without end.
         this.deadlineNanos = timeout < 0 || timeout > Long.MAX_VALUE / 2 ? Long.MAX_VALUE : startedNanos + timeout;
-        this.inbound = new Deframer(this, connection.config().receiveBytesMax(), gzip,
+        this.inbound = new Deframer(
+                this,
+                connection.config().receiveBytesMax(),
+                gzip,
                 !method.method().kind().clientStreams());
-        this.output = new CallOutput(this, connection, stream, gzip, method.method().kind() == CallKind.UNARY);
+        this.output =
+                new CallOutput(this, connection, stream, gzip, method.method().kind() == CallKind.UNARY);
         this.loop = new CallLoop(connection.loop(), this);
         this.aside = connection.limits().new Aside();
     }
@@ -116,7 +125,8 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
     }
 
     private boolean late() {
-        return deadlineNanos != Long.MAX_VALUE && deadlineNanos - connection.loop().nanoTime() <= 0;
+        return deadlineNanos != Long.MAX_VALUE
+                && deadlineNanos - connection.loop().nanoTime() <= 0;
     }
 
     @Override
@@ -133,9 +143,7 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
 
     @Override
     public void streamClosed() {
-        if (!ended) {
-            cancel(CANCELLED);
-        }
+        if (!ended) cancel(CANCELLED);
         output.close();
     }
 
@@ -317,8 +325,12 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
         }
         if (length > MESSAGE_BYTES_MAX) {
             source.close();
-            finish(new Status(Code.RESOURCE_EXHAUSTED,
-                    "grpc: trying to send message larger than max (" + length + " vs. " + MESSAGE_BYTES_MAX + ")"), Metadata.EMPTY);
+            finish(
+                    new Status(
+                            Code.RESOURCE_EXHAUSTED,
+                            "grpc: trying to send message larger than max (" + length + " vs. " + MESSAGE_BYTES_MAX
+                                    + ")"),
+                    Metadata.EMPTY);
             return;
         }
         method.observer().sent(length);

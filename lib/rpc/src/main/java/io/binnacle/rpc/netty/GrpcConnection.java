@@ -43,6 +43,7 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
     private final Peer peer;
     /** Answers requests that are not gRPC's; null on a port where there are none. */
     private final @Nullable HttpHandler http;
+
     private final Http2Connection.PropertyKey callKey;
     private final KeepAlive keepAlive;
     private final CallLimits limits;
@@ -55,7 +56,13 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
     private boolean draining;
     private boolean lastStreamSaid; // no more calls are taken; the connection ends with the last one
 
-    GrpcConnection(Http2Codec codec, RpcConfig config, NettyLoop loop, MethodTable methods, Peer peer, @Nullable HttpHandler http) {
+    GrpcConnection(
+            Http2Codec codec,
+            RpcConfig config,
+            NettyLoop loop,
+            MethodTable methods,
+            Peer peer,
+            @Nullable HttpHandler http) {
         super(codec.decoder(), codec.encoder(), codec.settings(), true);
         this.config = config;
         this.loop = loop;
@@ -220,7 +227,8 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
     private void refuseMore() {
         if (lastStreamSaid) return;
         lastStreamSaid = true;
-        goAway(connection().remote().lastStreamCreated(), Http2Error.NO_ERROR, "too_many_resets"); // any other code closes at once
+        // any other code closes at once
+        goAway(connection().remote().lastStreamCreated(), Http2Error.NO_ERROR, "too_many_resets");
         closeIfDrained();
     }
 
@@ -232,7 +240,8 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
 
     @Override
     public void onError(ChannelHandlerContext ctx, boolean outbound, Throwable cause) {
-        boolean networks = cause instanceof IOException || Http2Exception.class.isInstance(cause)
+        boolean networks = cause instanceof IOException
+                || Http2Exception.class.isInstance(cause)
                 || cause.getCause() instanceof Http2Exception;
         if (!networks) loop.failed(cause); // belongs to no single call, so the whole connection ends for it
         super.onError(ctx, outbound, cause);
@@ -241,13 +250,17 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
     /** A client that resets its connection is nothing to report. */
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) throws Exception {
-        if (cause instanceof IOException) ctx.close();
-        else super.exceptionCaught(ctx, cause);
+        if (cause instanceof IOException) {
+            ctx.close();
+        } else {
+            super.exceptionCaught(ctx, cause);
+        }
     }
 
     // Streams.
 
-    @Nullable ServedStream call(Http2Stream stream) {
+    @Nullable
+    ServedStream call(Http2Stream stream) {
         return stream.getProperty(callKey);
     }
 
@@ -280,9 +293,15 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
         if (method == null) {
             refuse(stream, "200", contentType, methods.unknown(request.path()), end);
         } else if (request.encoding() == RequestHead.Encoding.UNKNOWN) {
-            refuse(stream, "200", contentType, new Status(Code.UNIMPLEMENTED,
-                    "grpc: Decompressor is not installed for grpc-encoding "
-                            + GoText.quote(request.encodingName())), end);
+            refuse(
+                    stream,
+                    "200",
+                    contentType,
+                    new Status(
+                            Code.UNIMPLEMENTED,
+                            "grpc: Decompressor is not installed for grpc-encoding "
+                                    + GoText.quote(request.encodingName())),
+                    end);
         } else if (request.timeoutNanos() == 0) {
             refuse(stream, "200", contentType, GrpcCall.DEADLINE, end);
         } else {
@@ -293,10 +312,9 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
         }
     }
 
-    private void refuse(Http2Stream stream, String httpStatus, AsciiString contentType, Status why,
-            boolean clientDone) {
-        Http2Headers answer = ResponseHeaders.trailersOnly(httpStatus, contentType, why,
-                Metadata.EMPTY);
+    private void refuse(
+            Http2Stream stream, String httpStatus, AsciiString contentType, Status why, boolean clientDone) {
+        Http2Headers answer = ResponseHeaders.trailersOnly(httpStatus, contentType, why, Metadata.EMPTY);
         ChannelFuture written = writeHeaders(stream, answer, true);
         if (!clientDone) resetOnceWritten(stream, written);
         touch();
@@ -311,7 +329,9 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
 
     ByteBuf buffer(int bytes) {
         // Outside the heap there is little room for answers that a client does not take.
-        return connection().numActiveStreams() > CALLS_MANY ? Unpooled.buffer(bytes) : context().alloc().directBuffer(bytes);
+        return connection().numActiveStreams() > CALLS_MANY
+                ? Unpooled.buffer(bytes)
+                : context().alloc().directBuffer(bytes);
     }
 
     /**
@@ -327,7 +347,8 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
     }
 
     ChannelFuture writeHeaders(Http2Stream stream, Http2Headers headers, boolean end) {
-        return encoder().writeHeaders(context(), stream.id(), headers, 0, end, context().newPromise());
+        return encoder()
+                .writeHeaders(context(), stream.id(), headers, 0, end, context().newPromise());
     }
 
     void writeData(Http2Stream stream, ByteBuf data, ChannelPromise promise) {
@@ -366,7 +387,12 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
     void resetOnceWritten(Http2Stream stream, ChannelFuture written) {
         written.addListener((ChannelFutureListener) future -> {
             if (!future.isSuccess() || stream.state() == Http2Stream.State.CLOSED) return;
-            encoder().writeRstStream(context(), stream.id(), Http2Error.NO_ERROR.code(), context().newPromise());
+            encoder()
+                    .writeRstStream(
+                            context(),
+                            stream.id(),
+                            Http2Error.NO_ERROR.code(),
+                            context().newPromise());
             touch();
         });
     }

@@ -26,8 +26,16 @@ final class GrpcFrames extends Http2FrameAdapter {
     }
 
     @Override
-    public void onHeadersRead(ChannelHandlerContext ctx, int streamId, Http2Headers headers, int dependency,
-            short weight, boolean exclusive, int padding, boolean end) throws Http2Exception {
+    public void onHeadersRead(
+            ChannelHandlerContext ctx,
+            int streamId,
+            Http2Headers headers,
+            int dependency,
+            short weight,
+            boolean exclusive,
+            int padding,
+            boolean end)
+            throws Http2Exception {
         onHeadersRead(ctx, streamId, headers, padding, end);
     }
 
@@ -49,11 +57,13 @@ final class GrpcFrames extends Http2FrameAdapter {
             throws Http2Exception {
         if (!widened) {
             widened = true;
-            connection.widen(connection.connection().connectionStream(), WINDOW_BYTES - Http2CodecUtil.DEFAULT_WINDOW_SIZE);
+            connection.widen(
+                    connection.connection().connectionStream(), WINDOW_BYTES - Http2CodecUtil.DEFAULT_WINDOW_SIZE);
         }
         int length = data.readableBytes();
-        if (length > 0 || end) emptyFrames = 0;
-        else if (++emptyFrames > EMPTY_FRAMES_MAX) {
+        if (length > 0 || end) {
+            emptyFrames = 0;
+        } else if (++emptyFrames > EMPTY_FRAMES_MAX) {
             throw Http2Exception.connectionError(Http2Error.ENHANCE_YOUR_CALM, "too many empty frames");
         }
         Http2Stream stream = connection.connection().stream(streamId);
@@ -66,7 +76,9 @@ final class GrpcFrames extends Http2FrameAdapter {
         Http2Stream stream = connection.connection().stream(streamId);
         ServedStream call = stream == null ? null : connection.call(stream);
         if (stream == null || stream.state() == Http2Stream.State.HALF_CLOSED_LOCAL) return; // has its answer
-        if (call == null || !call.hadTime()) connection.limits().reset(connection.loop().nanoTime());
+        if (call == null || !call.hadTime()) {
+            connection.limits().reset(connection.loop().nanoTime());
+        }
     }
 
     @Override

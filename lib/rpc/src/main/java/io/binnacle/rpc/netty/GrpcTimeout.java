@@ -34,8 +34,8 @@ final class GrpcTimeout {
         for (int at = 0; at < length - 1; at++) {
             char digit = text.charAt(at);
             if (digit < '0' || digit > '9') {
-                throw new Malformed("strconv.ParseUint: parsing "
-                        + GoText.quote(text.subSequence(0, length - 1)) + ": invalid syntax");
+                throw new Malformed("strconv.ParseUint: parsing " + GoText.quote(text.subSequence(0, length - 1))
+                        + ": invalid syntax");
             }
             amount = 10 * amount + (digit - '0');
         }

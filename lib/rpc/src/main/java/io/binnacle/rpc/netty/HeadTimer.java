@@ -20,7 +20,9 @@ final class HeadTimer {
 
     /** A head is awaited from now on, unless one was already. */
     void start() {
-        if (running == null) running = channel.eventLoop().schedule(() -> channel.close(), patienceNanos, TimeUnit.NANOSECONDS);
+        if (running == null) {
+            running = channel.eventLoop().schedule(() -> channel.close(), patienceNanos, TimeUnit.NANOSECONDS);
+        }
     }
 
     /** The head is complete, or nobody waits for one. */

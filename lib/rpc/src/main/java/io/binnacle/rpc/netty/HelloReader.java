@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.function.BiPredicate;
 
 /**
- * In front of the TLS handler of one connection: reads the client's hello, for the log, and hands it on. Protocols that are all
- * unknown here end the connection, which the TLS libraries would only ignore. Owned by the connection's loop.
+ * In front of the TLS handler of one connection: reads the client's hello, for the log, and hands it on. Protocols that
+ * are all unknown here end the connection, which the TLS libraries would only ignore. Owned by the connection's loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed close is heard elsewhere
 final class HelloReader extends ByteToMessageDecoder {
@@ -49,7 +49,10 @@ final class HelloReader extends ByteToMessageDecoder {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        if (cause instanceof IOException) ctx.close(); // the client has gone before it said anything
-        else ctx.fireExceptionCaught(cause);
+        if (cause instanceof IOException) {
+            ctx.close(); // the client has gone before it said anything
+        } else {
+            ctx.fireExceptionCaught(cause);
+        }
     }
 }

@@ -14,25 +14,42 @@ import io.netty.handler.codec.http2.Http2PromisedRequestVerifier;
 import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.codec.http2.UniformStreamByteDistributor;
 
-/** Netty's parts of one HTTP/2 connection, put together for gRPC, with the limits that its frames are counted against. */
-record Http2Codec(Http2ConnectionDecoder decoder, Http2ConnectionEncoder encoder, Http2Settings settings, KeepAlive keepAlive,
+/**
+ * Netty's parts of one HTTP/2 connection, put together for gRPC, with the limits that its frames are counted against.
+ */
+record Http2Codec(
+        Http2ConnectionDecoder decoder,
+        Http2ConnectionEncoder encoder,
+        Http2Settings settings,
+        KeepAlive keepAlive,
         CallLimits limits) {
 
     /** The parts of a new connection. */
     static Http2Codec of(RpcConfig config, boolean secure) {
         Http2Connection connection = new DefaultHttp2Connection(true);
         // The connection's window is given back on arrival, as a call that is not read must not stop the others.
-        connection.local().flowController(new DefaultHttp2LocalFlowController(
-                connection, DefaultHttp2LocalFlowController.DEFAULT_WINDOW_UPDATE_RATIO, true));
-        connection.remote().flowController(
-                new DefaultHttp2RemoteFlowController(connection, new UniformStreamByteDistributor(connection)));
+        connection
+                .local()
+                .flowController(new DefaultHttp2LocalFlowController(
+                        connection, DefaultHttp2LocalFlowController.DEFAULT_WINDOW_UPDATE_RATIO, true));
+        connection
+                .remote()
+                .flowController(
+                        new DefaultHttp2RemoteFlowController(connection, new UniformStreamByteDistributor(connection)));
         KeepAlive keepAlive = secure ? KeepAlive.patient() : KeepAlive.strict(config.keepAliveMinNanos());
         CallLimits limits = new CallLimits(config);
-        Http2ConnectionEncoder encoder = new DefaultHttp2ConnectionEncoder(connection, new ServerFrames(keepAlive, limits));
+        Http2ConnectionEncoder encoder =
+                new DefaultHttp2ConnectionEncoder(connection, new ServerFrames(keepAlive, limits));
         // Names are checked, values are not: Go takes blanks at their ends, which HTTP/2 forbids.
         DefaultHttp2HeadersDecoder headers = new DefaultHttp2HeadersDecoder(true, false, config.headerBytesMax());
-        Http2ConnectionDecoder decoder = new DefaultHttp2ConnectionDecoder(connection, encoder, new DefaultHttp2FrameReader(headers),
-                Http2PromisedRequestVerifier.ALWAYS_VERIFY, true, true, true);
+        Http2ConnectionDecoder decoder = new DefaultHttp2ConnectionDecoder(
+                connection,
+                encoder,
+                new DefaultHttp2FrameReader(headers),
+                Http2PromisedRequestVerifier.ALWAYS_VERIFY,
+                true,
+                true,
+                true);
         Http2Settings settings = new Http2Settings().maxFrameSize(RpcConfig.FRAME_BYTES_MAX);
         if (config.limitsStreams()) settings.maxConcurrentStreams(config.maxConcurrentStreams());
         return new Http2Codec(decoder, encoder, settings, keepAlive, limits);

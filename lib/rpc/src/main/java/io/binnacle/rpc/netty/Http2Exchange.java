@@ -30,8 +30,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request that is not gRPC's on an HTTP/2 connection: what browsers and curl send over TLS. Owned by the connection's
- * loop. What the client sends of a body is held, within its window, until somebody reads it.
+ * One request that is not gRPC's on an HTTP/2 connection: what browsers and curl send over TLS. Owned by the
+ * connection's loop. What the client sends of a body is held, within its window, until somebody reads it.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write ends the connection, which is heard elsewhere
 final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream {
@@ -42,6 +42,7 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
     private static final int INTERNAL_SERVER_ERROR = 500;
     /** What a client may send of a body that is read, on top of the first window, before it hears of us. */
     private static final int WINDOW_BYTES = 1 << 20;
+
     private static final Bytes BROKEN = Bytes.utf8("Internal Server Error\n");
 
     private final GrpcConnection connection;
@@ -233,8 +234,11 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
             public void chunk(Bytes bytes) {
                 if (over) return;
                 over = collected.size() + bytes.length() > bytesMax;
-                if (over) tooLong.run();
-                else collected.write(bytes.array(), bytes.offset(), bytes.length());
+                if (over) {
+                    tooLong.run();
+                } else {
+                    collected.write(bytes.array(), bytes.offset(), bytes.length());
+                }
             }
 
             @Override

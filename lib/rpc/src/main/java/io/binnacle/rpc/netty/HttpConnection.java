@@ -2,11 +2,9 @@ package io.binnacle.rpc.netty;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
-import io.binnacle.rpc.HttpBody;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.Metadata;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
@@ -66,7 +64,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
     private boolean lingering; // our side is ended, what comes is thrown away
     private boolean upgraded; // to a stream of plain bytes
 
-    HttpConnection(NettyLoop loop, HttpHandler handler, Peer peer, ReadGate gate, HttpCodec codec, long bodySilenceNanos) {
+    HttpConnection(
+            NettyLoop loop, HttpHandler handler, Peer peer, ReadGate gate, HttpCodec codec, long bodySilenceNanos) {
         this.loop = loop;
         this.handler = handler;
         this.peer = peer;
@@ -149,15 +148,21 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
 
     /** All that came is dealt with, and no more will come. */
     private void inputOver() {
-        if (exchange == null) closeAfterWrite();
-        else if (unfinished) bodyCut();
+        if (exchange == null) {
+            closeAfterWrite();
+        } else if (unfinished) {
+            bodyCut();
+        }
     }
 
     /** The rest of the present body will not come. */
     private void bodyCut() {
         NettyExchange present = exchange;
-        if (present == null) closeAfterWrite();
-        else present.bodyCut();
+        if (present == null) {
+            closeAfterWrite();
+        } else {
+            present.bodyCut();
+        }
     }
 
     private boolean head(HttpRequest request) {
@@ -172,7 +177,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
         ignoredBytes = 0;
         keepAlive = HttpUtil.isKeepAlive(request);
         codec.headOnly(request.method().equals(HttpMethod.HEAD));
-        NettyExchange next = new NettyExchange(this, request, request.protocolVersion().equals(HttpVersion.HTTP_1_0));
+        NettyExchange next =
+                new NettyExchange(this, request, request.protocolVersion().equals(HttpVersion.HTTP_1_0));
         exchange = next;
         if (request.method().equals(HttpMethod.OPTIONS) && request.uri().equals("*")) {
             next.respond(200, Metadata.EMPTY, Bytes.EMPTY);
@@ -208,10 +214,12 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
     }
 
     private void refuse(RequestCheck.Refusal refusal) {
-        FullHttpResponse answer = new DefaultFullHttpResponse(HttpVersion.HTTP_1_1,
+        FullHttpResponse answer = new DefaultFullHttpResponse(
+                HttpVersion.HTTP_1_1,
                 new HttpResponseStatus(refusal.status(), refusal.reason()),
                 Unpooled.copiedBuffer(refusal.text(), StandardCharsets.US_ASCII),
-                DefaultHttpHeadersFactory.headersFactory(), DefaultHttpHeadersFactory.trailersFactory());
+                DefaultHttpHeadersFactory.headersFactory(),
+                DefaultHttpHeadersFactory.trailersFactory());
         answer.headers().set(HttpHeaderNames.CONTENT_TYPE, "text/plain; charset=utf-8");
         answer.headers().set(HttpHeaderNames.CONNECTION, "close");
         codec.headOnly(false);

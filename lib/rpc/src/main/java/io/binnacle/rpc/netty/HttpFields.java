@@ -27,8 +27,8 @@ final class HttpFields {
     }
 
     /**
-     * Adds fields to an answer, whatever they hold, as Go's HTTP library does: a name that is none is left out, and in a value spaces
-     * stand for what it may not contain.
+     * Adds fields to an answer, whatever they hold, as Go's HTTP library does: a name that is none is left out, and in
+     * a value spaces stand for what it may not contain.
      */
     static void add(Metadata fields, HttpHeaders to) {
         for (int at = 0; at < fields.size(); at++) {

@@ -5,7 +5,9 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.ReferenceCountUtil;
 import java.util.function.Consumer;
 
-/** In place of TLS while the server's certificate can't be used: answers the client's hello with an alert and closes. */
+/**
+ * In place of TLS while the server's certificate can't be used: answers the client's hello with an alert and closes.
+ */
 final class InternalErrorAlert extends ChannelInboundHandlerAdapter {
 
     private final String why;

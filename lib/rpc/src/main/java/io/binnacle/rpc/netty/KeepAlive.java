@@ -3,8 +3,8 @@ package io.binnacle.rpc.netty;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Counts a client's pings against the rules: one that comes sooner than allowed after the one before is a strike, one strike too many ends the
- * connection. What the server sends forgives all. Owned by one loop.
+ * Counts a client's pings against the rules: one that comes sooner than allowed after the one before is a strike, one
+ * strike too many ends the connection. What the server sends forgives all. Owned by one loop.
  */
 final class KeepAlive {
 
@@ -27,7 +27,9 @@ final class KeepAlive {
         this.strikesMax = strikesMax;
     }
 
-    /** The rules of gRPC: pings this far apart, two hours while no call is open; the third strike ends the connection. */
+    /**
+     * The rules of gRPC: pings this far apart, two hours while no call is open; the third strike ends the connection.
+     */
     static KeepAlive strict(long minNanos) {
         return new KeepAlive(minNanos, IDLE_MIN_NANOS, STRIKES_MAX);
     }
@@ -54,8 +56,11 @@ final class KeepAlive {
             return true;
         }
         long min = openCalls == 0 ? idleMinNanos : minNanos;
-        if (!first && sinceLast < min) strikes++;
-        else if (min == FLOOD_NANOS) strikes = 0; // a flood has no pauses
+        if (!first && sinceLast < min) {
+            strikes++;
+        } else if (min == FLOOD_NANOS) {
+            strikes = 0; // a flood has no pauses
+        }
         return strikes <= strikesMax;
     }
 }

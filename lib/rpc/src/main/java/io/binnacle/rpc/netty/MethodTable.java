@@ -39,7 +39,8 @@ final class MethodTable {
     }
 
     /** The method of a path as HTTP/2 headers hold it; null if there is none. */
-    @Nullable Entry find(CharSequence path) {
+    @Nullable
+    Entry find(CharSequence path) {
         return byPath.get(path instanceof AsciiString ascii ? ascii : AsciiString.of(path));
     }
 
@@ -47,11 +48,15 @@ final class MethodTable {
     Status unknown(CharSequence path) {
         String text = path.toString();
         int slash = text.lastIndexOf('/');
-        if (slash < 1 || text.charAt(0) != '/') return new Status(Code.UNIMPLEMENTED, "malformed method name: " + GoText.quote(text));
+        if (slash < 1 || text.charAt(0) != '/') {
+            return new Status(Code.UNIMPLEMENTED, "malformed method name: " + GoText.quote(text));
+        }
         String service = text.substring(1, slash);
-        return new Status(Code.UNIMPLEMENTED, services.contains(service)
-                ? "unknown method " + utf8(text.substring(slash + 1)) + " for service " + service
-                : "unknown service " + utf8(service));
+        return new Status(
+                Code.UNIMPLEMENTED,
+                services.contains(service)
+                        ? "unknown method " + utf8(text.substring(slash + 1)) + " for service " + service
+                        : "unknown service " + utf8(service));
     }
 
     /** Text of the wire, a char a byte, as it reads in a status message. */

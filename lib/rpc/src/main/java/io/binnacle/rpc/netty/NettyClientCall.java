@@ -29,7 +29,8 @@ final class NettyClientCall implements HttpClientCall {
     private boolean ended;
     private @Nullable Runnable resumed;
 
-    NettyClientCall(ClientConnections owner, @Nullable HttpRequest request, boolean noBody, HttpClientReceiver receiver) {
+    NettyClientCall(
+            ClientConnections owner, @Nullable HttpRequest request, boolean noBody, HttpClientReceiver receiver) {
         this.owner = owner;
         this.request = request;
         this.receiver = receiver;
@@ -80,20 +81,24 @@ final class NettyClientCall implements HttpClientCall {
             return;
         }
         Check.that(!bodyComplete, "the body is complete");
-        its.context().write(new DefaultHttpContent(Unpooled.wrappedBuffer(bytes)))
+        its.context()
+                .write(new DefaultHttpContent(Unpooled.wrappedBuffer(bytes)))
                 .addListener((ChannelFutureListener) _ -> sent.run());
         its.touch();
     }
 
     private static void content(ClientConnection to, Bytes bytes) {
-        to.context().write(new DefaultHttpContent(Unpooled.wrappedBuffer(bytes.array(), bytes.offset(), bytes.length())));
+        to.context()
+                .write(new DefaultHttpContent(Unpooled.wrappedBuffer(bytes.array(), bytes.offset(), bytes.length())));
     }
 
     @Override
     public boolean writable() {
         ClientConnection its = connection;
         if (ended) return false;
-        return its == null ? earlyBytes < RpcConfig.SOCKET_BYTES_HIGH : its.context().channel().isWritable();
+        return its == null
+                ? earlyBytes < RpcConfig.SOCKET_BYTES_HIGH
+                : its.context().channel().isWritable();
     }
 
     @Override

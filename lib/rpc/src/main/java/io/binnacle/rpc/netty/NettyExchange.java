@@ -101,12 +101,18 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
         connection.loop().failed(new RequestFailure(path(), thrown));
     }
 
-    /** Ends the exchange without its service, which is told: with this answer, or by closing the connection if one has begun. */
+    /**
+     * Ends the exchange without its service, which is told: with this answer, or by closing the connection if one has
+     * begun.
+     */
     private void refuse(int status, String text) {
         if (ended || left) return;
         mustClose = true;
-        if (started) abort();
-        else respond(status, PLAIN_TEXT, Bytes.utf8(text));
+        if (started) {
+            abort();
+        } else {
+            respond(status, PLAIN_TEXT, Bytes.utf8(text));
+        }
         tellGone();
     }
 
@@ -194,8 +200,10 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
         Check.that(body == null, "the body is read already");
         body = receiver;
         if (continueAwaited && !started && !ended && !left) {
-            connection.context().write(new DefaultFullHttpResponse(
-                    HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(CONTINUE), Unpooled.EMPTY_BUFFER));
+            connection
+                    .context()
+                    .write(new DefaultFullHttpResponse(
+                            HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(CONTINUE), Unpooled.EMPTY_BUFFER));
             connection.touch();
         }
         continueAwaited = false;
@@ -255,7 +263,9 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
     public void respond(int status, Metadata fields, Bytes content) {
         if (ended || left) return;
         Check.that(!started, "the answer has been started");
-        DefaultFullHttpResponse answer = new DefaultFullHttpResponse(version(), status(status),
+        DefaultFullHttpResponse answer = new DefaultFullHttpResponse(
+                version(),
+                status(status),
                 Unpooled.wrappedBuffer(content.array(), content.offset(), headRequest ? 0 : content.length()));
         fill(answer, fields);
         if (!answer.headers().contains(HttpHeaderNames.CONTENT_LENGTH)) {
@@ -272,8 +282,11 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
         started = true;
         DefaultHttpResponse answer = new DefaultHttpResponse(version(), status(status));
         if (fields.get("content-length") == null) {
-            if (http10) mustClose = true;
-            else chunked = true;
+            if (http10) {
+                mustClose = true;
+            } else {
+                chunked = true;
+            }
         }
         fill(answer, fields);
         if (chunked) answer.headers().set(HttpHeaderNames.TRANSFER_ENCODING, HttpHeaderValues.CHUNKED);
@@ -288,7 +301,8 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
     private static HttpResponseStatus status(int code) {
         HttpResponseStatus known = HttpResponseStatus.valueOf(code);
         // Netty makes up a class of status with the number in brackets for those it does not know.
-        return known.reasonPhrase().endsWith("(" + code + ")") ? new HttpResponseStatus(code, "status code " + code)
+        return known.reasonPhrase().endsWith("(" + code + ")")
+                ? new HttpResponseStatus(code, "status code " + code)
                 : known;
     }
 
@@ -297,7 +311,8 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
         HttpFields.add(always, target);
         HttpFields.add(fields, target);
         if (!target.contains(HttpHeaderNames.DATE)) {
-            target.set(HttpHeaderNames.DATE,
+            target.set(
+                    HttpHeaderNames.DATE,
                     DateTimeFormatter.RFC_1123_DATE_TIME.format(ZonedDateTime.now(ZoneOffset.UTC)));
         }
         if (mustClose || !connection.staysOpen()) {
@@ -305,7 +320,9 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
         } else if (http10) {
             target.set(HttpHeaderNames.CONNECTION, HttpHeaderValues.KEEP_ALIVE);
         }
-        if (HttpHeaderValues.CLOSE.contentEqualsIgnoreCase(target.get(HttpHeaderNames.CONNECTION, ""))) mustClose = true;
+        if (HttpHeaderValues.CLOSE.contentEqualsIgnoreCase(target.get(HttpHeaderNames.CONNECTION, ""))) {
+            mustClose = true;
+        }
         continueAwaited = false;
     }
 
@@ -317,8 +334,10 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
         } else {
             Check.that(started, "the answer has not been started");
             if (headRequest) return;
-            connection.context().write(new DefaultHttpContent(
-                    Unpooled.wrappedBuffer(bytes.array(), bytes.offset(), bytes.length())));
+            connection
+                    .context()
+                    .write(new DefaultHttpContent(
+                            Unpooled.wrappedBuffer(bytes.array(), bytes.offset(), bytes.length())));
         }
         connection.touch();
     }

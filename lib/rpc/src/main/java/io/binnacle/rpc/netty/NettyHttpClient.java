@@ -25,8 +25,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes HTTP/1.1 requests on the event loops of the servers. A connection whose answer was complete waits a short time for the next
- * request from the same loop to the same server; all others are closed with their call. Ends with its loops. Safe for all threads.
+ * Makes HTTP/1.1 requests on the event loops of the servers. A connection whose answer was complete waits a short time
+ * for the next request from the same loop to the same server; all others are closed with their call. Ends with its
+ * loops. Safe for all threads.
  */
 public final class NettyHttpClient implements HttpClient {
 
@@ -55,12 +56,20 @@ public final class NettyHttpClient implements HttpClient {
         this(loops, lookups, encryption, null);
     }
 
-    /** As {@link #NettyHttpClient(RpcLoops, Consumer, Encryption)}, with connections that come from this address, where one is given. */
-    public NettyHttpClient(RpcLoops loops, Consumer<Runnable> lookups, @Nullable Encryption encryption, @Nullable InetAddress from) {
+    /**
+     * As {@link #NettyHttpClient(RpcLoops, Consumer, Encryption)}, with connections that come from this address, where
+     * one is given.
+     */
+    public NettyHttpClient(
+            RpcLoops loops, Consumer<Runnable> lookups, @Nullable Encryption encryption, @Nullable InetAddress from) {
         this(loops, lookups, encryption, from, InetAddress::getAllByName);
     }
 
-    NettyHttpClient(RpcLoops loops, Consumer<Runnable> lookups, @Nullable Encryption encryption, @Nullable InetAddress from,
+    NettyHttpClient(
+            RpcLoops loops,
+            Consumer<Runnable> lookups,
+            @Nullable Encryption encryption,
+            @Nullable InetAddress from,
             ClientConnections.Names names) {
         SocketAddress local = from == null ? null : new InetSocketAddress(from, 0);
         this.loops = loops;
@@ -70,27 +79,45 @@ public final class NettyHttpClient implements HttpClient {
     }
 
     @Override
-    public HttpClientCall open(Loop loop, HttpTarget target, String method, String path, Metadata headers, long bodyBytes,
-            long connectNanos, HttpClientReceiver receiver) {
+    public HttpClientCall open(
+            Loop loop,
+            HttpTarget target,
+            String method,
+            String path,
+            Metadata headers,
+            long bodyBytes,
+            long connectNanos,
+            HttpClientReceiver receiver) {
         ClientConnections own = connections.get(loops.of(loop).index());
         String unsendable = unsendable(target, path, headers);
-        NettyClientCall call = new NettyClientCall(own, unsendable == null ? head(target, method, path, headers, bodyBytes) : null,
-                bodyBytes == 0, receiver);
+        NettyClientCall call = new NettyClientCall(
+                own,
+                unsendable == null ? head(target, method, path, headers, bodyBytes) : null,
+                bodyBytes == 0,
+                receiver);
         loop.execute(() -> {
-            if (unsendable == null) own.open(target, connectNanos, call);
-            else call.fail(unsendable);
+            if (unsendable == null) {
+                own.open(target, connectNanos, call);
+            } else {
+                call.fail(unsendable);
+            }
         });
         return call;
     }
 
-    /** Why there can be no such request, in Go's words; null if there can. What clients sent is passed on, so anything may come here. */
+    /**
+     * Why there can be no such request, in Go's words; null if there can. What clients sent is passed on, so anything
+     * may come here.
+     */
     private static @Nullable String unsendable(HttpTarget target, String path, Metadata headers) {
         if (!HttpFields.isWord(path)) return "net/url: invalid character in a path";
         if (!HttpFields.isWord(hostOf(target))) return "net/url: invalid character in host name";
         for (int at = 0; at < headers.size(); at++) {
             String name = headers.name(at);
             if (!HttpFields.isName(name)) return "net/http: invalid header field name " + GoText.quote(name);
-            if (!HttpFields.isValue(headers.value(at))) return "net/http: invalid header field value for " + GoText.quote(name);
+            if (!HttpFields.isValue(headers.value(at))) {
+                return "net/http: invalid header field value for " + GoText.quote(name);
+            }
         }
         return null;
     }

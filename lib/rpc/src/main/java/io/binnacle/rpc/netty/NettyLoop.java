@@ -145,7 +145,10 @@ final class NettyLoop implements Loop {
 
     private void turnWheel() {
         wheel.advance(nanoTime());
-        if (wheel.isEmpty()) turning = false;
-        else nextTurn();
+        if (wheel.isEmpty()) {
+            turning = false;
+        } else {
+            nextTurn();
+        }
     }
 }

@@ -6,9 +6,10 @@ import java.util.IdentityHashMap;
 import java.util.Set;
 
 /**
- * The one account of what waits for the clients of an event loop. What a socket is to send lies outside the heap, where there is little room
- * for all: past a share of it each slow client gets only small pieces. What waits on the heap has a share of that, and with it what clients
- * have sent that is not whole yet or that nobody reads; past it the connection that holds the most is closed. Owned by the loop.
+ * The one account of what waits for the clients of an event loop. What a socket is to send lies outside the heap, where
+ * there is little room for all: past a share of it each slow client gets only small pieces. What waits on the heap has
+ * a share of that, and with it what clients have sent that is not whole yet or that nobody reads; past it the
+ * connection that holds the most is closed. Owned by the loop.
  */
 final class Outflow {
 
@@ -16,6 +17,7 @@ final class Outflow {
     private static final int PIECE_BYTES = 64 * 1024;
     /** And where there is little room. */
     private static final int PIECE_BYTES_TIGHT = 4 * 1024;
+
     private static final int SHARE = 4; // of the memory outside the heap, and of the heap
 
     private static final int LARGE_BYTES = 16 * 1024; // who holds less is left alone
@@ -33,7 +35,9 @@ final class Outflow {
 
     /** The account of one of the process's loops. */
     static Outflow ofLoop(int loops) {
-        return new Outflow(PlatformDependent.maxDirectMemory() / SHARE / loops, Runtime.getRuntime().maxMemory() / SHARE / loops);
+        return new Outflow(
+                PlatformDependent.maxDirectMemory() / SHARE / loops,
+                Runtime.getRuntime().maxMemory() / SHARE / loops);
     }
 
     /** How much a socket may be given now. */
@@ -56,8 +60,11 @@ final class Outflow {
         heldBytes += after - before;
         boolean large = after >= LARGE_BYTES;
         if (large != before >= LARGE_BYTES) {
-            if (large) holders.add(by);
-            else holders.remove(by);
+            if (large) {
+                holders.add(by);
+            } else {
+                holders.remove(by);
+            }
         }
         if (heldBytes > heldBytesMax) closeLargest();
     }

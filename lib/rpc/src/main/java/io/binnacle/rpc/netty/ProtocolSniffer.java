@@ -39,8 +39,11 @@ final class ProtocolSniffer extends ByteToMessageDecoder {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        if (cause instanceof IOException) ctx.close(); // the client has gone before it said anything
-        else ctx.fireExceptionCaught(cause);
+        if (cause instanceof IOException) {
+            ctx.close(); // the client has gone before it said anything
+        } else {
+            ctx.fireExceptionCaught(cause);
+        }
     }
 
     @Override
@@ -50,8 +53,11 @@ final class ProtocolSniffer extends ByteToMessageDecoder {
             int common = Math.min(in.readableBytes(), preface.readableBytes());
             boolean maybePreface = equal(in, preface, common);
             if (maybePreface && common < preface.readableBytes()) return; // more must come
-            if (maybePreface) choose(ctx, Protocol.HTTP2);
-            else line(ctx, in);
+            if (maybePreface) {
+                choose(ctx, Protocol.HTTP2);
+            } else {
+                line(ctx, in);
+            }
         } finally {
             preface.release();
         }
@@ -70,8 +76,11 @@ final class ProtocolSniffer extends ByteToMessageDecoder {
         for (int at = start + searched; at < end; at++) {
             byte b = in.getByte(at);
             if (b == '\n') {
-                if (endsInVersion(in, start, at)) choose(ctx, Protocol.HTTP1);
-                else refuse(ctx, in);
+                if (endsInVersion(in, start, at)) {
+                    choose(ctx, Protocol.HTTP1);
+                } else {
+                    refuse(ctx, in);
+                }
                 return;
             }
             binary |= b >= 0 && b < 0x20 && b != '\r';

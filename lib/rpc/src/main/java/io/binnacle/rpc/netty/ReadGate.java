@@ -6,9 +6,9 @@ import io.netty.channel.ChannelHandlerContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides alone whether a connection is read: while its protocol wants more and its client takes what is sent to it. So what a client
- * makes the server write without window (header blocks, acknowledgements) is bounded by one read's worth past the high-water mark of
- * the socket. Owned by the connection's loop.
+ * Decides alone whether a connection is read: while its protocol wants more and its client takes what is sent to it. So
+ * what a client makes the server write without window (header blocks, acknowledgements) is bounded by one read's worth
+ * past the high-water mark of the socket. Owned by the connection's loop.
  */
 final class ReadGate extends ChannelDuplexHandler {
 
@@ -35,8 +35,11 @@ final class ReadGate extends ChannelDuplexHandler {
 
     @Override
     public void read(ChannelHandlerContext ctx) {
-        if (shut) heldBack = true;
-        else ctx.read();
+        if (shut) {
+            heldBack = true;
+        } else {
+            ctx.read();
+        }
     }
 
     @Override

@@ -10,9 +10,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A TLS context whose certificate and key are read again for each connection, so that new ones need no restart. It is made anew only
- * when they changed, since that takes some milliseconds. Who replaces one file after the other leaves, for a moment, two that do not
- * belong together: the pair before is used then, but not for long. Safe for all threads.
+ * A TLS context whose certificate and key are read again for each connection, so that new ones need no restart. It is
+ * made anew only when they changed, since that takes some milliseconds. Who replaces one file after the other leaves,
+ * for a moment, two that do not belong together: the pair before is used then, but not for long. Safe for all threads.
  */
 final class ReloadedContext {
 

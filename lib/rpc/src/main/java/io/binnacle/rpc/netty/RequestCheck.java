@@ -40,7 +40,9 @@ final class RequestCheck {
         if (!http10 && !isCodingKnown(request.headers().getAll(HttpHeaderNames.TRANSFER_ENCODING))) {
             return new Refusal(501, "Not Implemented", "Unsupported transfer encoding");
         }
-        if (request.decoderResult().isFailure()) return undecoded(request.decoderResult().cause());
+        if (request.decoderResult().isFailure()) {
+            return undecoded(request.decoderResult().cause());
+        }
         if (request.protocolVersion().majorVersion() != 1) {
             return new Refusal(505, "HTTP Version Not Supported: unsupported protocol version");
         }
@@ -50,7 +52,9 @@ final class RequestCheck {
         if (hosts.isEmpty() && !http10 && !request.method().equals(HttpMethod.CONNECT)) {
             return new Refusal(400, "Bad Request: missing required Host header");
         }
-        if (!hosts.isEmpty() && !isHost(hosts.getFirst())) return new Refusal(400, "Bad Request: malformed Host header");
+        if (!hosts.isEmpty() && !isHost(hosts.getFirst())) {
+            return new Refusal(400, "Bad Request: malformed Host header");
+        }
         return ofFields(request.headers().iteratorCharSequence());
     }
 
@@ -64,7 +68,8 @@ final class RequestCheck {
     }
 
     private static boolean isCodingKnown(List<String> codings) {
-        return codings.isEmpty() || (codings.size() == 1 && HttpHeaderValues.CHUNKED.contentEqualsIgnoreCase(codings.getFirst()));
+        return codings.isEmpty()
+                || (codings.size() == 1 && HttpHeaderValues.CHUNKED.contentEqualsIgnoreCase(codings.getFirst()));
     }
 
     private static Refusal undecoded(Throwable cause) {
@@ -78,7 +83,9 @@ final class RequestCheck {
     /** A path or a whole URI; {@code *} for {@code OPTIONS}, a host and port for {@code CONNECT}. */
     private static boolean isTarget(HttpRequest request) {
         String target = request.uri();
-        return target.startsWith("/") || target.indexOf("://") > 0 || request.method().equals(HttpMethod.CONNECT)
+        return target.startsWith("/")
+                || target.indexOf("://") > 0
+                || request.method().equals(HttpMethod.CONNECT)
                 || (target.equals("*") && request.method().equals(HttpMethod.OPTIONS));
     }
 

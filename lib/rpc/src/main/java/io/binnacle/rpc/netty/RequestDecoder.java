@@ -16,9 +16,9 @@ import io.netty.util.ByteProcessor;
 import java.util.List;
 
 /**
- * Reads requests as Go's HTTP library does: the lines of a head may end with a line feed alone, those of a chunked body may not. Heads
- * come to Netty's decoder whole and with both characters, so that it can stay strict. Fields are not judged here ({@link RequestCheck}).
- * Owned by the connection's loop.
+ * Reads requests as Go's HTTP library does: the lines of a head may end with a line feed alone, those of a chunked body
+ * may not. Heads come to Netty's decoder whole and with both characters, so that it can stay strict. Fields are not
+ * judged here ({@link RequestCheck}). Owned by the connection's loop.
  */
 final class RequestDecoder extends HttpRequestDecoder {
 
@@ -46,9 +46,13 @@ final class RequestDecoder extends HttpRequestDecoder {
     @Override
     protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out) throws Exception {
         int before = out.size();
-        if (lost) in.skipBytes(in.readableBytes());
-        else if (inBody) super.decode(ctx, in, out);
-        else head(ctx, in, out);
+        if (lost) {
+            in.skipBytes(in.readableBytes());
+        } else if (inBody) {
+            super.decode(ctx, in, out);
+        } else {
+            head(ctx, in, out);
+        }
         for (int at = before; at < out.size(); at++) {
             HttpObject part = (HttpObject) out.get(at);
             inBody = !(part instanceof LastHttpContent);
@@ -63,7 +67,10 @@ final class RequestDecoder extends HttpRequestDecoder {
         if (length < 0) {
             timer.start();
             if (requestLineBytes == 0 && searched > LINE_BYTES_MAX) {
-                refuse(in, out, new TooLongHttpLineException("a request line of more than " + LINE_BYTES_MAX + " bytes"));
+                refuse(
+                        in,
+                        out,
+                        new TooLongHttpLineException("a request line of more than " + LINE_BYTES_MAX + " bytes"));
             } else if (searched - requestLineBytes > headerBytesMax) {
                 refuse(in, out, new TooLongHttpHeaderException("a header of more than " + headerBytesMax + " bytes"));
             }
@@ -84,7 +91,9 @@ final class RequestDecoder extends HttpRequestDecoder {
     }
 
     private static void skipEmptyLines(ByteBuf in) {
-        while (in.isReadable() && (in.getByte(in.readerIndex()) == '\r' || in.getByte(in.readerIndex()) == '\n')) in.skipBytes(1);
+        while (in.isReadable() && (in.getByte(in.readerIndex()) == '\r' || in.getByte(in.readerIndex()) == '\n')) {
+            in.skipBytes(1);
+        }
     }
 
     /** The bytes of the head, its last, empty line included; -1 while that has not come. No byte is looked at twice. */

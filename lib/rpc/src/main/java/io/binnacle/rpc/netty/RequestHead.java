@@ -66,7 +66,7 @@ final class RequestHead {
             case 10 -> {
                 if (AsciiString.contentEquals(CONNECTION, name)) hasConnectionField = true;
             }
-            default -> { }
+            default -> {}
         }
         if (holds(name, name.length() - BINARY_SUFFIX.length(), BINARY_SUFFIX)) binary(name, value);
     }
@@ -110,22 +110,32 @@ final class RequestHead {
     record Refusal(String httpStatus, Status status) {}
 
     /** Why the request is refused before its path matters; null if it is not. */
-    @Nullable Refusal refusal() {
+    @Nullable
+    Refusal refusal() {
         if (answerContentType() == null) {
-            return new Refusal("415", new Status(Code.INVALID_ARGUMENT,
-                    "invalid gRPC request content-type " + GoText.quote(contentType == null ? "" : contentType)));
+            return new Refusal(
+                    "415",
+                    new Status(
+                            Code.INVALID_ARGUMENT,
+                            "invalid gRPC request content-type "
+                                    + GoText.quote(contentType == null ? "" : contentType)));
         }
         if (malformed != null) return new Refusal("400", new Status(Code.INTERNAL, malformed));
         CharSequence method = headers.method();
         if (method == null || !AsciiString.contentEquals(POST, method)) {
-            return new Refusal("405", new Status(Code.INTERNAL, "Received a HEADERS frame with :method "
-                    + GoText.quote(method == null ? "" : method) + " which should be POST"));
+            return new Refusal(
+                    "405",
+                    new Status(
+                            Code.INTERNAL,
+                            "Received a HEADERS frame with :method " + GoText.quote(method == null ? "" : method)
+                                    + " which should be POST"));
         }
         return null;
     }
 
     /** The content type of the answer: with the request's sub-type; null if the request is not gRPC. */
-    @Nullable AsciiString answerContentType() {
+    @Nullable
+    AsciiString answerContentType() {
         CharSequence type = contentType;
         if (type == null || !holds(type, 0, APPLICATION_GRPC)) return null;
         int length = APPLICATION_GRPC.length();

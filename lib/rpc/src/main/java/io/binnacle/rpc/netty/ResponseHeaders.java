@@ -51,8 +51,7 @@ final class ResponseHeaders {
     }
 
     /** Headers and trailers in one, for a call that sent nothing. */
-    static Http2Headers trailersOnly(String httpStatus, AsciiString contentType, Status status,
-            Metadata metadata) {
+    static Http2Headers trailersOnly(String httpStatus, AsciiString contentType, Status status, Metadata metadata) {
         Http2Headers headers = new DefaultHttp2Headers(false);
         headers.status(AsciiString.of(httpStatus)).add(CONTENT_TYPE, contentType);
         addStatus(headers, status);

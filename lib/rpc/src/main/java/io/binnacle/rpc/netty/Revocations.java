@@ -13,8 +13,8 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 
 /**
- * A file of revoked certificates: their serial numbers count, neither signature nor dates of the list do. Pure functions
- * but for the file.
+ * A file of revoked certificates: their serial numbers count, neither signature nor dates of the list do. Pure
+ * functions but for the file.
  */
 final class Revocations {
 
@@ -22,7 +22,9 @@ final class Revocations {
 
     private Revocations() {}
 
-    /** Why a client with these certificates is refused; empty if none is revoked. A list that can't be read refuses all. */
+    /**
+     * Why a client with these certificates is refused; empty if none is revoked. A list that can't be read refuses all.
+     */
     static String find(Path file, List<X509Certificate> shown) {
         try {
             byte[] der = Files.readAllBytes(file);

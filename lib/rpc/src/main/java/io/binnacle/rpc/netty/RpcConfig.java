@@ -13,7 +13,8 @@ import java.util.concurrent.TimeUnit;
  * @param keepAliveIntervalNanos the server pings a connection that was silent so long; 0 for never
  * @param keepAliveTimeoutNanos and closes it if nothing arrives within this time; 0 for never pinging
  * @param headReadNanos how long a client may take over its preface, and over the head of each HTTP/1 request
- * @param bodySilenceNanos an HTTP/1 request whose body stays away so long, while it is awaited, is given up; 0 for never
+ * @param bodySilenceNanos an HTTP/1 request whose body stays away so long, while it is awaited, is given up; 0 for
+ *     never
  * @param connectionsMax connections open at once per listener; further ones wait in the kernel; 0 for no limit
  * @param queueBytesHigh a call is not writable from this number of waiting bytes on
  * @param queueBytesLow and is again at this number
@@ -70,46 +71,113 @@ public record RpcConfig(
 
     /** With another message limit. */
     public RpcConfig withReceiveBytesMax(int bytes) {
-        return new RpcConfig(bytes, maxConcurrentStreams, headerBytesMax, keepAliveMinNanos, keepAliveIntervalNanos,
-                keepAliveTimeoutNanos, headReadNanos, bodySilenceNanos, connectionsMax, queueBytesHigh, queueBytesLow);
+        return new RpcConfig(
+                bytes,
+                maxConcurrentStreams,
+                headerBytesMax,
+                keepAliveMinNanos,
+                keepAliveIntervalNanos,
+                keepAliveTimeoutNanos,
+                headReadNanos,
+                bodySilenceNanos,
+                connectionsMax,
+                queueBytesHigh,
+                queueBytesLow);
     }
 
     /** With another stream limit. */
     public RpcConfig withMaxConcurrentStreams(long streams) {
-        return new RpcConfig(receiveBytesMax, streams, headerBytesMax, keepAliveMinNanos, keepAliveIntervalNanos,
-                keepAliveTimeoutNanos, headReadNanos, bodySilenceNanos, connectionsMax, queueBytesHigh, queueBytesLow);
+        return new RpcConfig(
+                receiveBytesMax,
+                streams,
+                headerBytesMax,
+                keepAliveMinNanos,
+                keepAliveIntervalNanos,
+                keepAliveTimeoutNanos,
+                headReadNanos,
+                bodySilenceNanos,
+                connectionsMax,
+                queueBytesHigh,
+                queueBytesLow);
     }
 
     /** With another header limit. */
     public RpcConfig withHeaderBytesMax(int bytes) {
-        return new RpcConfig(receiveBytesMax, maxConcurrentStreams, bytes, keepAliveMinNanos, keepAliveIntervalNanos,
-                keepAliveTimeoutNanos, headReadNanos, bodySilenceNanos, connectionsMax, queueBytesHigh, queueBytesLow);
+        return new RpcConfig(
+                receiveBytesMax,
+                maxConcurrentStreams,
+                bytes,
+                keepAliveMinNanos,
+                keepAliveIntervalNanos,
+                keepAliveTimeoutNanos,
+                headReadNanos,
+                bodySilenceNanos,
+                connectionsMax,
+                queueBytesHigh,
+                queueBytesLow);
     }
 
     /** With other keep-alive rules, all in nanoseconds. */
     public RpcConfig withKeepAlive(long minNanos, long intervalNanos, long timeoutNanos) {
-        return new RpcConfig(receiveBytesMax, maxConcurrentStreams, headerBytesMax, minNanos, intervalNanos,
-                timeoutNanos, headReadNanos, bodySilenceNanos, connectionsMax, queueBytesHigh, queueBytesLow);
+        return new RpcConfig(
+                receiveBytesMax,
+                maxConcurrentStreams,
+                headerBytesMax,
+                minNanos,
+                intervalNanos,
+                timeoutNanos,
+                headReadNanos,
+                bodySilenceNanos,
+                connectionsMax,
+                queueBytesHigh,
+                queueBytesLow);
     }
 
     /** With another connection limit. */
     public RpcConfig withConnectionsMax(int connections) {
-        return new RpcConfig(receiveBytesMax, maxConcurrentStreams, headerBytesMax, keepAliveMinNanos,
-                keepAliveIntervalNanos, keepAliveTimeoutNanos, headReadNanos, bodySilenceNanos, connections, queueBytesHigh,
+        return new RpcConfig(
+                receiveBytesMax,
+                maxConcurrentStreams,
+                headerBytesMax,
+                keepAliveMinNanos,
+                keepAliveIntervalNanos,
+                keepAliveTimeoutNanos,
+                headReadNanos,
+                bodySilenceNanos,
+                connections,
+                queueBytesHigh,
                 queueBytesLow);
     }
 
     /** With another time for heads. */
     public RpcConfig withHeadRead(long nanos) {
-        return new RpcConfig(receiveBytesMax, maxConcurrentStreams, headerBytesMax, keepAliveMinNanos,
-                keepAliveIntervalNanos, keepAliveTimeoutNanos, nanos, bodySilenceNanos, connectionsMax, queueBytesHigh,
+        return new RpcConfig(
+                receiveBytesMax,
+                maxConcurrentStreams,
+                headerBytesMax,
+                keepAliveMinNanos,
+                keepAliveIntervalNanos,
+                keepAliveTimeoutNanos,
+                nanos,
+                bodySilenceNanos,
+                connectionsMax,
+                queueBytesHigh,
                 queueBytesLow);
     }
 
     /** With another time for bodies that stay away. */
     public RpcConfig withBodySilence(long nanos) {
-        return new RpcConfig(receiveBytesMax, maxConcurrentStreams, headerBytesMax, keepAliveMinNanos,
-                keepAliveIntervalNanos, keepAliveTimeoutNanos, headReadNanos, nanos, connectionsMax, queueBytesHigh,
+        return new RpcConfig(
+                receiveBytesMax,
+                maxConcurrentStreams,
+                headerBytesMax,
+                keepAliveMinNanos,
+                keepAliveIntervalNanos,
+                keepAliveTimeoutNanos,
+                headReadNanos,
+                nanos,
+                connectionsMax,
+                queueBytesHigh,
                 queueBytesLow);
     }
 

@@ -71,8 +71,9 @@ public final class RpcLoops implements AutoCloseable {
      *
      * @param count how many, at least one
      * @param threadName the name of the threads, to which a number is added
-     * @param failures hears, on a loop, what was thrown there and not expected: a {@link io.binnacle.rpc.RequestFailure} where it was
-     *     for a request, which has been ended for it. The loop goes on in any case
+     * @param failures hears, on a loop, what was thrown there and not expected: a
+     *     {@link io.binnacle.rpc.RequestFailure} where it was for a request, which has been ended for it. The loop goes
+     *     on in any case
      */
     public static RpcLoops start(int count, String threadName, Consumer<Throwable> failures) {
         Check.that(count >= 1, "at least one loop");
@@ -126,13 +127,26 @@ public final class RpcLoops implements AutoCloseable {
         return epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
     }
 
-    /** Has the kernel find out whether the other end of a silent TCP connection is still there; what is in between forgets none. */
+    /**
+     * Has the kernel find out whether the other end of a silent TCP connection is still there; what is in between
+     * forgets none.
+     */
     Map<ChannelOption<?>, Object> probing() {
         return epoll
-                ? Map.of(ChannelOption.SO_KEEPALIVE, true, EpollChannelOption.TCP_KEEPIDLE, PROBE_SECONDS,
-                        EpollChannelOption.TCP_KEEPINTVL, PROBE_AGAIN_SECONDS)
-                : Map.of(ChannelOption.SO_KEEPALIVE, true, NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE), PROBE_SECONDS,
-                        NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL), PROBE_AGAIN_SECONDS);
+                ? Map.of(
+                        ChannelOption.SO_KEEPALIVE,
+                        true,
+                        EpollChannelOption.TCP_KEEPIDLE,
+                        PROBE_SECONDS,
+                        EpollChannelOption.TCP_KEEPINTVL,
+                        PROBE_AGAIN_SECONDS)
+                : Map.of(
+                        ChannelOption.SO_KEEPALIVE,
+                        true,
+                        NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE),
+                        PROBE_SECONDS,
+                        NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL),
+                        PROBE_AGAIN_SECONDS);
     }
 
     @SuppressWarnings("unchecked") // each stands beside a value of its type

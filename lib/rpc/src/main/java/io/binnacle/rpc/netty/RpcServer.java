@@ -93,7 +93,10 @@ public final class RpcServer implements AutoCloseable {
             return this;
         }
 
-        /** Whether other sockets may listen on the same addresses, each taking a share of the connections ({@code SO_REUSEPORT}). */
+        /**
+         * Whether other sockets may listen on the same addresses, each taking a share of the connections
+         * ({@code SO_REUSEPORT}).
+         */
         public Builder reusePort(boolean shared) {
             reusePort = shared;
             return this;
@@ -134,7 +137,8 @@ public final class RpcServer implements AutoCloseable {
                 .option(ChannelOption.SO_BACKLOG, BACKLOG)
                 .option(ChannelOption.AUTO_READ, false)
                 .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-                .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK,
+                .childOption(
+                        ChannelOption.WRITE_BUFFER_WATER_MARK,
                         new WriteBufferWaterMark(RpcConfig.SOCKET_BYTES_LOW, RpcConfig.SOCKET_BYTES_HIGH))
                 .childHandler(new ChannelInitializer<Channel>() {
                     @Override
@@ -143,8 +147,7 @@ public final class RpcServer implements AutoCloseable {
                     }
                 });
         if (tcp) {
-            bootstrap.option(ChannelOption.SO_REUSEADDR, true)
-                    .childOption(ChannelOption.TCP_NODELAY, true);
+            bootstrap.option(ChannelOption.SO_REUSEADDR, true).childOption(ChannelOption.TCP_NODELAY, true);
             loops.probing().forEach((option, value) -> bootstrap.childOption(RpcLoops.untyped(option), value));
             if (reusePort) bootstrap.option(loops.reusePort(), true);
         }
@@ -164,7 +167,8 @@ public final class RpcServer implements AutoCloseable {
             return cause instanceof IOException failed ? failed : new IOException(cause);
         }
         String text = String.valueOf(cause.getMessage());
-        BindException refused = new BindException(text.substring(text.indexOf(": ") + 1).strip());
+        BindException refused =
+                new BindException(text.substring(text.indexOf(": ") + 1).strip());
         refused.initCause(cause);
         return refused;
     }

@@ -8,7 +8,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** For ports that serve both: a connection whose first byte begins neither HTTP/1 nor the HTTP/2 preface is taken for TLS. */
+/**
+ * For ports that serve both: a connection whose first byte begins neither HTTP/1 nor the HTTP/2 preface is taken for
+ * TLS.
+ */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed close is heard elsewhere
 final class SchemeSniffer extends ByteToMessageDecoder {
 
@@ -20,7 +23,8 @@ final class SchemeSniffer extends ByteToMessageDecoder {
 
     @Override
     protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out) {
-        boolean letter = in.getByte(in.readerIndex()) >= 'A' && in.getByte(in.readerIndex()) <= 'Z'; // of a method, or PRI
+        // of a method, or PRI
+        boolean letter = in.getByte(in.readerIndex()) >= 'A' && in.getByte(in.readerIndex()) <= 'Z';
         if (letter) {
             ctx.pipeline().remove(this); // hands the bytes on
             return;
@@ -35,7 +39,10 @@ final class SchemeSniffer extends ByteToMessageDecoder {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        if (cause instanceof IOException) ctx.close(); // the client has gone before it said anything
-        else ctx.fireExceptionCaught(cause);
+        if (cause instanceof IOException) {
+            ctx.close(); // the client has gone before it said anything
+        } else {
+            ctx.fireExceptionCaught(cause);
+        }
     }
 }

@@ -15,17 +15,22 @@ import io.netty.handler.codec.http2.Http2Settings;
 import java.util.Set;
 
 /**
- * Frames as Netty writes them, but the settings in the order that gRPC servers in Go send: frame size, then streams. Tells
- * what forgives pings when it is written, not when it is queued behind a window: a client that measures the line with a
- * ping per read would else be ended in the middle of a long answer.
+ * Frames as Netty writes them, but the settings in the order that gRPC servers in Go send: frame size, then streams.
+ * Tells what forgives pings when it is written, not when it is queued behind a window: a client that measures the line
+ * with a ping per read would else be ended in the middle of a long answer.
  */
 final class ServerFrames extends DefaultHttp2FrameWriter {
 
-    private static final char[] ORDER = {Http2CodecUtil.SETTINGS_MAX_FRAME_SIZE,
-            Http2CodecUtil.SETTINGS_MAX_CONCURRENT_STREAMS};
+    private static final char[] ORDER = {
+        Http2CodecUtil.SETTINGS_MAX_FRAME_SIZE, Http2CodecUtil.SETTINGS_MAX_CONCURRENT_STREAMS
+    };
 
-    private static final Set<Long> MISTAKES = Set.of(Http2Error.PROTOCOL_ERROR.code(), Http2Error.FLOW_CONTROL_ERROR.code(),
-            Http2Error.STREAM_CLOSED.code(), Http2Error.FRAME_SIZE_ERROR.code(), Http2Error.COMPRESSION_ERROR.code());
+    private static final Set<Long> MISTAKES = Set.of(
+            Http2Error.PROTOCOL_ERROR.code(),
+            Http2Error.FLOW_CONTROL_ERROR.code(),
+            Http2Error.STREAM_CLOSED.code(),
+            Http2Error.FRAME_SIZE_ERROR.code(),
+            Http2Error.COMPRESSION_ERROR.code());
 
     private final KeepAlive keepAlive;
     private final CallLimits limits;
@@ -38,21 +43,32 @@ final class ServerFrames extends DefaultHttp2FrameWriter {
 
     /** A client that makes mistakes to be answered with resets gets on no better than one that sends them. */
     @Override
-    public ChannelFuture writeRstStream(ChannelHandlerContext ctx, int streamId, long errorCode, ChannelPromise promise) {
+    public ChannelFuture writeRstStream(
+            ChannelHandlerContext ctx, int streamId, long errorCode, ChannelPromise promise) {
         if (MISTAKES.contains(errorCode)) limits.reset(System.nanoTime());
         return super.writeRstStream(ctx, streamId, errorCode, promise);
     }
 
     @Override
-    public ChannelFuture writeData(ChannelHandlerContext ctx, int streamId, ByteBuf data, int padding, boolean endStream,
+    public ChannelFuture writeData(
+            ChannelHandlerContext ctx,
+            int streamId,
+            ByteBuf data,
+            int padding,
+            boolean endStream,
             ChannelPromise promise) {
         keepAlive.sent();
         return super.writeData(ctx, streamId, data, padding, endStream, promise);
     }
 
     @Override
-    public ChannelFuture writeHeaders(ChannelHandlerContext ctx, int streamId, Http2Headers headers, int padding,
-            boolean endStream, ChannelPromise promise) {
+    public ChannelFuture writeHeaders(
+            ChannelHandlerContext ctx,
+            int streamId,
+            Http2Headers headers,
+            int padding,
+            boolean endStream,
+            ChannelPromise promise) {
         keepAlive.sent();
         return super.writeHeaders(ctx, streamId, headers, padding, endStream, promise);
     }

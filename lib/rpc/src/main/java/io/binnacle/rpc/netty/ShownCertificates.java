@@ -12,8 +12,8 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands where a TLS library asks whether it may trust the other end. What is wrong is said in the words of Go's TLS, and to the
- * other end by the alert that Go sends. Safe for all threads.
+ * Stands where a TLS library asks whether it may trust the other end. What is wrong is said in the words of Go's TLS,
+ * and to the other end by the alert that Go sends. Safe for all threads.
  */
 final class ShownCertificates extends X509ExtendedTrustManager {
 
@@ -61,8 +61,11 @@ final class ShownCertificates extends X509ExtendedTrustManager {
         ChainCheck.Flaw flaw = judge.flaw(shown, host);
         if (flaw == null) return;
         // As in Go's log, certificates that are not genuine are not told of.
-        Unaccepted refusal = new Unaccepted(flaw.text(), flaw.kind() == ChainCheck.Kind.NOT_ALLOWED ? shown : List.of());
-        throw OpenSsl.isAvailable() ? new OpenSslCertificateException(flaw.text(), refusal, code(flaw.kind())) : refusal;
+        Unaccepted refusal =
+                new Unaccepted(flaw.text(), flaw.kind() == ChainCheck.Kind.NOT_ALLOWED ? shown : List.of());
+        throw OpenSsl.isAvailable()
+                ? new OpenSslCertificateException(flaw.text(), refusal, code(flaw.kind()))
+                : refusal;
     }
 
     /** BoringSSL takes the alert from a number of OpenSSL's; the JDK knows one alert only. */
@@ -80,12 +83,14 @@ final class ShownCertificates extends X509ExtendedTrustManager {
     }
 
     @Override
-    public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine) throws CertificateException {
+    public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
+            throws CertificateException {
         decide(chain, null);
     }
 
     @Override
-    public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine) throws CertificateException {
+    public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
+            throws CertificateException {
         decide(chain, engine.getPeerHost());
     }
 

@@ -3,7 +3,9 @@ package io.binnacle.rpc.netty;
 import io.netty.util.AsciiString;
 import java.nio.charset.StandardCharsets;
 
-/** The percent-encoding of {@code grpc-message}: printable ASCII but the percent sign stays, other UTF-8 bytes don't. */
+/**
+ * The percent-encoding of {@code grpc-message}: printable ASCII but the percent sign stays, other UTF-8 bytes don't.
+ */
 final class StatusText {
 
     private static final String HEX = "0123456789ABCDEF";
@@ -27,8 +29,11 @@ final class StatusText {
         StringBuilder escaped = new StringBuilder(utf8.length + 16);
         for (byte b : utf8) {
             int c = b & 0xff;
-            if (plain(c)) escaped.append((char) c);
-            else escaped.append('%').append(HEX.charAt(c >> 4)).append(HEX.charAt(c & 15));
+            if (plain(c)) {
+                escaped.append((char) c);
+            } else {
+                escaped.append('%').append(HEX.charAt(c >> 4)).append(HEX.charAt(c & 15));
+            }
         }
         return AsciiString.of(escaped);
     }

@@ -16,15 +16,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * TLS of connections to other servers, by BoringSSL where its library loads and knows their kinds of keys, else by the JDK. Its own
- * certificate is read for each connection. HTTP/1.1 only, so nothing is offered by ALPN. Safe for all threads.
+ * TLS of connections to other servers, by BoringSSL where its library loads and knows their kinds of keys, else by the
+ * JDK. Its own certificate is read for each connection. HTTP/1.1 only, so nothing is offered by ALPN. Safe for all
+ * threads.
  */
 public final class TlsDialling implements NettyHttpClient.Encryption {
 
     private final TlsDialSettings settings;
     private final AllowedNames names;
     private final @Nullable ReloadedContext shown;
-    private @Nullable SslContext anonymous; // guarded by this; made when first needed, for a member of plain URLs never does
+    // guarded by this; made when first needed, for a member of plain URLs never does
+    private @Nullable SslContext anonymous;
 
     /**
      * Makes the encryption; a certificate is read once, to see whether it can be used.
@@ -42,7 +44,8 @@ public final class TlsDialling implements NettyHttpClient.Encryption {
     }
 
     @Override
-    public SslHandler handler(ByteBufAllocator allocator, HttpTarget target) throws GeneralSecurityException, IOException {
+    public SslHandler handler(ByteBufAllocator allocator, HttpTarget target)
+            throws GeneralSecurityException, IOException {
         SslContext context = shown != null ? shown.now() : anonymous();
         String name = target.socketFile() ? "localhost" : target.host();
         String host = settings.serverName().isEmpty() ? name : settings.serverName();
@@ -57,20 +60,24 @@ public final class TlsDialling implements NettyHttpClient.Encryption {
     }
 
     private SslContext make(@Nullable CertifiedKey own) throws GeneralSecurityException, IOException {
-        ChainCheck chains = settings.unchecked() ? null : new ChainCheck(settings.authorities(), ChainCheck.SERVER_USAGE);
+        ChainCheck chains =
+                settings.unchecked() ? null : new ChainCheck(settings.authorities(), ChainCheck.SERVER_USAGE);
         SslContextBuilder builder = SslContextBuilder.forClient()
                 .endpointIdentificationAlgorithm(null) // names are the judge's matter
-                .trustManager(new ShownCertificates((certificates, host) -> judge(chains, certificates, host), List.of()));
+                .trustManager(
+                        new ShownCertificates((certificates, host) -> judge(chains, certificates, host), List.of()));
         if (own != null) builder.keyManager(new OwnKey(own));
         boolean common = !settings.authorities().isEmpty() && TlsEncryption.allCommon(own, settings.authorities());
         return TlsEncryption.build(builder, common, settings.versions(), settings.suites());
     }
 
     /** Without a check of chains any certificate is accepted. */
-    private ChainCheck.@Nullable Flaw judge(@Nullable ChainCheck chains, List<X509Certificate> certificates, @Nullable String host) {
+    private ChainCheck.@Nullable Flaw judge(
+            @Nullable ChainCheck chains, List<X509Certificate> certificates, @Nullable String host) {
         if (chains == null) return null;
         ChainCheck.Flaw flaw = chains.flaw(certificates, host);
         if (flaw == null) return names.flaw(certificates.getFirst());
-        return new ChainCheck.Flaw("tls: failed to verify certificate: " + flaw.text(), ChainCheck.Kind.REJECTED); // Go's only alert here
+        // Go's only alert here
+        return new ChainCheck.Flaw("tls: failed to verify certificate: " + flaw.text(), ChainCheck.Kind.REJECTED);
     }
 }

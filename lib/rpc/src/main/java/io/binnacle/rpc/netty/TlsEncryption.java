@@ -26,17 +26,18 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * TLS in front of a server's connections, by BoringSSL where its library loads, else by the JDK. Certificate and key are
- * read for each connection, so that a new one needs no restart; while they cannot be used, clients are refused with an
- * alert. Safe for all threads.
+ * TLS in front of a server's connections, by BoringSSL where its library loads, else by the JDK. Certificate and key
+ * are read for each connection, so that a new one needs no restart; while they cannot be used, clients are refused with
+ * an alert. Safe for all threads.
  */
 public final class TlsEncryption implements RpcServer.Encryption {
 
     /**
-     * Netty puts the key into a store in memory and takes it out again. The default kind of store derives a key from a password for that, in
-     * ten thousand rounds, which took a third of a start.
+     * Netty puts the key into a store in memory and takes it out again. The default kind of store derives a key from a
+     * password for that, in ten thousand rounds, which took a third of a start.
      */
     private static final String PLAIN_STORE = "JKS";
+
     private static final long HANDSHAKE_MILLIS_MAX = 10_000;
     private static final int COMMON_CURVE_BITS_MAX = 384;
     /** A list of suites is meant for TLS 1.2; these are those of TLS 1.3, always offered. */
@@ -68,7 +69,8 @@ public final class TlsEncryption implements RpcServer.Encryption {
      * Makes the encryption; the files are read once, to see whether they can be used.
      *
      * @param lookups runs a name look-up, which may block, on some other thread
-     * @throws GeneralSecurityException if they cannot, or a cipher suite or version is unknown; the message says what is wrong
+     * @throws GeneralSecurityException if they cannot, or a cipher suite or version is unknown; the message says what
+     *     is wrong
      * @throws IOException if one can't be read
      */
     public TlsEncryption(TlsSettings settings, Consumer<Runnable> lookups, Refusals refusals)
@@ -89,8 +91,11 @@ public final class TlsEncryption implements RpcServer.Encryption {
 
     @Override
     public void encrypt(ChannelPipeline pipeline) {
-        if (settings.plainToo()) pipeline.addLast(new SchemeSniffer(this::begin));
-        else begin(pipeline);
+        if (settings.plainToo()) {
+            pipeline.addLast(new SchemeSniffer(this::begin));
+        } else {
+            begin(pipeline);
+        }
     }
 
     /** Puts TLS at the head of a pipeline. */
@@ -103,7 +108,8 @@ public final class TlsEncryption implements RpcServer.Encryption {
             handler.setHandshakeTimeoutMillis(HANDSHAKE_MILLIS_MAX);
             pipeline.addFirst(handler);
         } catch (GeneralSecurityException | IOException unusable) {
-            pipeline.addFirst(new InternalErrorAlert(String.valueOf(unusable.getMessage()), why -> guard.unusable(its, why)));
+            pipeline.addFirst(
+                    new InternalErrorAlert(String.valueOf(unusable.getMessage()), why -> guard.unusable(its, why)));
         }
         pipeline.addFirst(new HelloReader((ctx, hello) -> guard.welcome(ctx, hello)));
     }
@@ -114,11 +120,13 @@ public final class TlsEncryption implements RpcServer.Encryption {
     }
 
     /**
-     * Whether the other end's key will be of a common kind. BoringSSL verifies nothing made with curve P-521 or Ed25519, which etcd does;
-     * who uses such keys uses them for authorities and for all members, so those are looked at.
+     * Whether the other end's key will be of a common kind. BoringSSL verifies nothing made with curve P-521 or
+     * Ed25519, which etcd does; who uses such keys uses them for authorities and for all members, so those are looked
+     * at.
      */
     static boolean allCommon(@Nullable CertifiedKey own, List<X509Certificate> authorities) {
-        return (own == null || isCommon(own.chain().getFirst())) && authorities.stream().allMatch(TlsEncryption::isCommon);
+        return (own == null || isCommon(own.chain().getFirst()))
+                && authorities.stream().allMatch(TlsEncryption::isCommon);
     }
 
     private static boolean isCommon(X509Certificate certificate) {
@@ -134,8 +142,11 @@ public final class TlsEncryption implements RpcServer.Encryption {
                 .keyStoreType(PLAIN_STORE)
                 .clientAuth(settings.clientsShown() ? ClientAuth.REQUIRE : ClientAuth.NONE);
         if (!settings.protocols().isEmpty()) {
-            builder.applicationProtocolConfig(new ApplicationProtocolConfig(Protocol.ALPN, SelectorFailureBehavior.NO_ADVERTISE,
-                    SelectedListenerFailureBehavior.ACCEPT, settings.protocols()));
+            builder.applicationProtocolConfig(new ApplicationProtocolConfig(
+                    Protocol.ALPN,
+                    SelectorFailureBehavior.NO_ADVERTISE,
+                    SelectedListenerFailureBehavior.ACCEPT,
+                    settings.protocols()));
         }
         if (settings.clientsShown()) builder.trustManager(new ShownCertificates(this::judge, settings.authorities()));
         boolean common = !settings.clientsShown() || allCommon(own, settings.authorities());
@@ -149,7 +160,8 @@ public final class TlsEncryption implements RpcServer.Encryption {
      */
     static SslContext build(SslContextBuilder builder, boolean common, List<String> versions, List<String> suites)
             throws GeneralSecurityException, IOException {
-        builder.sslProvider(common && isNative() ? SslProvider.OPENSSL : SslProvider.JDK).protocols(versions);
+        builder.sslProvider(common && isNative() ? SslProvider.OPENSSL : SslProvider.JDK)
+                .protocols(versions);
         if (!suites.isEmpty()) {
             List<String> all = new ArrayList<>(SUITES_13);
             all.addAll(suites);

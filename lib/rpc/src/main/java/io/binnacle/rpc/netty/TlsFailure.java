@@ -50,6 +50,7 @@ record TlsFailure(String text, List<X509Certificate> shown) {
             alert("unrecognized_name", "unrecognized name"),
             alert("unexpected_message", "unexpected message"),
             alert("no_application_protocol", "no application protocol"));
+
     private static final int CAUSES_MAX = 16;
 
     private static Map.Entry<String, String> alert(String name, String text) {
@@ -68,18 +69,22 @@ record TlsFailure(String text, List<X509Certificate> shown) {
             cause = cause.getCause();
         }
         String text = worded(failure, channel);
-        return new TlsFailure(switch (text) {
-            case VERSIONS -> text + ": " + hello.offeredVersions();
-            case SUITES -> text + "; client offered: " + hello.offeredSuites();
-            default -> text;
-        }, List.of());
+        return new TlsFailure(
+                switch (text) {
+                    case VERSIONS -> text + ": " + hello.offeredVersions();
+                    case SUITES -> text + "; client offered: " + hello.offeredSuites();
+                    default -> text;
+                },
+                List.of());
     }
 
     /** Why a connection to a server here failed; never empty. */
     static String ofServer(Throwable failure, Channel channel) {
         Throwable cause = failure;
         for (int depth = 0; cause != null && depth < CAUSES_MAX; depth++) {
-            if (cause instanceof ShownCertificates.Unaccepted unaccepted) return String.valueOf(unaccepted.getMessage());
+            if (cause instanceof ShownCertificates.Unaccepted unaccepted) {
+                return String.valueOf(unaccepted.getMessage());
+            }
             if (cause instanceof NotSslRecordException notTls) return notTls(notTls);
             if (cause instanceof SslHandshakeTimeoutException) return "net/http: TLS handshake timeout";
             if (cause instanceof ClosedChannelException) return "EOF";
@@ -92,7 +97,9 @@ record TlsFailure(String text, List<X509Certificate> shown) {
     /** What is not TLS may be HTTP, of which Netty quotes the first bytes in hexadecimal. */
     private static String notTls(NotSslRecordException failure) {
         boolean http = String.valueOf(failure.getMessage()).contains("485454502f"); // HTTP/
-        return http ? "http: server gave HTTP response to HTTPS client" : "tls: first record does not look like a TLS handshake";
+        return http
+                ? "http: server gave HTTP response to HTTPS client"
+                : "tls: first record does not look like a TLS handshake";
     }
 
     /** Only what x509 says is introduced; not that a name is not allowed. */

@@ -17,8 +17,9 @@ import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
 
 /**
- * Behind the TLS handler of one connection: reports handshakes that failed, and closes connections whose client may not come from
- * where it does or shows a revoked certificate, before a byte of theirs goes on. Owned by the connection's loop.
+ * Behind the TLS handler of one connection: reports handshakes that failed, and closes connections whose client may not
+ * come from where it does or shows a revoked certificate, before a byte of theirs goes on. Owned by the connection's
+ * loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed close is heard elsewhere
 final class TlsGuard extends ChannelInboundHandlerAdapter {
@@ -40,13 +41,18 @@ final class TlsGuard extends ChannelInboundHandlerAdapter {
     /** The client's hello has come: whether it may go on to TLS. */
     boolean welcome(ChannelHandlerContext ctx, ClientHello came) {
         // A client of nothing but HTTP/1.1 needs no agreement.
-        boolean unknown = !settings.protocols().isEmpty() && !came.protocols().isEmpty() && !came.protocols().contains("http/1.1")
+        boolean unknown = !settings.protocols().isEmpty()
+                && !came.protocols().isEmpty()
+                && !came.protocols().contains("http/1.1")
                 && came.protocols().stream().noneMatch(settings.protocols()::contains);
         if (!unknown) {
             hello = came;
             return true;
         }
-        refuse(ctx, List.of(), "tls: client requested unsupported application protocols (" + came.offeredProtocols() + ")");
+        refuse(
+                ctx,
+                List.of(),
+                "tls: client requested unsupported application protocols (" + came.offeredProtocols() + ")");
         Alert.NO_APPLICATION_PROTOCOL.end(ctx);
         return false;
     }
@@ -65,16 +71,22 @@ final class TlsGuard extends ChannelInboundHandlerAdapter {
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
         if (event instanceof SslHandshakeCompletionEvent done) {
-            if (done.isSuccess()) check(ctx);
-            else failed(ctx, done.cause());
+            if (done.isSuccess()) {
+                check(ctx);
+            } else {
+                failed(ctx, done.cause());
+            }
         }
         ctx.fireUserEventTriggered(event);
     }
 
     private void failed(ChannelHandlerContext ctx, Throwable cause) {
         TlsFailure failure = TlsFailure.ofClient(cause, hello, ctx.channel());
-        if (failure.text().isEmpty()) refused = true; // the client left: nothing to report
-        else refuse(ctx, failure.shown(), failure.text());
+        if (failure.text().isEmpty()) {
+            refused = true; // the client left: nothing to report
+        } else {
+            refuse(ctx, failure.shown(), failure.text());
+        }
     }
 
     private void check(ChannelHandlerContext ctx) {
@@ -130,9 +142,13 @@ final class TlsGuard extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
-        if (refused) ReferenceCountUtil.release(message);
-        else if (waiting) held.add(message);
-        else ctx.fireChannelRead(message);
+        if (refused) {
+            ReferenceCountUtil.release(message);
+        } else if (waiting) {
+            held.add(message);
+        } else {
+            ctx.fireChannelRead(message);
+        }
     }
 
     @Override
@@ -144,7 +160,10 @@ final class TlsGuard extends ChannelInboundHandlerAdapter {
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         Throwable inner = cause instanceof DecoderException ? cause.getCause() : cause;
         // Reported by the event already; what comes after the handshake is the client's affair.
-        if (inner instanceof SSLException || (refused && inner instanceof IOException)) ctx.close();
-        else ctx.fireExceptionCaught(cause);
+        if (inner instanceof SSLException || (refused && inner instanceof IOException)) {
+            ctx.close();
+        } else {
+            ctx.fireExceptionCaught(cause);
+        }
     }
 }

@@ -13,9 +13,9 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives a socket what is written to it a piece at a time. Netty copies all that is written out of the heap at once, and that room is small: some
- * hundred clients that do not read would fill it, and then nobody can be answered. So what a client does not take yet stays here, as it
- * came. Owned by the connection's loop.
+ * Gives a socket what is written to it a piece at a time. Netty copies all that is written out of the heap at once, and
+ * that room is small: some hundred clients that do not read would fill it, and then nobody can be answered. So what a
+ * client does not take yet stays here, as it came. Owned by the connection's loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // what fails is released with the connection
 final class WriteGate extends ChannelDuplexHandler {
@@ -64,7 +64,8 @@ final class WriteGate extends ChannelDuplexHandler {
     /** Closes the connection soon; returns what it held. Nothing of it is in the account from now on. */
     long giveUp() {
         givenUp = true;
-        ChannelHandlerContext first = Check.present(context).pipeline().firstContext(); // without the leave-taking of TLS, which would wait, too
+        // without the leave-taking of TLS, which would wait, too
+        ChannelHandlerContext first = Check.present(context).pipeline().firstContext();
         first.executor().execute(() -> first.close()); // not from within a write
         return heldBytes();
     }
@@ -94,7 +95,9 @@ final class WriteGate extends ChannelDuplexHandler {
                 given = pending;
                 outflow.inSockets(given);
                 // Goes below TLS, for which an empty write is a record: it is taken once all before it is.
-                ctx.pipeline().firstContext().writeAndFlush(Unpooled.EMPTY_BUFFER)
+                ctx.pipeline()
+                        .firstContext()
+                        .writeAndFlush(Unpooled.EMPTY_BUFFER)
                         .addListener((ChannelFutureListener) done -> taken(ctx, done.isSuccess()));
                 return;
             }

@@ -29,8 +29,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** What a service throws ends the call it was thrown for, and no other. */
 class BrokenServiceTest {
 
-    private static final RpcMethod ECHO =
-            new RpcMethod("test.Test", "Echo", CallKind.UNARY, TestServer.onMessage((call, message) -> call.reply(message)));
+    private static final RpcMethod ECHO = new RpcMethod(
+            "test.Test", "Echo", CallKind.UNARY, TestServer.onMessage((call, message) -> call.reply(message)));
 
     /** Where services are called. */
     @SuppressWarnings("ImmutableEnumChecker") // the handlers have no state
@@ -55,13 +55,17 @@ class BrokenServiceTest {
             throw new IllegalStateException("broken");
         }))),
         TIMER(TestServer.onMessage((call, _) -> {
-            var _ = call.loop().schedule(() -> {
-                throw new IllegalStateException("broken");
-            }, 1000);
+            var _ = call.loop()
+                    .schedule(
+                            () -> {
+                                throw new IllegalStateException("broken");
+                            },
+                            1000);
         })),
-        ELSEWHERE(TestServer.onMessage((call, _) -> Thread.ofVirtual().start(call.loop().elsewhere(() -> {
-            throw new IllegalStateException("broken");
-        })))),
+        ELSEWHERE(TestServer.onMessage((call, _) -> Thread.ofVirtual()
+                .start(call.loop().elsewhere(() -> {
+                    throw new IllegalStateException("broken");
+                })))),
         BODY(TestServer.onMessage((call, _) -> {
             call.send(10, new BrokenBody());
             call.finish(Status.OK);
@@ -108,9 +112,11 @@ class BrokenServiceTest {
         client.flush();
     }
 
-    private static void withServer(Consumer<RequestFailure> reported, Asked asked, RpcMethod... methods) throws Exception {
+    private static void withServer(Consumer<RequestFailure> reported, Asked asked, RpcMethod... methods)
+            throws Exception {
         List<Throwable> failures;
-        try (TestServer server = new TestServer(methods); RawClient client = RawClient.open(server.port())) {
+        try (TestServer server = new TestServer(methods);
+                RawClient client = RawClient.open(server.port())) {
             asked.by(client);
             failures = new ArrayList<>(server.failures);
             server.failures.clear();
@@ -126,14 +132,19 @@ class BrokenServiceTest {
     @EnumSource
     void aCallWhoseServiceThrowsEndsWithInternalAndOthersAreAnswered(Place place) throws Exception {
         CallKind kind = place == Place.HALF_CLOSE ? CallKind.CLIENT_STREAM : CallKind.UNARY;
-        withServer(failure -> assertThat(failure.path()).isEqualTo("/test.Test/Broken"), client -> {
-            ask(client, 1, "/test.Test/Broken");
-            RawClient.Answer broken = client.answer(1);
-            assertThat(broken.trailers().isEmpty() ? broken.headers() : broken.trailers()).containsEntry("grpc-status", "13");
+        withServer(
+                failure -> assertThat(failure.path()).isEqualTo("/test.Test/Broken"),
+                client -> {
+                    ask(client, 1, "/test.Test/Broken");
+                    RawClient.Answer broken = client.answer(1);
+                    assertThat(broken.trailers().isEmpty() ? broken.headers() : broken.trailers())
+                            .containsEntry("grpc-status", "13");
 
-            ask(client, 3, "/test.Test/Echo");
-            assertThat(client.answer(3).trailers()).containsEntry("grpc-status", "0");
-        }, ECHO, new RpcMethod("test.Test", "Broken", kind, place.handler));
+                    ask(client, 3, "/test.Test/Echo");
+                    assertThat(client.answer(3).trailers()).containsEntry("grpc-status", "0");
+                },
+                ECHO,
+                new RpcMethod("test.Test", "Broken", kind, place.handler));
     }
 
     @Test
@@ -149,13 +160,17 @@ class BrokenServiceTest {
                 throw new IllegalStateException("broken");
             }
         });
-        withServer(failure -> assertThat(failure).hasRootCauseMessage("broken"), client -> {
-            ask(client, 1, "/test.Test/Waits");
-            client.send(RawClient.RST_STREAM, 0, 1, (byte) 0, (byte) 0, (byte) 0, (byte) 8);
-            ask(client, 3, "/test.Test/Echo");
-            assertThat(client.answer(3).trailers()).containsEntry("grpc-status", "0");
-            assertThat(heard.get(5, TimeUnit.SECONDS)).isEqualTo(GrpcCall.CANCELLED);
-        }, ECHO, waits);
+        withServer(
+                failure -> assertThat(failure).hasRootCauseMessage("broken"),
+                client -> {
+                    ask(client, 1, "/test.Test/Waits");
+                    client.send(RawClient.RST_STREAM, 0, 1, (byte) 0, (byte) 0, (byte) 0, (byte) 8);
+                    ask(client, 3, "/test.Test/Echo");
+                    assertThat(client.answer(3).trailers()).containsEntry("grpc-status", "0");
+                    assertThat(heard.get(5, TimeUnit.SECONDS)).isEqualTo(GrpcCall.CANCELLED);
+                },
+                ECHO,
+                waits);
     }
 
     @Test
@@ -174,16 +189,20 @@ class BrokenServiceTest {
             @Override
             public void cancelled(Status why) {}
         });
-        withServer(failure -> assertThat(failure).hasRootCauseMessage("broken"), client -> {
-            ask(client, 1, "/test.Test/Flood");
-            client.send(RawClient.WINDOW_UPDATE, 0, 0, (byte) 0, (byte) 64, (byte) 0, (byte) 0);
-            client.send(RawClient.WINDOW_UPDATE, 0, 1, (byte) 0, (byte) 64, (byte) 0, (byte) 0);
-            client.flush();
-            assertThat(client.answer(1).trailers()).containsEntry("grpc-status", "13");
+        withServer(
+                failure -> assertThat(failure).hasRootCauseMessage("broken"),
+                client -> {
+                    ask(client, 1, "/test.Test/Flood");
+                    client.send(RawClient.WINDOW_UPDATE, 0, 0, (byte) 0, (byte) 64, (byte) 0, (byte) 0);
+                    client.send(RawClient.WINDOW_UPDATE, 0, 1, (byte) 0, (byte) 64, (byte) 0, (byte) 0);
+                    client.flush();
+                    assertThat(client.answer(1).trailers()).containsEntry("grpc-status", "13");
 
-            ask(client, 3, "/test.Test/Echo");
-            assertThat(client.answer(3).trailers()).containsEntry("grpc-status", "0");
-        }, ECHO, flood);
+                    ask(client, 3, "/test.Test/Echo");
+                    assertThat(client.answer(3).trailers()).containsEntry("grpc-status", "0");
+                },
+                ECHO,
+                flood);
     }
 
     @Test
@@ -192,12 +211,19 @@ class BrokenServiceTest {
                 .exact("/handler", _ -> {
                     throw new IllegalStateException("broken");
                 })
-                .exact("/body", exchange -> exchange.readAll(10, _ -> {
-                    throw new IllegalStateException("broken");
-                }, () -> {}))
-                .exact("/task", exchange -> exchange.loop().execute(() -> {
-                    throw new IllegalStateException("broken");
-                }))
+                .exact(
+                        "/body",
+                        exchange -> exchange.readAll(
+                                10,
+                                _ -> {
+                                    throw new IllegalStateException("broken");
+                                },
+                                () -> {}))
+                .exact(
+                        "/task",
+                        exchange -> exchange.loop().execute(() -> {
+                            throw new IllegalStateException("broken");
+                        }))
                 .exact("/started", exchange -> {
                     exchange.start(200, Metadata.EMPTY);
                     throw new IllegalStateException("broken");
@@ -209,7 +235,8 @@ class BrokenServiceTest {
             }
             assertThat(get(server.port(), "/started")).doesNotContain("\r\n0\r\n\r\n"); // cut off, not complete
             assertThat(get(server.port(), "/other")).startsWith("HTTP/1.1 200 OK\r\n");
-            assertThat(server.failures).extracting(each -> ((RequestFailure) each).path())
+            assertThat(server.failures)
+                    .extracting(each -> ((RequestFailure) each).path())
                     .containsExactly("/handler", "/body", "/task", "/started");
             server.failures.clear();
         }
@@ -218,7 +245,9 @@ class BrokenServiceTest {
     private static String get(int port, String path) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.setSoTimeout(5000);
-            socket.getOutputStream().write(("GET " + path + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
+            socket.getOutputStream()
+                    .write(("GET " + path + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n")
+                            .getBytes(StandardCharsets.US_ASCII));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
         }
     }
@@ -229,13 +258,16 @@ class BrokenServiceTest {
         List<String> expired = new ArrayList<>();
         DeadlineWheel wheel = new DeadlineWheel(0, thrown::add);
         for (String name : new String[] {"first", "second", "third"}) {
-            wheel.add(new DeadlineWheel.Deadline() {
-                @Override
-                void expired() {
-                    expired.add(name);
-                    throw new IllegalStateException(name);
-                }
-            }, 0, 1000);
+            wheel.add(
+                    new DeadlineWheel.Deadline() {
+                        @Override
+                        void expired() {
+                            expired.add(name);
+                            throw new IllegalStateException(name);
+                        }
+                    },
+                    0,
+                    1000);
         }
 
         wheel.advance(10 * DeadlineWheel.TICK_NANOS);

@@ -11,7 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Certificates made by openssl, named for what they are: an authority that may have none below it, and one for the names of inside.example. */
+/**
+ * Certificates made by openssl, named for what they are: an authority that may have none below it, and one for the
+ * names of inside.example.
+ */
 class ChainCheckTest {
 
     private static X509Certificate read(String name) throws IOException, GeneralSecurityException {
@@ -45,6 +48,7 @@ class ChainCheckTest {
 
     @Test
     void anotherWayToAnAuthorityIsTakenWhereOneIsBarred() throws Exception {
-        assertThat(flaw(List.of("short-root", "intermediate"), "client-below", "intermediate")).isEmpty();
+        assertThat(flaw(List.of("short-root", "intermediate"), "client-below", "intermediate"))
+                .isEmpty();
     }
 }

@@ -59,7 +59,7 @@ final class FarServer implements AutoCloseable {
         Thread.ofVirtual().start(() -> {
             try {
                 InputStream in = from.getInputStream();
-                for (int read = 0; read >= 0;) {
+                for (int read = 0; read >= 0; ) {
                     byte[] bytes = new byte[PIECE_BYTES];
                     read = in.read(bytes);
                     way.put(new Piece(System.nanoTime() + oneWayNanos, bytes, read));
@@ -69,10 +69,11 @@ final class FarServer implements AutoCloseable {
             }
         });
         Thread.ofVirtual().start(() -> {
-            try (from; to) {
+            try (from;
+                    to) {
                 OutputStream out = to.getOutputStream();
                 for (Piece piece = way.take(); piece.length() >= 0; piece = way.take()) {
-                    for (long left; (left = piece.dueNanos() - System.nanoTime()) > 0;) LockSupport.parkNanos(left);
+                    for (long left; (left = piece.dueNanos() - System.nanoTime()) > 0; ) LockSupport.parkNanos(left);
                     out.write(piece.bytes(), 0, piece.length());
                 }
             } catch (IOException | InterruptedException ended) {

@@ -21,9 +21,10 @@ class FloodTest {
 
     private static final byte[] CANCEL = {0, 0, 0, 8};
     private static final int REFUSED_STREAM = 7;
-    private static final RpcMethod ECHO =
-            new RpcMethod("test.Test", "Echo", CallKind.UNARY, TestServer.onMessage((call, message) -> call.reply(message)));
-    private static final RpcMethod NEVER = new RpcMethod("test.Test", "Never", CallKind.UNARY, TestServer.onMessage((_, _) -> {}));
+    private static final RpcMethod ECHO = new RpcMethod(
+            "test.Test", "Echo", CallKind.UNARY, TestServer.onMessage((call, message) -> call.reply(message)));
+    private static final RpcMethod NEVER =
+            new RpcMethod("test.Test", "Never", CallKind.UNARY, TestServer.onMessage((_, _) -> {}));
 
     private static void ask(RawClient client, int stream, String method) throws IOException {
         client.send(RawClient.HEADERS, RawClient.END_HEADERS, stream, RawClient.grpcHeaders("/test.Test/" + method));
@@ -32,7 +33,8 @@ class FloodTest {
 
     @Test
     void whoCancelsAtOnceTimeAndAgainIsToldToGoAndItsOpenCallsEndWell() throws IOException {
-        try (TestServer server = new TestServer(ECHO, NEVER); RawClient client = RawClient.open(server.port())) {
+        try (TestServer server = new TestServer(ECHO, NEVER);
+                RawClient client = RawClient.open(server.port())) {
             client.send(RawClient.HEADERS, RawClient.END_HEADERS, 1, RawClient.grpcHeaders("/test.Test/Echo"));
             for (int at = 0; at <= 200; at++) {
                 ask(client, 3 + 2 * at, "Never");
@@ -40,7 +42,8 @@ class FloodTest {
             }
             client.flush();
             RawClient.Frame away = client.next(RawClient.GOAWAY);
-            assertThat(new String(away.payload(), 8, away.payload().length - 8, StandardCharsets.US_ASCII)).isEqualTo("too_many_resets");
+            assertThat(new String(away.payload(), 8, away.payload().length - 8, StandardCharsets.US_ASCII))
+                    .isEqualTo("too_many_resets");
 
             client.send(RawClient.DATA, RawClient.END_STREAM, 1, RawClient.message(new byte[3]));
             client.flush();
@@ -51,21 +54,26 @@ class FloodTest {
 
     @Test
     void mistakesThatAreAnsweredWithResetsCountAlike() throws IOException {
-        try (TestServer server = new TestServer(NEVER); RawClient client = RawClient.open(server.port())) {
+        try (TestServer server = new TestServer(NEVER);
+                RawClient client = RawClient.open(server.port())) {
             for (int at = 0; at <= 200; at++) {
                 ask(client, 1 + 2 * at, "Never");
-                client.send(RawClient.WINDOW_UPDATE, 0, 1 + 2 * at, (byte) 0x7f, (byte) 0xff, (byte) 0xff, (byte) 0xff); // too large
+                // too large
+                client.send(RawClient.WINDOW_UPDATE, 0, 1 + 2 * at, (byte) 0x7f, (byte) 0xff, (byte) 0xff, (byte) 0xff);
             }
             client.flush();
             RawClient.Frame away = client.next(RawClient.GOAWAY);
-            assertThat(new String(away.payload(), 8, away.payload().length - 8, StandardCharsets.US_ASCII)).isEqualTo("too_many_resets");
+            assertThat(new String(away.payload(), 8, away.payload().length - 8, StandardCharsets.US_ASCII))
+                    .isEqualTo("too_many_resets");
         }
     }
 
     @Test
     void whoCancelsStreamsThatWereAnsweredStays() throws IOException {
-        RpcMethod stream = new RpcMethod("test.Test", "Stream", CallKind.SERVER_STREAM, TestServer.onMessage((call, _) -> call.sendHeaders()));
-        try (TestServer server = new TestServer(ECHO, stream); RawClient client = RawClient.open(server.port())) {
+        RpcMethod stream = new RpcMethod(
+                "test.Test", "Stream", CallKind.SERVER_STREAM, TestServer.onMessage((call, _) -> call.sendHeaders()));
+        try (TestServer server = new TestServer(ECHO, stream);
+                RawClient client = RawClient.open(server.port())) {
             for (int at = 0; at < 500; at++) {
                 ask(client, 1 + 2 * at, "Stream");
                 client.flush();
@@ -82,15 +90,19 @@ class FloodTest {
     void workThatGoesOnForACancelledCallCountsAsOne() throws Exception {
         CountDownLatch begun = new CountDownLatch(1);
         CountDownLatch goOn = new CountDownLatch(1);
-        RpcMethod aside = new RpcMethod("test.Test", "Aside", CallKind.UNARY, TestServer.onMessage((call, _) ->
-                Thread.ofVirtual().start(call.loop().elsewhere(() -> {
-                    begun.countDown();
-                    try {
-                        goOn.await();
-                    } catch (InterruptedException stopped) {
-                        throw new IllegalStateException(stopped);
-                    }
-                }))));
+        RpcMethod aside = new RpcMethod(
+                "test.Test",
+                "Aside",
+                CallKind.UNARY,
+                TestServer.onMessage((call, _) -> Thread.ofVirtual()
+                        .start(call.loop().elsewhere(() -> {
+                            begun.countDown();
+                            try {
+                                goOn.await();
+                            } catch (InterruptedException stopped) {
+                                throw new IllegalStateException(stopped);
+                            }
+                        }))));
         RpcConfig one = RpcConfig.defaults().withMaxConcurrentStreams(1);
         try (TestServer server = new TestServer(one, exchange -> exchange.abort(), ECHO, aside);
                 RawClient client = RawClient.open(server.port())) {
@@ -135,12 +147,14 @@ class FloodTest {
             });
             call.finish(Status.OK);
         }));
-        try (TestServer server = new TestServer(huge); RawClient client = RawClient.open(server.port())) {
+        try (TestServer server = new TestServer(huge);
+                RawClient client = RawClient.open(server.port())) {
             ask(client, 1, "Huge");
             client.flush();
             assertThat(client.answer(1).headers())
                     .containsEntry("grpc-status", Integer.toString(Code.RESOURCE_EXHAUSTED.number()))
-                    .containsEntry("grpc-message", "grpc: trying to send message larger than max (5368709120 vs. 2147483647)");
+                    .containsEntry(
+                            "grpc-message", "grpc: trying to send message larger than max (5368709120 vs. 2147483647)");
             assertThat(closed).isTrue();
         }
     }
@@ -162,7 +176,9 @@ class FloodTest {
     void inPlainTextTheRulesOfGrpcHold() {
         KeepAlive strict = KeepAlive.strict(TimeUnit.SECONDS.toNanos(5));
         long second = TimeUnit.SECONDS.toNanos(1);
-        for (int ping = 0; ping < 3; ping++) assertThat(strict.ping(ping * second, 1)).isTrue();
+        for (int ping = 0; ping < 3; ping++) {
+            assertThat(strict.ping(ping * second, 1)).isTrue();
+        }
         assertThat(strict.ping(3 * second, 1)).isFalse();
     }
 
@@ -173,7 +189,8 @@ class FloodTest {
             begun.incrementAndGet();
             return NEVER.handler().start(call);
         });
-        try (TestServer server = new TestServer(counted); RawClient client = RawClient.open(server.port())) {
+        try (TestServer server = new TestServer(counted);
+                RawClient client = RawClient.open(server.port())) {
             byte[] head = RawClient.grpcHeaders("/test.Test/Counted");
             for (int stream = 1; stream < 4000; stream += 2) { // fits into what is read at once
                 client.send(RawClient.HEADERS, RawClient.END_HEADERS, stream, head);

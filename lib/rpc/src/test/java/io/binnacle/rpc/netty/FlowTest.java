@@ -25,7 +25,14 @@ class FlowTest {
     private static final byte[] BIG_WINDOW = {0x3f, (byte) 0xff, 0, 0};
 
     private static void window(RawClient client, int stream, int bytes) throws IOException {
-        client.send(RawClient.WINDOW_UPDATE, 0, stream, (byte) (bytes >> 24), (byte) (bytes >> 16), (byte) (bytes >> 8), (byte) bytes);
+        client.send(
+                RawClient.WINDOW_UPDATE,
+                0,
+                stream,
+                (byte) (bytes >> 24),
+                (byte) (bytes >> 16),
+                (byte) (bytes >> 8),
+                (byte) bytes);
     }
 
     @Test
@@ -84,7 +91,10 @@ class FlowTest {
 
     @Test
     void aPingPerReadOfALongAnswerIsNoOffence() throws Exception {
-        RpcMethod big = new RpcMethod("test.Test", "Big", CallKind.UNARY,
+        RpcMethod big = new RpcMethod(
+                "test.Test",
+                "Big",
+                CallKind.UNARY,
                 TestServer.onMessage((call, _) -> call.reply(Bytes.of(new byte[400_000]))));
         try (TestServer server = new TestServer(big);
                 RawClient client = RawClient.open(server.port())) {
@@ -162,8 +172,8 @@ class FlowTest {
     @Test
     void aBodyIsClosedWhenItsClientLeaves() throws Exception {
         Pulled pulled = new Pulled();
-        RpcMethod big = new RpcMethod("test.Test", "Big", CallKind.UNARY,
-                TestServer.onMessage((call, _) -> call.send(1L << 30, pulled)));
+        RpcMethod big = new RpcMethod(
+                "test.Test", "Big", CallKind.UNARY, TestServer.onMessage((call, _) -> call.send(1L << 30, pulled)));
         try (TestServer server = new TestServer(big)) {
             try (RawClient client = RawClient.open(server.port())) {
                 client.send(RawClient.HEADERS, RawClient.END_HEADERS, 1, RawClient.grpcHeaders("/test.Test/Big"));
@@ -209,7 +219,8 @@ class FlowTest {
             client.flush();
             RawClient.Frame frame = client.must();
             while (frame.type() != RawClient.PING) {
-                assertThat(frame.type() == RawClient.WINDOW_UPDATE && frame.stream() == 1).isFalse();
+                assertThat(frame.type() == RawClient.WINDOW_UPDATE && frame.stream() == 1)
+                        .isFalse();
                 frame = client.must();
             }
             assertThat(heard.get()).isZero();

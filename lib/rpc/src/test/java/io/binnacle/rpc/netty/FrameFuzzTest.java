@@ -70,8 +70,10 @@ class FrameFuzzTest {
             return true;
         });
         RpcConfig config = RpcConfig.defaults().withReceiveBytesMax(100_000).withHeaderBytesMax(8192);
-        try (TestServer server = new TestServer(config,
-                HttpRoutes.builder(exchange -> exchange.respond(200, Metadata.EMPTY, Bytes.EMPTY)).build(),
+        try (TestServer server = new TestServer(
+                config,
+                HttpRoutes.builder(exchange -> exchange.respond(200, Metadata.EMPTY, Bytes.EMPTY))
+                        .build(),
                 new RpcMethod("t.T", "Echo", CallKind.UNARY, FrameFuzzTest::receive),
                 new RpcMethod("t.T", "Stream", CallKind.SERVER_STREAM, FrameFuzzTest::receive),
                 new RpcMethod("t.T", "Bidi", CallKind.BIDI, FrameFuzzTest::receive))) {
@@ -141,18 +143,43 @@ class FrameFuzzTest {
                     };
                     frame(out, RawClient.HEADERS, RawClient.END_HEADERS, last, RawClient.grpcHeaders(path, more));
                 }
-                case 4, 5, 6 -> frame(out, RawClient.DATA, random.nextInt(2), any, RawClient.message(new byte[random.nextInt(300)]));
+                case 4, 5, 6 ->
+                    frame(
+                            out,
+                            RawClient.DATA,
+                            random.nextInt(2),
+                            any,
+                            RawClient.message(new byte[random.nextInt(300)]));
                 case 7 -> {
                     byte[] junk = new byte[random.nextInt(40)];
                     random.nextBytes(junk);
                     frame(out, RawClient.DATA, random.nextInt(2), any, junk);
                 }
-                case 8 -> frame(out, RawClient.RST_STREAM, 0, any, ByteBuffer.allocate(4).putInt(8).array());
-                case 9 -> frame(out, RawClient.WINDOW_UPDATE, 0, random.nextBoolean() ? 0 : any,
-                        ByteBuffer.allocate(4).putInt(1 + random.nextInt(100_000)).array());
+                case 8 ->
+                    frame(
+                            out,
+                            RawClient.RST_STREAM,
+                            0,
+                            any,
+                            ByteBuffer.allocate(4).putInt(8).array());
+                case 9 ->
+                    frame(
+                            out,
+                            RawClient.WINDOW_UPDATE,
+                            0,
+                            random.nextBoolean() ? 0 : any,
+                            ByteBuffer.allocate(4)
+                                    .putInt(1 + random.nextInt(100_000))
+                                    .array());
                 case 10 -> frame(out, RawClient.SETTINGS, 0, 0, new byte[] {0, 4, 0, 0, (byte) random.nextInt(256), 0});
-                case 11 -> frame(out, RawClient.HEADERS, RawClient.END_HEADERS | random.nextInt(2), any, random.nextBoolean()
-                        ? RawClient.block("x", "y") : RawClient.grpcHeaders("/t.T/Echo")); // trailers, right or wrong ones
+                // trailers, right or wrong ones
+                case 11 ->
+                    frame(
+                            out,
+                            RawClient.HEADERS,
+                            RawClient.END_HEADERS | random.nextInt(2),
+                            any,
+                            random.nextBoolean() ? RawClient.block("x", "y") : RawClient.grpcHeaders("/t.T/Echo"));
                 default -> {
                     byte[] junk = new byte[random.nextInt(20)];
                     random.nextBytes(junk);

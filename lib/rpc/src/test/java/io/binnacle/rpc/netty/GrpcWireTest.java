@@ -60,7 +60,9 @@ class GrpcWireTest {
         RpcConfig config = RpcConfig.defaults().withReceiveBytesMax(2097152);
         int steps = 0;
         List<String> wrong = new ArrayList<>();
-        try (TestServer server = new TestServer(config, exchange -> exchange.abort(),
+        try (TestServer server = new TestServer(
+                config,
+                exchange -> exchange.abort(),
                 new RpcMethod("etcdserverpb.KV", "Range", CallKind.UNARY, recorded),
                 new RpcMethod("etcdserverpb.KV", "Put", CallKind.UNARY, recorded),
                 new RpcMethod("etcdserverpb.KV", "RangeStream", CallKind.SERVER_STREAM, recorded),
@@ -81,19 +83,31 @@ class GrpcWireTest {
 
     private static RawClient.Answer exchange(int port, JsonNode request) throws IOException {
         try (RawClient client = RawClient.open(port)) {
-            List<String> fields = new ArrayList<>(List.of(":method", request.get("method").asText(), ":scheme", "http",
-                    ":path", request.get("path").asText(), ":authority", "127.0.0.1"));
+            List<String> fields = new ArrayList<>(List.of(
+                    ":method",
+                    request.get("method").asText(),
+                    ":scheme",
+                    "http",
+                    ":path",
+                    request.get("path").asText(),
+                    ":authority",
+                    "127.0.0.1"));
             request.path("headers").properties().forEach(field -> {
                 fields.add(field.getKey());
                 String value = field.getValue().asText();
-                fields.add(value.startsWith("hex:")
-                        ? new String(HEX.parseHex(value.substring(4)), StandardCharsets.ISO_8859_1)
-                        : value);
+                fields.add(
+                        value.startsWith("hex:")
+                                ? new String(HEX.parseHex(value.substring(4)), StandardCharsets.ISO_8859_1)
+                                : value);
             });
-            byte[] body = request.has("hex") ? HEX.parseHex(request.get("hex").asText())
+            byte[] body = request.has("hex")
+                    ? HEX.parseHex(request.get("hex").asText())
                     : request.path("text").asText("").getBytes(StandardCharsets.UTF_8);
             boolean empty = body.length == 0;
-            client.send(RawClient.HEADERS, RawClient.END_HEADERS | (empty ? RawClient.END_STREAM : 0), 1,
+            client.send(
+                    RawClient.HEADERS,
+                    RawClient.END_HEADERS | (empty ? RawClient.END_STREAM : 0),
+                    1,
                     RawClient.block(fields.toArray(String[]::new)));
             if (!empty) client.send(RawClient.DATA, RawClient.END_STREAM, 1, body);
             client.flush();
@@ -104,11 +118,15 @@ class GrpcWireTest {
     private static String compare(JsonNode expected, RawClient.Answer answer) throws IOException {
         StringBuilder difference = new StringBuilder();
         String status = expected.get("status").asText();
-        if (!status.equals(answer.headers().get(":status"))) difference.append("status ").append(answer.headers());
+        if (!status.equals(answer.headers().get(":status"))) {
+            difference.append("status ").append(answer.headers());
+        }
         compare(expected.path("headers"), answer.headers(), difference);
         compare(expected.path("trailers"), answer.trailers(), difference);
         String body = HEX.formatHex(plain(answer.body()));
-        if (!body.equals(expected.path("hex").asText(""))) difference.append(" body ").append(body);
+        if (!body.equals(expected.path("hex").asText(""))) {
+            difference.append(" body ").append(body);
+        }
         return difference.toString();
     }
 
@@ -129,7 +147,8 @@ class GrpcWireTest {
             byte[] message = java.util.Arrays.copyOfRange(body, at + 5, at + 5 + length);
             if (body[at] == 1) message = new GZIPInputStream(new ByteArrayInputStream(message)).readAllBytes();
             shown.write(body[at]);
-            shown.writeBytes(java.nio.ByteBuffer.allocate(4).putInt(message.length).array());
+            shown.writeBytes(
+                    java.nio.ByteBuffer.allocate(4).putInt(message.length).array());
             shown.writeBytes(message);
             at += 5 + length;
         }

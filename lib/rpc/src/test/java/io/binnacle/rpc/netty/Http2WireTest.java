@@ -15,10 +15,10 @@ import org.junit.jupiter.api.Test;
 /** The recorded connections: settings, pings, going away. */
 class Http2WireTest {
 
-    private static final RpcMethod ECHO = new RpcMethod("test.Test", "Echo", CallKind.UNARY,
-            TestServer.onMessage((call, message) -> call.reply(message)));
-    private static final RpcMethod NEVER = new RpcMethod("test.Test", "Never", CallKind.UNARY,
-            TestServer.onMessage((_, _) -> {}));
+    private static final RpcMethod ECHO = new RpcMethod(
+            "test.Test", "Echo", CallKind.UNARY, TestServer.onMessage((call, message) -> call.reply(message)));
+    private static final RpcMethod NEVER =
+            new RpcMethod("test.Test", "Never", CallKind.UNARY, TestServer.onMessage((_, _) -> {}));
 
     private static String firstFrames(RpcConfig config) throws IOException {
         try (TestServer server = new TestServer(config, exchange -> exchange.abort(), ECHO);
@@ -40,14 +40,17 @@ class Http2WireTest {
     @Test
     void theFirstFramesAreSettingsWithTheFrameSizeAndTheAcknowledgement() throws IOException {
         assertThat(firstFrames(RpcConfig.defaults())).isEqualTo("000500004000");
-        assertThat(firstFrames(RpcConfig.defaults().withMaxConcurrentStreams(0))).isEqualTo("000500004000");
-        assertThat(firstFrames(RpcConfig.defaults().withMaxConcurrentStreams(10))).isEqualTo("00050000400000030000000a");
+        assertThat(firstFrames(RpcConfig.defaults().withMaxConcurrentStreams(0)))
+                .isEqualTo("000500004000");
+        assertThat(firstFrames(RpcConfig.defaults().withMaxConcurrentStreams(10)))
+                .isEqualTo("00050000400000030000000a");
     }
 
     @Test
     void theFourthPingWithoutCallsIsAcknowledgedAndEndsTheConnection() throws IOException {
         RpcConfig config = RpcConfig.defaults()
-                .withKeepAlive(TimeUnit.MILLISECONDS.toNanos(10), TimeUnit.HOURS.toNanos(2), TimeUnit.SECONDS.toNanos(20));
+                .withKeepAlive(
+                        TimeUnit.MILLISECONDS.toNanos(10), TimeUnit.HOURS.toNanos(2), TimeUnit.SECONDS.toNanos(20));
         try (TestServer server = new TestServer(config, exchange -> exchange.abort(), ECHO);
                 RawClient client = RawClient.open(server.port())) {
             for (int ping = 0; ping < 6; ping++) client.send(RawClient.PING, 0, 0, new byte[8]);
@@ -61,7 +64,8 @@ class Http2WireTest {
             }
             assertThat(frame.type()).isEqualTo(RawClient.GOAWAY);
             assertThat(HexFormat.of().formatHex(frame.payload()))
-                    .isEqualTo("000000000000000b" + HexFormat.of().formatHex("too_many_pings".getBytes(StandardCharsets.US_ASCII)));
+                    .isEqualTo("000000000000000b"
+                            + HexFormat.of().formatHex("too_many_pings".getBytes(StandardCharsets.US_ASCII)));
             assertThat(acknowledged).isEqualTo(4);
             RawClient.Frame last = client.next();
             while (last != null) last = client.next(); // and then it is closed
@@ -112,7 +116,12 @@ class Http2WireTest {
     @Test
     void anythingButTheTwoProtocolsIsClosedWithoutAByte() throws IOException {
         try (TestServer server = new TestServer(ECHO)) {
-            for (String sent : new String[] {"hello world\r\n\r\n", "\u0016\u0003\u0001\u0000\u0005hello", "GET /x\r\n", "PRI * HTTP/2.0\r\n\r\nXX\r\n\r\n"}) {
+            for (String sent : new String[] {
+                "hello world\r\n\r\n",
+                "\u0016\u0003\u0001\u0000\u0005hello",
+                "GET /x\r\n",
+                "PRI * HTTP/2.0\r\n\r\nXX\r\n\r\n"
+            }) {
                 try (RawClient client = new RawClient(server.port())) {
                     client.bytes(sent.getBytes(StandardCharsets.ISO_8859_1));
                     client.flush();
@@ -124,10 +133,12 @@ class Http2WireTest {
 
     @Test
     void callsBeyondTheLimitAreRefused() throws IOException {
-        try (TestServer server = new TestServer(RpcConfig.defaults().withMaxConcurrentStreams(2), exchange -> exchange.abort(), NEVER);
+        try (TestServer server = new TestServer(
+                        RpcConfig.defaults().withMaxConcurrentStreams(2), exchange -> exchange.abort(), NEVER);
                 RawClient client = RawClient.open(server.port())) {
             for (int stream = 1; stream <= 5; stream += 2) {
-                client.send(RawClient.HEADERS, RawClient.END_HEADERS, stream, RawClient.grpcHeaders("/test.Test/Never"));
+                client.send(
+                        RawClient.HEADERS, RawClient.END_HEADERS, stream, RawClient.grpcHeaders("/test.Test/Never"));
             }
             client.flush();
             RawClient.Frame reset = client.next(RawClient.RST_STREAM);
@@ -140,23 +151,29 @@ class Http2WireTest {
     void aDeadlineEndsACallThatIsNotAnsweredAndACancelReachesTheService() throws Exception {
         CompletableFuture<Status> cancelled = new CompletableFuture<>();
         CompletableFuture<Status> late = new CompletableFuture<>();
-        RpcMethod waits = new RpcMethod("test.Test", "Waits", CallKind.UNARY, call -> new io.binnacle.rpc.CallReceiver() {
-            @Override
-            public void message(io.binnacle.base.Bytes message) {}
+        RpcMethod waits =
+                new RpcMethod("test.Test", "Waits", CallKind.UNARY, call -> new io.binnacle.rpc.CallReceiver() {
+                    @Override
+                    public void message(io.binnacle.base.Bytes message) {}
 
-            @Override
-            public void cancelled(Status why) {
-                (call.deadlineNanos() == Long.MAX_VALUE ? cancelled : late).complete(why);
-            }
-        });
+                    @Override
+                    public void cancelled(Status why) {
+                        (call.deadlineNanos() == Long.MAX_VALUE ? cancelled : late).complete(why);
+                    }
+                });
         try (TestServer server = new TestServer(waits);
                 RawClient client = RawClient.open(server.port())) {
-            client.send(RawClient.HEADERS, RawClient.END_HEADERS, 1, RawClient.grpcHeaders("/test.Test/Waits", "grpc-timeout", "50m"));
+            client.send(
+                    RawClient.HEADERS,
+                    RawClient.END_HEADERS,
+                    1,
+                    RawClient.grpcHeaders("/test.Test/Waits", "grpc-timeout", "50m"));
             client.send(RawClient.DATA, RawClient.END_STREAM, 1, RawClient.message(new byte[0]));
             client.send(RawClient.HEADERS, RawClient.END_HEADERS, 3, RawClient.grpcHeaders("/test.Test/Waits"));
             client.flush();
             long before = System.nanoTime();
-            assertThat(client.answer(1).headers()).containsEntry("grpc-status", "4")
+            assertThat(client.answer(1).headers())
+                    .containsEntry("grpc-status", "4")
                     .containsEntry("grpc-message", "context deadline exceeded");
             assertThat(System.nanoTime() - before).isGreaterThan(TimeUnit.MILLISECONDS.toNanos(30));
             assertThat(late.get(5, TimeUnit.SECONDS)).isEqualTo(GrpcCall.DEADLINE);
@@ -170,15 +187,26 @@ class Http2WireTest {
     /** What a client sends in one go, before it can know that it is refused. */
     @Test
     void trailersOfARefusedRequestHarmNobody() throws IOException {
-        try (TestServer server = new TestServer(new RpcMethod("t.T", "Echo", CallKind.UNARY, TestServer.onMessage((call, message) -> call.reply(message))))) {
+        try (TestServer server = new TestServer(new RpcMethod(
+                "t.T", "Echo", CallKind.UNARY, TestServer.onMessage((call, message) -> call.reply(message))))) {
             try (RawClient client = RawClient.open(server.port())) {
                 int[] streams = {1, 3, 5};
-                String[][] heads = {{"/t.T/Nope"}, {"/t.T/Echo", "grpc-encoding", "x"}, {"/t.T/Echo", "grpc-timeout", "0m"}};
+                String[][] heads = {
+                    {"/t.T/Nope"}, {"/t.T/Echo", "grpc-encoding", "x"}, {"/t.T/Echo", "grpc-timeout", "0m"}
+                };
                 for (int at = 0; at < streams.length; at++) {
                     String[] more = java.util.Arrays.copyOfRange(heads[at], 1, heads[at].length);
-                    client.send(RawClient.HEADERS, RawClient.END_HEADERS, streams[at], RawClient.grpcHeaders(heads[at][0], more));
+                    client.send(
+                            RawClient.HEADERS,
+                            RawClient.END_HEADERS,
+                            streams[at],
+                            RawClient.grpcHeaders(heads[at][0], more));
                     client.send(RawClient.DATA, 0, streams[at], RawClient.message(new byte[3]));
-                    client.send(RawClient.HEADERS, RawClient.END_HEADERS | RawClient.END_STREAM, streams[at], RawClient.block("x", "y"));
+                    client.send(
+                            RawClient.HEADERS,
+                            RawClient.END_HEADERS | RawClient.END_STREAM,
+                            streams[at],
+                            RawClient.block("x", "y"));
                 }
                 client.flush();
 
@@ -197,9 +225,14 @@ class Http2WireTest {
 
     @Test
     void blanksAroundAValueAreTaken() throws IOException {
-        try (TestServer server = new TestServer(new RpcMethod("t.T", "Echo", CallKind.UNARY, TestServer.onMessage((call, message) -> call.reply(message))));
+        try (TestServer server = new TestServer(new RpcMethod(
+                        "t.T", "Echo", CallKind.UNARY, TestServer.onMessage((call, message) -> call.reply(message))));
                 RawClient client = RawClient.open(server.port())) {
-            client.send(RawClient.HEADERS, RawClient.END_HEADERS, 1, RawClient.grpcHeaders("/t.T/Echo", "token", " a\t", "hasleader", " "));
+            client.send(
+                    RawClient.HEADERS,
+                    RawClient.END_HEADERS,
+                    1,
+                    RawClient.grpcHeaders("/t.T/Echo", "token", " a\t", "hasleader", " "));
             client.send(RawClient.DATA, RawClient.END_STREAM, 1, RawClient.message(new byte[10]));
             client.flush();
             assertThat(client.answer(1).trailers()).containsEntry("grpc-status", "0");
@@ -208,11 +241,19 @@ class Http2WireTest {
 
     @Test
     void aRequestWithoutABodyIsAnswered() throws IOException {
-        try (TestServer server = new TestServer(new RpcMethod("t.T", "Echo", CallKind.UNARY, TestServer.onMessage((call, message) -> call.reply(message))));
+        try (TestServer server = new TestServer(new RpcMethod(
+                        "t.T", "Echo", CallKind.UNARY, TestServer.onMessage((call, message) -> call.reply(message))));
                 RawClient client = RawClient.open(server.port())) {
-            client.send(RawClient.HEADERS, RawClient.END_HEADERS | RawClient.END_STREAM, 1,
+            client.send(
+                    RawClient.HEADERS,
+                    RawClient.END_HEADERS | RawClient.END_STREAM,
+                    1,
                     RawClient.block(":method", "GET", ":scheme", "http", ":path", "/health"));
-            client.send(RawClient.HEADERS, RawClient.END_HEADERS | RawClient.END_STREAM, 3, RawClient.grpcHeaders("/t.T/Nope"));
+            client.send(
+                    RawClient.HEADERS,
+                    RawClient.END_HEADERS | RawClient.END_STREAM,
+                    3,
+                    RawClient.grpcHeaders("/t.T/Nope"));
             client.flush();
 
             assertThat(client.answer(1).headers()).containsKey(":status");
@@ -222,10 +263,16 @@ class Http2WireTest {
 
     @Test
     void aPathWithoutItsFirstSlashIsNoMethod() throws IOException {
-        try (TestServer server = new TestServer(ECHO); RawClient client = RawClient.open(server.port())) {
-            client.send(RawClient.HEADERS, RawClient.END_HEADERS | RawClient.END_STREAM, 1, RawClient.grpcHeaders("test.Test/Echo"));
+        try (TestServer server = new TestServer(ECHO);
+                RawClient client = RawClient.open(server.port())) {
+            client.send(
+                    RawClient.HEADERS,
+                    RawClient.END_HEADERS | RawClient.END_STREAM,
+                    1,
+                    RawClient.grpcHeaders("test.Test/Echo"));
             client.flush();
-            assertThat(client.answer(1).headers()).containsEntry("grpc-status", "12")
+            assertThat(client.answer(1).headers())
+                    .containsEntry("grpc-status", "12")
                     .containsEntry("grpc-message", "malformed method name: \"test.Test/Echo\"");
         }
     }

@@ -41,10 +41,15 @@ class HttpClientTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
     private final Set<String> clients = ConcurrentHashMap.newKeySet();
-    private final HttpHandler routes = HttpRoutes.builder(exchange -> exchange.respond(404, Metadata.EMPTY, Bytes.EMPTY))
+    private final HttpHandler routes = HttpRoutes.builder(
+                    exchange -> exchange.respond(404, Metadata.EMPTY, Bytes.EMPTY))
             .exact("/hello", exchange -> {
                 clients.add(exchange.remoteAddress());
-                exchange.respond(200, Metadata.of("X-Asked", exchange.method() + " " + exchange.headers().get("host")),
+                exchange.respond(
+                        200,
+                        Metadata.of(
+                                "X-Asked",
+                                exchange.method() + " " + exchange.headers().get("host")),
                         Bytes.utf8("world"));
             })
             .exact("/empty", exchange -> exchange.respond(204, Metadata.EMPTY, Bytes.EMPTY))
@@ -140,7 +145,8 @@ class HttpClientTest {
                 assertThat(answer.status).isEqualTo(200);
                 assertThat(answer.headers.get("x-asked")).isEqualTo("GET 127.0.0.1:" + server.port());
                 assertThat(answer.body.toString(StandardCharsets.UTF_8)).isEqualTo("world");
-                assertThat(get(client, server, here(server.port()), "/empty").status).isEqualTo(204);
+                assertThat(get(client, server, here(server.port()), "/empty").status)
+                        .isEqualTo(204);
             }
             assertThat(clients).hasSize(1);
         }
@@ -150,8 +156,10 @@ class HttpClientTest {
     void namesAreLookedUpElsewhere() throws IOException {
         try (TestServer server = new TestServer(RpcConfig.defaults(), routes)) {
             List<Thread> lookups = new ArrayList<>();
-            NettyHttpClient client = new NettyHttpClient(server.loops, work -> lookups.add(Thread.ofVirtual().start(work)), null);
-            assertThat(get(client, server, new HttpTarget(false, "localhost", server.port()), "/hello").status).isEqualTo(200);
+            NettyHttpClient client = new NettyHttpClient(
+                    server.loops, work -> lookups.add(Thread.ofVirtual().start(work)), null);
+            assertThat(get(client, server, new HttpTarget(false, "localhost", server.port()), "/hello").status)
+                    .isEqualTo(200);
             assertThat(lookups).hasSize(1);
             assertThat(get(client, server, new HttpTarget(false, "no-such-host.invalid", 1), "/").failure)
                     .isEqualTo("dial tcp: lookup no-such-host.invalid: no such host");
@@ -172,7 +180,8 @@ class HttpClientTest {
     void aUnixSocketIsAskedLikeAPort(@TempDir Path directory) throws IOException {
         Path file = directory.resolve("socket");
         try (TestServer server = new TestServer(RpcConfig.defaults(), routes);
-                RpcServer onFile = RpcServer.builder(server.loops).http(routes).bind(List.of(UnixDomainSocketAddress.of(file)))) {
+                RpcServer onFile =
+                        RpcServer.builder(server.loops).http(routes).bind(List.of(UnixDomainSocketAddress.of(file)))) {
             onFile.serve();
             Collected answer = get(client(server), server, HttpTarget.ofFile(false, file.toString()), "/hello");
             assertThat(answer.failure).isEmpty();
@@ -190,7 +199,8 @@ class HttpClientTest {
             Collected answer = new Collected();
             long total = 32 << 20;
             loop.execute(() -> {
-                HttpClientCall call = client(server).open(loop, here(server.port()), "POST", "/echo", Metadata.EMPTY, -1, SECOND, answer);
+                HttpClientCall call = client(server)
+                        .open(loop, here(server.port()), "POST", "/echo", Metadata.EMPTY, -1, SECOND, answer);
                 Bytes piece = Bytes.of(new byte[32_768]);
                 long[] left = {total};
                 Runnable fill = () -> {
@@ -216,7 +226,8 @@ class HttpClientTest {
             Collected answer = new Collected();
             ByteBuffer piece = ByteBuffer.allocateDirect(100_000);
             loop.execute(() -> {
-                HttpClientCall call = client(server).open(loop, here(server.port()), "POST", "/echo", Metadata.EMPTY, -1, SECOND, answer);
+                HttpClientCall call = client(server)
+                        .open(loop, here(server.port()), "POST", "/echo", Metadata.EMPTY, -1, SECOND, answer);
                 int[] sent = {0};
                 new Runnable() {
                     @Override
@@ -244,7 +255,8 @@ class HttpClientTest {
         try (TestServer server = new TestServer(RpcConfig.defaults(), routes)) {
             Loop loop = server.loops.loops().getFirst();
             Collected answer = new Collected();
-            loop.execute(() -> client(server).open(loop, here(server.port()), "POST", "/refuse", Metadata.EMPTY, -1, SECOND, answer)
+            loop.execute(() -> client(server)
+                    .open(loop, here(server.port()), "POST", "/refuse", Metadata.EMPTY, -1, SECOND, answer)
                     .write(Bytes.utf8("begun")));
             assertThat(answer.await().status).isEqualTo(412);
             assertThat(answer.body.toString(StandardCharsets.UTF_8)).isEqualTo("no");
@@ -258,7 +270,8 @@ class HttpClientTest {
             Collected answer = new Collected();
             CompletableFuture<HttpClientCall> opened = new CompletableFuture<>();
             loop.execute(() -> {
-                HttpClientCall call = client(server).open(loop, here(server.port()), "GET", "/endless", Metadata.EMPTY, 0, SECOND, answer);
+                HttpClientCall call = client(server)
+                        .open(loop, here(server.port()), "GET", "/endless", Metadata.EMPTY, 0, SECOND, answer);
                 call.pause(true);
                 opened.complete(call);
             });
@@ -281,12 +294,22 @@ class HttpClientTest {
     @Test
     void whatNoRequestMayHoldIsToldToTheCaller() throws Exception {
         try (TestServer server = new TestServer(RpcConfig.defaults(), routes)) {
-            assertThat(get(client(server), server, here(server.port()), "/a\u007f").failure).isEqualTo("net/url: invalid character in a path");
+            assertThat(get(client(server), server, here(server.port()), "/a\u007f").failure)
+                    .isEqualTo("net/url: invalid character in a path");
             assertThat(get(client(server), server, new HttpTarget(false, "a\nb", 1), "/").failure)
                     .isEqualTo("net/url: invalid character in host name");
             Collected answer = new Collected();
             Loop loop = server.loops.loops().getFirst();
-            client(server).open(loop, here(server.port()), "GET", "/", Metadata.of("Authorization", "\u007f"), 0, SECOND, answer);
+            client(server)
+                    .open(
+                            loop,
+                            here(server.port()),
+                            "GET",
+                            "/",
+                            Metadata.of("Authorization", "\u007f"),
+                            0,
+                            SECOND,
+                            answer);
             answer.done.get(5, TimeUnit.SECONDS);
             assertThat(answer.failure).isEqualTo("net/http: invalid header field value for \"Authorization\"");
         }
@@ -302,12 +325,18 @@ class HttpClientTest {
             }
             assertThat(get(client, server, here(closed), "/").failure)
                     .isEqualTo("dial tcp 127.0.0.1:" + closed + ": connect: connection refused");
-            assertThat(get(client, server, new HttpTarget(true, "127.0.0.1", closed), "/").failure).isEqualTo("TLS is not set up");
+            assertThat(get(client, server, new HttpTarget(true, "127.0.0.1", closed), "/").failure)
+                    .isEqualTo("TLS is not set up");
             assertThat(answerOf(client, server, "").failure).isEqualTo("EOF");
             assertThat(answerOf(client, server, "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n5\r\nhe").failure)
                     .isEqualTo("unexpected EOF");
-            assertThat(answerOf(client, server, "SSH-2.0-OpenSSH\r\n\r\n").failure).startsWith("malformed HTTP response");
-            assertThat(answerOf(client, server, "HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok").status)
+            assertThat(answerOf(client, server, "SSH-2.0-OpenSSH\r\n\r\n").failure)
+                    .startsWith("malformed HTTP response");
+            assertThat(answerOf(
+                                    client,
+                                    server,
+                                    "HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok")
+                            .status)
                     .isEqualTo(200);
         }
     }
@@ -318,17 +347,24 @@ class HttpClientTest {
         int count = Integer.getInteger("test.count", 100);
         System.out.println("HttpClientTest: -Dtest.seed=" + seed + " -Dtest.count=" + count);
         SplittableRandom random = new SplittableRandom(seed);
-        List<String> samples = List.of("HTTP/1.1 200 OK\r\nContent-Length: 5\r\n\r\nhello",
+        List<String> samples = List.of(
+                "HTTP/1.1 200 OK\r\nContent-Length: 5\r\n\r\nhello",
                 "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\nX-A: b\r\n\r\n5\r\nhello\r\n0\r\n\r\n",
-                "HTTP/1.1 204 No Content\r\nConnection: close\r\n\r\n", "HTTP/1.0 200 OK\r\n\r\nuntil the end");
+                "HTTP/1.1 204 No Content\r\nConnection: close\r\n\r\n",
+                "HTTP/1.0 200 OK\r\n\r\nuntil the end");
         int whole = 0;
         try (TestServer server = new TestServer(RpcConfig.defaults(), routes)) {
             NettyHttpClient client = client(server);
             for (int round = 0; round < count; round++) {
                 char[] said = samples.get(random.nextInt(samples.size())).toCharArray();
-                for (int flips = random.nextInt(4); flips > 0; flips--) said[random.nextInt(said.length)] = (char) random.nextInt(128);
-                Collected answer = answerOf(client, server, new String(said, 0, random.nextInt(said.length / 2, said.length + 1)));
-                assertThat(answer.failure.isEmpty() ? answer.status : 1).as("seed %d", seed).isPositive();
+                for (int flips = random.nextInt(4); flips > 0; flips--) {
+                    said[random.nextInt(said.length)] = (char) random.nextInt(128);
+                }
+                Collected answer =
+                        answerOf(client, server, new String(said, 0, random.nextInt(said.length / 2, said.length + 1)));
+                assertThat(answer.failure.isEmpty() ? answer.status : 1)
+                        .as("seed %d", seed)
+                        .isPositive();
                 if (answer.failure.isEmpty()) whole++;
             }
         }
@@ -364,7 +400,8 @@ class HttpClientTest {
         known.add(new InetAddress[] {nobody, nobody});
         known.add(new InetAddress[] {nobody, somebody});
         try (TestServer server = new TestServer(RpcConfig.defaults(), routes)) {
-            NettyHttpClient client = new NettyHttpClient(server.loops, work -> Thread.ofVirtual().start(work), null, null, _ -> known.removeFirst());
+            NettyHttpClient client = new NettyHttpClient(
+                    server.loops, work -> Thread.ofVirtual().start(work), null, null, _ -> known.removeFirst());
             HttpTarget target = new HttpTarget(false, "member", server.port());
             assertThat(get(client, server, target, "/hello").failure)
                     .isEqualTo("dial tcp member:" + server.port() + ": connect: connection refused");
@@ -391,7 +428,8 @@ class HttpClientTest {
     @Test
     void silentConnectionsAreProbedAtBothEnds() throws IOException {
         try (TestServer server = new TestServer(RpcConfig.defaults(), routes)) {
-            assertThat(get(client(server), server, here(server.port()), "/hello").status).isEqualTo(200);
+            assertThat(get(client(server), server, here(server.port()), "/hello").status)
+                    .isEqualTo(200);
             assertThat(probesOf(server.port())).hasSize(2).allMatch(left -> left > 0 && left <= 3000);
         }
     }

@@ -18,22 +18,25 @@ class HttpFaultsTest {
 
     private final CompletableFuture<Boolean> told = new CompletableFuture<>();
 
-    private final HttpHandler routes = HttpRoutes.builder(exchange -> exchange.respond(404, Metadata.EMPTY, Bytes.EMPTY))
+    private final HttpHandler routes = HttpRoutes.builder(
+                    exchange -> exchange.respond(404, Metadata.EMPTY, Bytes.EMPTY))
             .exact("/fine", exchange -> exchange.respond(200, Metadata.EMPTY, Bytes.utf8("fine")))
             .exact("/throws", _ -> broken())
             .exact("/overflows", exchange -> deeper(0))
             .exact("/later", exchange -> exchange.loop().execute(HttpFaultsTest::broken))
             .exact("/timer", exchange -> exchange.loop().schedule(HttpFaultsTest::broken, 1000))
             .exact("/body", exchange -> exchange.readAll(1000, _ -> broken(), HttpFaultsTest::broken))
-            .exact("/chunk", exchange -> exchange.read(new HttpBody() {
-                @Override
-                public void chunk(Bytes bytes) {
-                    broken();
-                }
+            .exact(
+                    "/chunk",
+                    exchange -> exchange.read(new HttpBody() {
+                        @Override
+                        public void chunk(Bytes bytes) {
+                            broken();
+                        }
 
-                @Override
-                public void end() {}
-            }))
+                        @Override
+                        public void end() {}
+                    }))
             .exact("/held", exchange -> {
                 exchange.onClosed(() -> told.complete(exchange.ended()));
                 broken();
@@ -43,8 +46,12 @@ class HttpFaultsTest {
                 exchange.write(Bytes.utf8("some"));
                 exchange.loop().execute(HttpFaultsTest::broken);
             })
-            .exact("/fields", exchange -> exchange.respond(200, Metadata.of("X-A", "a\u007fb\r\nX-B: c", "X-C", " \t", "X D", "e",
-                    "X-F", "\u00e9"), Bytes.utf8("ok")))
+            .exact(
+                    "/fields",
+                    exchange -> exchange.respond(
+                            200,
+                            Metadata.of("X-A", "a\u007fb\r\nX-B: c", "X-C", " \t", "X D", "e", "X-F", "\u00e9"),
+                            Bytes.utf8("ok")))
             .build();
 
     private static void broken() {
@@ -56,43 +63,61 @@ class HttpFaultsTest {
     }
 
     private static String request(String method, String path) {
-        return method + " " + path + " HTTP/1.1\r\nHost: a\r\n" + (method.equals("POST") ? "Content-Length: 3\r\n\r\nabc" : "\r\n");
+        return method + " " + path + " HTTP/1.1\r\nHost: a\r\n"
+                + (method.equals("POST") ? "Content-Length: 3\r\n\r\nabc" : "\r\n");
     }
 
     private void answers(TestServer server, String path) throws IOException {
         try (HttpConversation talk = new HttpConversation(server)) {
-            assertThat(talk.send(request(path.equals("/body") || path.equals("/chunk") ? "POST" : "GET", path)).rest())
-                    .as(path).startsWith("HTTP/1.1 500 Internal Server Error\r\n").contains("connection: close")
+            assertThat(talk.send(request(path.equals("/body") || path.equals("/chunk") ? "POST" : "GET", path))
+                            .rest())
+                    .as(path)
+                    .startsWith("HTTP/1.1 500 Internal Server Error\r\n")
+                    .contains("connection: close")
                     .endsWith("\r\n\r\nInternal Server Error\n");
         }
-        assertThat(server.failures.poll()).as(path).isInstanceOfSatisfying(RequestFailure.class,
-                failure -> assertThat(failure.path()).isEqualTo(path));
+        assertThat(server.failures.poll())
+                .as(path)
+                .isInstanceOfSatisfying(
+                        RequestFailure.class,
+                        failure -> assertThat(failure.path()).isEqualTo(path));
         assertThat(server.failures).isEmpty();
     }
 
     @Test
     void whatIsThrownForARequestIsAnsweredAndHarmsNoOther() throws Exception {
-        try (TestServer server = new TestServer(RpcConfig.defaults(), routes); HttpConversation other = new HttpConversation(server)) {
+        try (TestServer server = new TestServer(RpcConfig.defaults(), routes);
+                HttpConversation other = new HttpConversation(server)) {
             assertThat(other.send(request("GET", "/fine")).answer()).endsWith("fine");
-            for (String path : new String[] {"/throws", "/overflows", "/later", "/timer", "/body", "/chunk", "/held"}) answers(server, path);
-            assertThat(told.get(5, TimeUnit.SECONDS)).as("whoever holds something for the request hears of its end").isTrue();
+            for (String path : new String[] {"/throws", "/overflows", "/later", "/timer", "/body", "/chunk", "/held"}) {
+                answers(server, path);
+            }
+            assertThat(told.get(5, TimeUnit.SECONDS))
+                    .as("whoever holds something for the request hears of its end")
+                    .isTrue();
             assertThat(other.send(request("GET", "/fine")).answer()).endsWith("fine");
         }
     }
 
     @Test
     void anAnswerThatHasBegunIsBrokenOff() throws IOException {
-        try (TestServer server = new TestServer(RpcConfig.defaults(), routes); HttpConversation talk = new HttpConversation(server)) {
-            assertThat(talk.send(request("GET", "/begun") + request("GET", "/fine")).rest()).doesNotContain("0\r\n\r\n", "fine");
+        try (TestServer server = new TestServer(RpcConfig.defaults(), routes);
+                HttpConversation talk = new HttpConversation(server)) {
+            assertThat(talk.send(request("GET", "/begun") + request("GET", "/fine"))
+                            .rest())
+                    .doesNotContain("0\r\n\r\n", "fine");
             assertThat(server.failures.poll()).isInstanceOf(RequestFailure.class);
         }
     }
 
     @Test
     void anAnswerHoldsWhateverItIsGiven() throws IOException {
-        try (TestServer server = new TestServer(RpcConfig.defaults(), routes); HttpConversation talk = new HttpConversation(server)) {
-            assertThat(talk.send(request("GET", "/fields")).answer()).contains("\r\nX-A: a b  X-B: c\r\n", "\r\nX-C: \r\n", "\r\nX-F: \u00e9\r\n")
-                    .doesNotContain("X D").endsWith("ok");
+        try (TestServer server = new TestServer(RpcConfig.defaults(), routes);
+                HttpConversation talk = new HttpConversation(server)) {
+            assertThat(talk.send(request("GET", "/fields")).answer())
+                    .contains("\r\nX-A: a b  X-B: c\r\n", "\r\nX-C: \r\n", "\r\nX-F: \u00e9\r\n")
+                    .doesNotContain("X D")
+                    .endsWith("ok");
         }
     }
 }

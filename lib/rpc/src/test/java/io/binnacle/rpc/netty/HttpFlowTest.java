@@ -18,7 +18,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** When an HTTP/1 connection is read, how long its client may leave something unfinished, and what becomes of it then. */
+/**
+ * When an HTTP/1 connection is read, how long its client may leave something unfinished, and what becomes of it then.
+ */
 class HttpFlowTest {
 
     private static final int LONG_BYTES = 32 << 20; // more than the buffers of a loopback connection take
@@ -28,7 +30,8 @@ class HttpFlowTest {
 
     private final CompletableFuture<Boolean> left = new CompletableFuture<>();
 
-    private final HttpHandler routes = HttpRoutes.builder(exchange -> exchange.respond(404, Metadata.EMPTY, Bytes.EMPTY))
+    private final HttpHandler routes = HttpRoutes.builder(
+                    exchange -> exchange.respond(404, Metadata.EMPTY, Bytes.EMPTY))
             .exact("/fine", exchange -> exchange.respond(200, Metadata.EMPTY, Bytes.utf8("fine")))
             .exact("/long", exchange -> exchange.respond(200, Metadata.EMPTY, Bytes.of(new byte[LONG_BYTES])))
             .exact("/endless", exchange -> {
@@ -77,7 +80,8 @@ class HttpFlowTest {
 
     @Test
     void theNextRequestIsTakenAfterAnAnswerThatHadToWait() throws IOException {
-        try (TestServer server = new TestServer(RpcConfig.defaults(), routes); HttpConversation talk = new HttpConversation(server)) {
+        try (TestServer server = new TestServer(RpcConfig.defaults(), routes);
+                HttpConversation talk = new HttpConversation(server)) {
             for (int round = 0; round < 3; round++) {
                 assertThat(talk.send(get("/long")).answer()).hasSizeGreaterThan(LONG_BYTES);
                 assertThat(talk.send(get("/fine")).answer()).endsWith("fine");
@@ -88,7 +92,8 @@ class HttpFlowTest {
     @Test
     void whatIsSentBehindALongAnswerWaitsWithTheClient() throws IOException {
         try (TestServer server = new TestServer(RpcConfig.defaults(), routes);
-                SocketChannel client = SocketChannel.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port()))) {
+                SocketChannel client =
+                        SocketChannel.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port()))) {
             client.write(ByteBuffer.wrap(get("/endless").getBytes(StandardCharsets.US_ASCII)));
             client.configureBlocking(false);
             ByteBuffer requests = ByteBuffer.wrap(get("/fine").repeat(10_000).getBytes(StandardCharsets.US_ASCII));
@@ -106,14 +111,16 @@ class HttpFlowTest {
     }
 
     private TestServer impatient() throws IOException {
-        return new TestServer(RpcConfig.defaults().withHeadRead(PATIENCE_NANOS).withBodySilence(PATIENCE_NANOS), routes);
+        return new TestServer(
+                RpcConfig.defaults().withHeadRead(PATIENCE_NANOS).withBodySilence(PATIENCE_NANOS), routes);
     }
 
     @Test
     void theHeadOfEachRequestHasToComeInTime() throws IOException {
         try (TestServer server = impatient()) {
             try (HttpConversation first = new HttpConversation(server)) {
-                assertThat(first.send("GET /fine HTTP/1.1\r\nHost: a\r\n").rest()).isEmpty();
+                assertThat(first.send("GET /fine HTTP/1.1\r\nHost: a\r\n").rest())
+                        .isEmpty();
             }
             try (HttpConversation next = new HttpConversation(server)) {
                 assertThat(next.send(get("/fine")).answer()).endsWith("fine");
@@ -124,7 +131,8 @@ class HttpFlowTest {
 
     @Test
     void anIdleConnectionIsKept() throws Exception {
-        try (TestServer server = impatient(); HttpConversation talk = new HttpConversation(server)) {
+        try (TestServer server = impatient();
+                HttpConversation talk = new HttpConversation(server)) {
             assertThat(talk.send(get("/fine")).answer()).endsWith("fine");
             CompletableFuture<Boolean> later = new CompletableFuture<>();
             var _ = server.loops.at(0).schedule(() -> later.complete(true), 3 * PATIENCE_NANOS);
@@ -135,27 +143,37 @@ class HttpFlowTest {
 
     @Test
     void aBodyThatStaysAwayIsGivenUp() throws Exception {
-        try (TestServer server = impatient(); HttpConversation talk = new HttpConversation(server)) {
-            assertThat(talk.send(post("/upload", "ab")).rest()).startsWith("HTTP/1.1 400 Bad Request\r\n").endsWith("error reading body\n");
+        try (TestServer server = impatient();
+                HttpConversation talk = new HttpConversation(server)) {
+            assertThat(talk.send(post("/upload", "ab")).rest())
+                    .startsWith("HTTP/1.1 400 Bad Request\r\n")
+                    .endsWith("error reading body\n");
             assertThat(left.get(5, TimeUnit.SECONDS)).isFalse();
         }
     }
 
     @Test
     void aBodyThatTheServerLeavesWaitingIsNotGivenUp() throws IOException {
-        try (TestServer server = impatient(); HttpConversation talk = new HttpConversation(server)) {
+        try (TestServer server = impatient();
+                HttpConversation talk = new HttpConversation(server)) {
             assertThat(talk.send(post("/paused", "ab")).send("cd").answer()).endsWith("taken");
         }
     }
 
     @Test
     void anUploadThatIsBrokenOffIsOver() throws Exception {
-        try (TestServer server = new TestServer(RpcConfig.defaults(), routes); HttpConversation talk = new HttpConversation(server);
-                HttpConversation whole = new HttpConversation(server); HttpConversation unread = new HttpConversation(server)) {
+        try (TestServer server = new TestServer(RpcConfig.defaults(), routes);
+                HttpConversation talk = new HttpConversation(server);
+                HttpConversation whole = new HttpConversation(server);
+                HttpConversation unread = new HttpConversation(server)) {
             assertThat(talk.send(post("/upload", "ab")).halfClose().rest()).startsWith("HTTP/1.1 400 Bad Request\r\n");
             assertThat(left.get(5, TimeUnit.SECONDS)).isFalse();
-            assertThat(whole.send(post("/upload", "abcd")).halfClose().rest()).startsWith("HTTP/1.1 200 OK\r\n").endsWith("abcd");
-            assertThat(unread.send(post("/fine", "ab")).halfClose().rest()).startsWith("HTTP/1.1 200 OK\r\n").endsWith("fine");
+            assertThat(whole.send(post("/upload", "abcd")).halfClose().rest())
+                    .startsWith("HTTP/1.1 200 OK\r\n")
+                    .endsWith("abcd");
+            assertThat(unread.send(post("/fine", "ab")).halfClose().rest())
+                    .startsWith("HTTP/1.1 200 OK\r\n")
+                    .endsWith("fine");
         }
     }
 }

@@ -13,27 +13,34 @@ class HttpRequestsTest {
 
     private static final String HOST = "Host: x\r\n";
 
-    private final HttpHandler echo = exchange -> exchange.readAll(1000,
+    private final HttpHandler echo = exchange -> exchange.readAll(
+            1000,
             body -> exchange.respond(200, Metadata.EMPTY, Bytes.utf8(exchange.path() + "|" + body.toUtf8())),
             () -> exchange.respond(413, Metadata.EMPTY, Bytes.EMPTY));
 
     private String talk(String sent) throws IOException {
-        try (TestServer server = new TestServer(RpcConfig.defaults(), echo); HttpConversation talk = new HttpConversation(server)) {
+        try (TestServer server = new TestServer(RpcConfig.defaults(), echo);
+                HttpConversation talk = new HttpConversation(server)) {
             return talk.send(sent).halfClose().rest();
         }
     }
 
     /** As the second request of a connection, since the first line of all decides about the protocol too. */
     private void refuses(String sent, String status) throws IOException {
-        assertThat(talk("GET /first HTTP/1.1\r\n" + HOST + "\r\n" + sent)).as(sent.substring(0, Math.min(99, sent.length())))
-                .contains("/first|HTTP/1.1 " + status + "\r\n").contains("connection: close\r\n");
+        assertThat(talk("GET /first HTTP/1.1\r\n" + HOST + "\r\n" + sent))
+                .as(sent.substring(0, Math.min(99, sent.length())))
+                .contains("/first|HTTP/1.1 " + status + "\r\n")
+                .contains("connection: close\r\n");
     }
 
     @Test
     void theLinesOfAHeadMayEndWithALineFeedAlone() throws IOException {
-        assertThat(talk("GET /a HTTP/1.1\nHost: x\n\n")).startsWith("HTTP/1.1 200 OK\r\n").endsWith("\r\n\r\n/a|");
+        assertThat(talk("GET /a HTTP/1.1\nHost: x\n\n"))
+                .startsWith("HTTP/1.1 200 OK\r\n")
+                .endsWith("\r\n\r\n/a|");
         assertThat(talk("POST /a HTTP/1.1\nHost: x\r\nContent-Length: 3\n\r\nb\ncGET /d HTTP/1.1\r\nHost: x\n\n"))
-                .contains("/a|b\ncHTTP/1.1 200 OK").endsWith("/d|");
+                .contains("/a|b\ncHTTP/1.1 200 OK")
+                .endsWith("/d|");
     }
 
     @Test
@@ -42,13 +49,23 @@ class HttpRequestsTest {
         assertThat(talk(head + "2\r\nbc\r\n0\r\n\r\n")).endsWith("/a|bc");
         assertThat(talk(head + "2\nbc\r\n0\r\n\r\n")).doesNotContain("200 OK");
         assertThat(talk(head + "2\r\nbc\n0\r\n\r\n")).doesNotContain("200 OK");
-        assertThat(talk(head + "2\r\nbc\r\n0\r\n\nGET /d HTTP/1.1\r\n" + HOST + "\r\n")).doesNotContain("200 OK");
+        assertThat(talk(head + "2\r\nbc\r\n0\r\n\nGET /d HTTP/1.1\r\n" + HOST + "\r\n"))
+                .doesNotContain("200 OK");
     }
 
     @Test
     void aRequestLineIsThreeWordsThatCanBeSeen() throws IOException {
-        for (String line : new String[] {"GET //\u007f HTTP/1.1", "GET /\u0001 HTTP/1.1", "GET  /a HTTP/1.1", "GET\t/a HTTP/1.1",
-            "GET /a b HTTP/1.1", "GET a HTTP/1.1", "GET * HTTP/1.1", "G(T /a HTTP/1.1", " GET /a HTTP/1.1"}) {
+        for (String line : new String[] {
+            "GET //\u007f HTTP/1.1",
+            "GET /\u0001 HTTP/1.1",
+            "GET  /a HTTP/1.1",
+            "GET\t/a HTTP/1.1",
+            "GET /a b HTTP/1.1",
+            "GET a HTTP/1.1",
+            "GET * HTTP/1.1",
+            "G(T /a HTTP/1.1",
+            " GET /a HTTP/1.1"
+        }) {
             refuses(line + "\r\n" + HOST + "\r\n", "400 Bad Request");
         }
         assertThat(talk("GET /\u0001 HTTP/1.1\r\n" + HOST + "\r\n")).startsWith("HTTP/1.1 400 Bad Request\r\n");
@@ -72,9 +89,14 @@ class HttpRequestsTest {
 
     @Test
     void onlyOneTransferCodingIsKnown() throws IOException {
-        for (String coding : new String[] {"gzip", "chunked, xchunked", "gzip, chunked", "chunked\r\nTransfer-Encoding: chunked"}) {
-            String answer = talk("POST /a HTTP/1.1\r\n" + HOST + "Transfer-Encoding: " + coding + "\r\n\r\n2\r\n{}\r\n0\r\n\r\n");
-            assertThat(answer).as(coding).startsWith("HTTP/1.1 501 Not Implemented\r\n").endsWith("\r\n\r\nUnsupported transfer encoding");
+        for (String coding :
+                new String[] {"gzip", "chunked, xchunked", "gzip, chunked", "chunked\r\nTransfer-Encoding: chunked"}) {
+            String answer = talk(
+                    "POST /a HTTP/1.1\r\n" + HOST + "Transfer-Encoding: " + coding + "\r\n\r\n2\r\n{}\r\n0\r\n\r\n");
+            assertThat(answer)
+                    .as(coding)
+                    .startsWith("HTTP/1.1 501 Not Implemented\r\n")
+                    .endsWith("\r\n\r\nUnsupported transfer encoding");
         }
     }
 
@@ -82,6 +104,8 @@ class HttpRequestsTest {
     void whatIsTooLongIsRefusedBeforeItsEnd() throws IOException {
         refuses("GET /" + "a".repeat(70_000), "414 Request URI Too Long");
         refuses("GET /a HTTP/1.1\r\n" + HOST + "b: " + "c".repeat(1 << 20), "431 Request Header Fields Too Large");
-        refuses("GET /a HTTP/1.1\r\n" + HOST + "b: " + "c".repeat(1 << 20) + "\r\n\r\n", "431 Request Header Fields Too Large");
+        refuses(
+                "GET /a HTTP/1.1\r\n" + HOST + "b: " + "c".repeat(1 << 20) + "\r\n\r\n",
+                "431 Request Header Fields Too Large");
     }
 }

@@ -35,7 +35,8 @@ final class InteropService {
 
     static List<RpcMethod> methods() {
         return List.of(
-                new RpcMethod(NAME, "EmptyCall", CallKind.UNARY, TestServer.onMessage((call, _) -> call.reply(Bytes.EMPTY))),
+                new RpcMethod(
+                        NAME, "EmptyCall", CallKind.UNARY, TestServer.onMessage((call, _) -> call.reply(Bytes.EMPTY))),
                 new RpcMethod(NAME, "UnaryCall", CallKind.UNARY, unary()),
                 new RpcMethod(NAME, "StreamingOutputCall", CallKind.SERVER_STREAM, Output::new),
                 new RpcMethod(NAME, "StreamingInputCall", CallKind.CLIENT_STREAM, InteropService::input),
@@ -65,8 +66,11 @@ final class InteropService {
 
     private static Metadata echoTrailers(Call call) {
         Bytes value = call.headers().binary("x-grpc-test-echo-trailing-bin");
-        return value == null ? Metadata.EMPTY
-                : Metadata.builder().addBinary("x-grpc-test-echo-trailing-bin", value).build();
+        return value == null
+                ? Metadata.EMPTY
+                : Metadata.builder()
+                        .addBinary("x-grpc-test-echo-trailing-bin", value)
+                        .build();
     }
 
     private static void finish(Call call, EchoStatus status) {
@@ -81,7 +85,9 @@ final class InteropService {
                 finish(call, request.getResponseStatus());
                 return;
             }
-            call.send(bytes(SimpleResponse.newBuilder().setPayload(payload(request.getResponseSize())).build()));
+            call.send(bytes(SimpleResponse.newBuilder()
+                    .setPayload(payload(request.getResponseSize()))
+                    .build()));
             call.finish(Status.OK, echoTrailers(call));
         });
     }
@@ -93,13 +99,18 @@ final class InteropService {
 
             @Override
             public void message(Bytes message) {
-                total += parse(StreamingInputCallRequest.parser(), message).getPayload().getBody().size();
+                total += parse(StreamingInputCallRequest.parser(), message)
+                        .getPayload()
+                        .getBody()
+                        .size();
                 call.request(1);
             }
 
             @Override
             public void halfClose() {
-                call.reply(bytes(StreamingInputCallResponse.newBuilder().setAggregatedPayloadSize(total).build()));
+                call.reply(bytes(StreamingInputCallResponse.newBuilder()
+                        .setAggregatedPayloadSize(total)
+                        .build()));
             }
 
             @Override
@@ -117,8 +128,11 @@ final class InteropService {
         Output(Call call) {
             this.call = call;
             call.responseHeaders(echoHead(call));
-            if (call.path().endsWith("FullDuplexCall")) call.request(1);
-            else last = true;
+            if (call.path().endsWith("FullDuplexCall")) {
+                call.request(1);
+            } else {
+                last = true;
+            }
         }
 
         @Override
@@ -160,17 +174,22 @@ final class InteropService {
                     send(next);
                 } else {
                     waiting = true;
-                    var _ = call.loop().schedule(() -> {
-                        waiting = false;
-                        send(next);
-                        proceed();
-                    }, TimeUnit.MICROSECONDS.toNanos(next.getIntervalUs()));
+                    var _ = call.loop()
+                            .schedule(
+                                    () -> {
+                                        waiting = false;
+                                        send(next);
+                                        proceed();
+                                    },
+                                    TimeUnit.MICROSECONDS.toNanos(next.getIntervalUs()));
                 }
             }
         }
 
         private void send(ResponseParameters next) {
-            call.send(bytes(StreamingOutputCallResponse.newBuilder().setPayload(payload(next.getSize())).build()));
+            call.send(bytes(StreamingOutputCallResponse.newBuilder()
+                    .setPayload(payload(next.getSize()))
+                    .build()));
         }
     }
 }

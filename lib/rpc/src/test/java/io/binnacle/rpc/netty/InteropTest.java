@@ -49,10 +49,14 @@ class InteropTest {
 
     @BeforeEach
     void open() throws Exception {
-        server = new TestServer(RpcConfig.defaults(), exchange -> exchange.abort(),
+        server = new TestServer(
+                RpcConfig.defaults(),
+                exchange -> exchange.abort(),
                 InteropService.methods().toArray(RpcMethod[]::new));
-        channel = NettyChannelBuilder.forAddress("127.0.0.1", server.port()).usePlaintext()
-                .maxInboundMessageSize(16 << 20).build();
+        channel = NettyChannelBuilder.forAddress("127.0.0.1", server.port())
+                .usePlaintext()
+                .maxInboundMessageSize(16 << 20)
+                .build();
         blocking = TestServiceGrpc.newBlockingStub(channel).withDeadlineAfter(20, TimeUnit.SECONDS);
         async = TestServiceGrpc.newStub(channel).withDeadlineAfter(20, TimeUnit.SECONDS);
     }
@@ -92,13 +96,17 @@ class InteropTest {
     }
 
     private static SimpleRequest large() {
-        return SimpleRequest.newBuilder().setResponseSize(314159)
-                .setPayload(Payload.newBuilder().setBody(ByteString.copyFrom(new byte[271828]))).build();
+        return SimpleRequest.newBuilder()
+                .setResponseSize(314159)
+                .setPayload(Payload.newBuilder().setBody(ByteString.copyFrom(new byte[271828])))
+                .build();
     }
 
     private static StreamingOutputCallRequest output(int size, int intervalMicros) {
         return StreamingOutputCallRequest.newBuilder()
-                .addResponseParameters(ResponseParameters.newBuilder().setSize(size).setIntervalUs(intervalMicros)).build();
+                .addResponseParameters(
+                        ResponseParameters.newBuilder().setSize(size).setIntervalUs(intervalMicros))
+                .build();
     }
 
     @Test
@@ -123,10 +131,12 @@ class InteropTest {
         StreamObserver<StreamingInputCallRequest> requests = async.streamingInputCall(events);
         for (int size : new int[] {27182, 8, 1828, 45904}) {
             requests.onNext(StreamingInputCallRequest.newBuilder()
-                    .setPayload(Payload.newBuilder().setBody(ByteString.copyFrom(new byte[size]))).build());
+                    .setPayload(Payload.newBuilder().setBody(ByteString.copyFrom(new byte[size])))
+                    .build());
         }
         requests.onCompleted();
-        assertThat(((StreamingInputCallResponse) events.next()).getAggregatedPayloadSize()).isEqualTo(74922);
+        assertThat(((StreamingInputCallResponse) events.next()).getAggregatedPayloadSize())
+                .isEqualTo(74922);
         assertThat(events.end()).isEqualTo(Status.Code.OK);
     }
 
@@ -134,18 +144,24 @@ class InteropTest {
     void serverStreaming() {
         StreamingOutputCallRequest.Builder request = StreamingOutputCallRequest.newBuilder();
         List<Integer> sizes = List.of(31415, 9, 2653, 58979);
-        for (int size : sizes) request.addResponseParameters(ResponseParameters.newBuilder().setSize(size));
+        for (int size : sizes) {
+            request.addResponseParameters(ResponseParameters.newBuilder().setSize(size));
+        }
         List<Integer> got = new ArrayList<>();
-        blocking.streamingOutputCall(request.build()).forEachRemaining(r -> got.add(r.getPayload().getBody().size()));
+        blocking.streamingOutputCall(request.build())
+                .forEachRemaining(r -> got.add(r.getPayload().getBody().size()));
         assertThat(got).isEqualTo(sizes);
     }
 
     @Test
     void veryLargeServerStreamWithSlowReader() {
         StreamingOutputCallRequest.Builder request = StreamingOutputCallRequest.newBuilder();
-        for (int made = 0; made < 100; made++) request.addResponseParameters(ResponseParameters.newBuilder().setSize(100_000));
+        for (int made = 0; made < 100; made++) {
+            request.addResponseParameters(ResponseParameters.newBuilder().setSize(100_000));
+        }
         int[] got = new int[1];
-        blocking.withCompression("gzip").streamingOutputCall(request.build())
+        blocking.withCompression("gzip")
+                .streamingOutputCall(request.build())
                 .forEachRemaining(r -> got[0] += r.getPayload().getBody().size());
         assertThat(got[0]).isEqualTo(10_000_000);
     }
@@ -156,7 +172,11 @@ class InteropTest {
         StreamObserver<StreamingOutputCallRequest> requests = async.fullDuplexCall(events);
         for (int size : new int[] {31415, 9, 2653, 58979}) {
             requests.onNext(output(size, 0));
-            assertThat(((StreamingOutputCallResponse) events.next()).getPayload().getBody().size()).isEqualTo(size);
+            assertThat(((StreamingOutputCallResponse) events.next())
+                            .getPayload()
+                            .getBody()
+                            .size())
+                    .isEqualTo(size);
         }
         requests.onCompleted();
         assertThat(events.end()).isEqualTo(Status.Code.OK);
@@ -198,14 +218,20 @@ class InteropTest {
     @Test
     void statusCodeAndSpecialMessage() throws Exception {
         String message = "\t\ntest with whitespace\r\nand Unicode BMP ☺ and non-BMP 😈\t\n";
-        EchoStatus status = EchoStatus.newBuilder().setCode(2).setMessage(message).build();
-        StatusRuntimeException unary = catchThrowableOfType(StatusRuntimeException.class,
-                () -> blocking.unaryCall(SimpleRequest.newBuilder().setResponseStatus(status).build()));
+        EchoStatus status =
+                EchoStatus.newBuilder().setCode(2).setMessage(message).build();
+        StatusRuntimeException unary = catchThrowableOfType(
+                StatusRuntimeException.class,
+                () -> blocking.unaryCall(
+                        SimpleRequest.newBuilder().setResponseStatus(status).build()));
         assertThat(unary.getStatus().getCode()).isEqualTo(Status.Code.UNKNOWN);
         assertThat(unary.getStatus().getDescription()).isEqualTo(message);
 
         Events<StreamingOutputCallResponse> events = new Events<>();
-        async.fullDuplexCall(events).onNext(StreamingOutputCallRequest.newBuilder().setResponseStatus(status).build());
+        async.fullDuplexCall(events)
+                .onNext(StreamingOutputCallRequest.newBuilder()
+                        .setResponseStatus(status)
+                        .build());
         Status duplex = (Status) events.next();
         assertThat(duplex.getCode()).isEqualTo(Status.Code.UNKNOWN);
         assertThat(duplex.getDescription()).isEqualTo(message);
@@ -213,10 +239,11 @@ class InteropTest {
 
     @Test
     void unimplementedMethodAndService() {
-        StatusRuntimeException method = catchThrowableOfType(StatusRuntimeException.class,
-                () -> blocking.unimplementedCall(Empty.getDefaultInstance()));
+        StatusRuntimeException method = catchThrowableOfType(
+                StatusRuntimeException.class, () -> blocking.unimplementedCall(Empty.getDefaultInstance()));
         assertThat(method.getStatus().getCode()).isEqualTo(Status.Code.UNIMPLEMENTED);
-        StatusRuntimeException service = catchThrowableOfType(StatusRuntimeException.class,
+        StatusRuntimeException service = catchThrowableOfType(
+                StatusRuntimeException.class,
                 () -> UnimplementedServiceGrpc.newBlockingStub(channel).unimplementedCall(Empty.getDefaultInstance()));
         assertThat(service.getStatus().getDescription()).isEqualTo("unknown service grpc.testing.UnimplementedService");
     }
@@ -224,7 +251,8 @@ class InteropTest {
     @Test
     void customMetadata() throws Exception {
         Metadata.Key<String> initial = Metadata.Key.of("x-grpc-test-echo-initial", Metadata.ASCII_STRING_MARSHALLER);
-        Metadata.Key<byte[]> trailing = Metadata.Key.of("x-grpc-test-echo-trailing-bin", Metadata.BINARY_BYTE_MARSHALLER);
+        Metadata.Key<byte[]> trailing =
+                Metadata.Key.of("x-grpc-test-echo-trailing-bin", Metadata.BINARY_BYTE_MARSHALLER);
         Metadata sent = new Metadata();
         sent.put(initial, "test_initial_metadata_value");
         sent.put(trailing, new byte[] {(byte) 0xab, (byte) 0xab, (byte) 0xab});
@@ -232,7 +260,8 @@ class InteropTest {
         AtomicReference<@Nullable Metadata> trailers = new AtomicReference<>();
         ClientInterceptor capture = MetadataUtils.newCaptureMetadataInterceptor(headers, trailers);
 
-        blocking.withInterceptors(MetadataUtils.newAttachHeadersInterceptor(sent), capture).unaryCall(large());
+        blocking.withInterceptors(MetadataUtils.newAttachHeadersInterceptor(sent), capture)
+                .unaryCall(large());
 
         assertThat(Objects.requireNonNull(headers.get()).get(initial)).isEqualTo("test_initial_metadata_value");
         assertThat(Objects.requireNonNull(trailers.get()).get(trailing)).containsExactly(0xab, 0xab, 0xab);
@@ -243,8 +272,10 @@ class InteropTest {
         Events<Empty> events = new Events<>();
         int calls = 450;
         for (int made = 0; made < calls; made++) {
-            ClientCalls.asyncUnaryCall(channel.newCall(TestServiceGrpc.getEmptyCallMethod(), CallOptions.DEFAULT),
-                    Empty.getDefaultInstance(), events);
+            ClientCalls.asyncUnaryCall(
+                    channel.newCall(TestServiceGrpc.getEmptyCallMethod(), CallOptions.DEFAULT),
+                    Empty.getDefaultInstance(),
+                    events);
         }
         for (int heard = 0; heard < 2 * calls; heard++) {
             assertThat(events.next()).isIn(Empty.getDefaultInstance(), Status.OK);

@@ -14,8 +14,10 @@ import org.junit.jupiter.api.Test;
 class MethodTableTest {
 
     private final MethodTable table = new MethodTable(
-            List.of(new RpcMethod("a.B", "C", CallKind.UNARY, TestServer.onMessage((call, _) -> call.finish(Status.OK)))),
-            RpcObserver.NONE, 0);
+            List.of(new RpcMethod(
+                    "a.B", "C", CallKind.UNARY, TestServer.onMessage((call, _) -> call.finish(Status.OK)))),
+            RpcObserver.NONE,
+            0);
 
     private void assertUnknown(String path, String message) {
         assertThat(table.unknown(path)).isEqualTo(new Status(Code.UNIMPLEMENTED, message));
@@ -36,7 +38,8 @@ class MethodTableTest {
     /** Whoever guards paths in front of a server would be passed by otherwise. */
     @Test
     void onlyTheWholePathReachesAMethod() {
-        for (String almost : List.of("a.B/C", "//a.B/C", "/a.B/C/", "/a.B//C", "/a.B/./C", "/a.B/C?", "/A.B/C", " /a.B/C", "/a.B/%43")) {
+        for (String almost : List.of(
+                "a.B/C", "//a.B/C", "/a.B/C/", "/a.B//C", "/a.B/./C", "/a.B/C?", "/A.B/C", " /a.B/C", "/a.B/%43")) {
             assertThat(table.find(almost)).as(almost).isNull();
         }
     }

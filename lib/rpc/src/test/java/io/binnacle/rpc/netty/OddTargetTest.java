@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 /** Clients say where members are: whatever that is, the request fails and the loop goes on. Nobody is dialled here. */
 class OddTargetTest {
 
-    private static final List<String> HOSTS = List.of("a", "a_b", "a..b", ".", "-", "a\"<b>", "é", "\u0080", "::1%a b", "*", "a".repeat(300), "[x]", "");
+    private static final List<String> HOSTS =
+            List.of("a", "a_b", "a..b", ".", "-", "a\"<b>", "é", "\u0080", "::1%a b", "*", "a".repeat(300), "[x]", "");
 
     private final LinkedBlockingQueue<Throwable> failures = new LinkedBlockingQueue<>();
     private final RpcLoops loops = RpcLoops.start(1, "odd-loop", failures::add);
@@ -31,32 +32,42 @@ class OddTargetTest {
     }
 
     private String get(HttpTarget target) throws Exception {
-        NettyHttpClient client = new NettyHttpClient(loops, lookUp -> failures.add(new AssertionError("a name is looked up")), null);
+        NettyHttpClient client =
+                new NettyHttpClient(loops, lookUp -> failures.add(new AssertionError("a name is looked up")), null);
         CompletableFuture<String> outcome = new CompletableFuture<>();
-        client.open(loops.at(0), target, "GET", "/", Metadata.EMPTY, 0, TimeUnit.SECONDS.toNanos(5), new HttpClientReceiver() {
-            @Override
-            public void head(int status, Metadata headers) {}
+        client.open(
+                loops.at(0),
+                target,
+                "GET",
+                "/",
+                Metadata.EMPTY,
+                0,
+                TimeUnit.SECONDS.toNanos(5),
+                new HttpClientReceiver() {
+                    @Override
+                    public void head(int status, Metadata headers) {}
 
-            @Override
-            public void chunk(Bytes bytes) {}
+                    @Override
+                    public void chunk(Bytes bytes) {}
 
-            @Override
-            public void end() {
-                outcome.complete("answered");
-            }
+                    @Override
+                    public void end() {
+                        outcome.complete("answered");
+                    }
 
-            @Override
-            public void failed(String why) {
-                outcome.complete(why);
-            }
-        });
+                    @Override
+                    public void failed(String why) {
+                        outcome.complete(why);
+                    }
+                });
         return outcome.get(20, TimeUnit.SECONDS);
     }
 
     @Test
     void aPortThatThereIsNotIsSaidAndNotDialled() throws Exception {
         for (String host : HOSTS) {
-            assertThat(get(new HttpTarget(false, host, 66_000))).isIn("dial tcp: address 66000: invalid port", "net/url: invalid character in host name");
+            assertThat(get(new HttpTarget(false, host, 66_000)))
+                    .isIn("dial tcp: address 66000: invalid port", "net/url: invalid character in host name");
         }
         assertThat(get(new HttpTarget(false, "127.0.0.1", Integer.MAX_VALUE))).endsWith("invalid port");
     }
@@ -69,7 +80,8 @@ class OddTargetTest {
 
     @Test
     void anyHostGetsItsEncryption() throws Exception {
-        TlsDialling tls = new TlsDialling(new TlsDialSettings(null, null, List.of(), true, "", List.of(), List.of(), List.of(), List.of("TLSv1.3")));
+        TlsDialling tls = new TlsDialling(new TlsDialSettings(
+                null, null, List.of(), true, "", List.of(), List.of(), List.of(), List.of("TLSv1.3")));
         for (String host : HOSTS) {
             SslHandler made = tls.handler(ByteBufAllocator.DEFAULT, new HttpTarget(true, host, 1));
             assertThat(made.engine().getUseClientMode()).isTrue();

@@ -123,8 +123,23 @@ final class RawClient implements AutoCloseable {
 
     static byte[] grpcHeaders(String path, String... more) {
         String[] fields = new String[10 + more.length];
-        System.arraycopy(new String[] {":method", "POST", ":scheme", "http", ":path", path, "content-type",
-            "application/grpc", "te", "trailers"}, 0, fields, 0, 10);
+        System.arraycopy(
+                new String[] {
+                    ":method",
+                    "POST",
+                    ":scheme",
+                    "http",
+                    ":path",
+                    path,
+                    "content-type",
+                    "application/grpc",
+                    "te",
+                    "trailers"
+                },
+                0,
+                fields,
+                0,
+                10);
         System.arraycopy(more, 0, fields, 10, more.length);
         return block(fields);
     }
@@ -136,7 +151,8 @@ final class RawClient implements AutoCloseable {
     }
 
     /** The next frame; null at the end of the connection. */
-    @Nullable Frame next() throws IOException {
+    @Nullable
+    Frame next() throws IOException {
         int high = in.read();
         if (high < 0) return null;
         try {
@@ -172,7 +188,8 @@ final class RawClient implements AutoCloseable {
         try {
             Http2Headers headers = hpack.decodeHeaders(frame.stream(), block);
             Map<String, String> map = new LinkedHashMap<>();
-            headers.forEach(field -> map.put(field.getKey().toString(), field.getValue().toString()));
+            headers.forEach(
+                    field -> map.put(field.getKey().toString(), field.getValue().toString()));
             return map;
         } catch (Http2Exception broken) {
             throw new UncheckedIOException(new IOException(broken));
@@ -192,7 +209,8 @@ final class RawClient implements AutoCloseable {
             } else if (frame.type() == HEADERS) {
                 Map<String, String> fields = headers(frame);
                 if (frame.ends()) {
-                    return head.isEmpty() ? new Answer(fields, Map.of(), body.toByteArray())
+                    return head.isEmpty()
+                            ? new Answer(fields, Map.of(), body.toByteArray())
                             : new Answer(head, fields, body.toByteArray());
                 }
                 head = fields;

@@ -13,7 +13,9 @@ final class SharedFolder {
     static Path file(String path) {
         Path folder = folder();
         boolean there = Files.exists(folder.resolve(path));
-        if (!there && "true".equals(System.getenv("CI"))) throw new AssertionError("shared folder is absent: " + folder);
+        if (!there && "true".equals(System.getenv("CI"))) {
+            throw new AssertionError("shared folder is absent: " + folder);
+        }
         Assumptions.assumeTrue(there, "shared folder is absent: " + path + " not checked");
         return folder.resolve(path);
     }
@@ -24,7 +26,9 @@ final class SharedFolder {
         String environment = System.getenv("BINNACLE_SHARED");
         if (environment != null) return Path.of(environment);
         for (Path at = Path.of("").toAbsolutePath(); at != null; at = at.getParent()) {
-            if (Files.exists(at.resolve(".git")) || Files.exists(at.resolve(".ci"))) return at.resolve("../shared").normalize();
+            if (Files.exists(at.resolve(".git")) || Files.exists(at.resolve(".ci"))) {
+                return at.resolve("../shared").normalize();
+            }
         }
         return Path.of("../shared");
     }

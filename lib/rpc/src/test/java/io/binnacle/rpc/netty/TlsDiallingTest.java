@@ -46,8 +46,10 @@ class TlsDiallingTest {
     private final LinkedBlockingQueue<String> refused = new LinkedBlockingQueue<>();
     private final RpcLoops loops = RpcLoops.start(1, "dial-loop", failure -> refused.add("failure: " + failure));
     private @Nullable RpcServer server;
+
     @SuppressWarnings("NullAway.Init") // set before each test
     private Made authority;
+
     @SuppressWarnings("NullAway.Init") // set before each test
     private Made stranger;
 
@@ -67,8 +69,13 @@ class TlsDiallingTest {
 
     private static Made make(String name, String curve, List<String> hosts, @Nullable Made issuer) throws Exception {
         Instant now = Instant.now();
-        return CertificateMaker.make(new Subject("", name, hosts, issuer == null, issuer == null ? List.of() : USAGES), curve,
-                now.minus(Duration.ofHours(1)), now.plus(Duration.ofHours(1)), issuer, new SecureRandom());
+        return CertificateMaker.make(
+                new Subject("", name, hosts, issuer == null, issuer == null ? List.of() : USAGES),
+                curve,
+                now.minus(Duration.ofHours(1)),
+                now.plus(Duration.ofHours(1)),
+                issuer,
+                new SecureRandom());
     }
 
     private void store(String name, Made made) throws Exception {
@@ -77,11 +84,26 @@ class TlsDiallingTest {
     }
 
     private int serve(String name, List<X509Certificate> authorities, List<String> names) throws Exception {
-        TlsSettings settings = new TlsSettings(directory.resolve(name + ".crt"), directory.resolve(name + ".key"), !authorities.isEmpty(),
-                authorities, null, List.of(), names, true, List.of(), BOTH, List.of("h2"), false);
+        TlsSettings settings = new TlsSettings(
+                directory.resolve(name + ".crt"),
+                directory.resolve(name + ".key"),
+                !authorities.isEmpty(),
+                authorities,
+                null,
+                List.of(),
+                names,
+                true,
+                List.of(),
+                BOTH,
+                List.of("h2"),
+                false);
         RpcServer started = RpcServer.builder(loops)
-                .http(exchange -> exchange.respond(200, Metadata.EMPTY, Bytes.utf8(exchange.peerCertificates().size() + " shown")))
-                .encryption(new TlsEncryption(settings, Thread::startVirtualThread, (remote, asked, shown, why) -> refused.add(why)))
+                .http(exchange -> exchange.respond(
+                        200,
+                        Metadata.EMPTY,
+                        Bytes.utf8(exchange.peerCertificates().size() + " shown")))
+                .encryption(new TlsEncryption(
+                        settings, Thread::startVirtualThread, (remote, asked, shown, why) -> refused.add(why)))
                 .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
         server = started;
         started.serve();
@@ -89,9 +111,16 @@ class TlsDiallingTest {
     }
 
     private TlsDialSettings dialling(@Nullable String name, Made trusted, boolean unchecked, List<String> names) {
-        return new TlsDialSettings(name == null ? null : directory.resolve(name + ".crt"),
-                name == null ? null : directory.resolve(name + ".key"), List.of(trusted.certificate()), unchecked, "", List.of(), names,
-                List.of(), BOTH);
+        return new TlsDialSettings(
+                name == null ? null : directory.resolve(name + ".crt"),
+                name == null ? null : directory.resolve(name + ".key"),
+                List.of(trusted.certificate()),
+                unchecked,
+                "",
+                List.of(),
+                names,
+                List.of(),
+                BOTH);
     }
 
     /** What an answer says, or why there is none. */
@@ -119,8 +148,16 @@ class TlsDiallingTest {
                 outcome.complete(why);
             }
         };
-        loops.at(0).execute(() -> client.open(loops.at(0), new HttpTarget(true, "127.0.0.1", port), "GET", "/", Metadata.EMPTY, 0,
-                TimeUnit.SECONDS.toNanos(SECONDS_MAX), receiver));
+        loops.at(0)
+                .execute(() -> client.open(
+                        loops.at(0),
+                        new HttpTarget(true, "127.0.0.1", port),
+                        "GET",
+                        "/",
+                        Metadata.EMPTY,
+                        0,
+                        TimeUnit.SECONDS.toNanos(SECONDS_MAX),
+                        receiver));
         return outcome.get(SECONDS_MAX, TimeUnit.SECONDS);
     }
 
@@ -132,7 +169,8 @@ class TlsDiallingTest {
     void membersThatKnowEachOtherSpeak() throws Exception {
         int port = serve("member", List.of(authority.certificate()), List.of("member"));
 
-        assertThat(get(dialling("member", authority, false, List.of("member")), port)).isEqualTo("1 shown");
+        assertThat(get(dialling("member", authority, false, List.of("member")), port))
+                .isEqualTo("1 shown");
         assertThat(refused).isEmpty();
     }
 
@@ -143,10 +181,12 @@ class TlsDiallingTest {
         assertThat(get(dialling(null, stranger, false, List.of()), port))
                 .isEqualTo("tls: failed to verify certificate: x509: certificate signed by unknown authority");
         assertThat(refusal()).isEqualTo("remote error: tls: bad certificate");
-        assertThat(get(dialling(null, authority, false, List.of("another")), port)).isEqualTo("client certificate authentication failed");
+        assertThat(get(dialling(null, authority, false, List.of("another")), port))
+                .isEqualTo("client certificate authentication failed");
         store("member", make("member", "secp256r1", List.of("10.0.0.5", "::1"), authority));
-        assertThat(get(dialling(null, authority, false, List.of()), port)).isEqualTo(
-                "tls: failed to verify certificate: x509: certificate is valid for 10.0.0.5, ::1, not 127.0.0.1");
+        assertThat(get(dialling(null, authority, false, List.of()), port))
+                .isEqualTo("tls: failed to verify certificate: x509: certificate is valid for 10.0.0.5, ::1, not"
+                        + " 127.0.0.1");
     }
 
     @Test
@@ -154,9 +194,11 @@ class TlsDiallingTest {
         int port = serve("member", List.of(authority.certificate()), List.of());
         store("strange", make("member", "secp256r1", List.of(), stranger));
 
-        assertThat(get(dialling(null, authority, false, List.of()), port)).isEqualTo("remote error: tls: certificate required");
+        assertThat(get(dialling(null, authority, false, List.of()), port))
+                .isEqualTo("remote error: tls: certificate required");
         assertThat(refusal()).isEqualTo("tls: client didn't provide a certificate");
-        assertThat(get(dialling("strange", authority, false, List.of()), port)).isEqualTo("remote error: tls: unknown certificate authority");
+        assertThat(get(dialling("strange", authority, false, List.of()), port))
+                .isEqualTo("remote error: tls: unknown certificate authority");
     }
 
     @Test
@@ -166,7 +208,8 @@ class TlsDiallingTest {
         store("named", make("member", "secp256r1", List.of("10.0.0.5", "localhost"), authority));
         store("free", make("member", "secp256r1", List.of(), authority));
 
-        assertThat(get(dialling("elsewhere", authority, false, List.of()), port)).isEqualTo("EOF");
+        assertThat(get(dialling("elsewhere", authority, false, List.of()), port))
+                .isEqualTo("EOF");
         assertThat(refusal()).isEqualTo("x509: certificate is valid for 10.0.0.5, not 127.0.0.1");
         assertThat(get(dialling("named", authority, false, List.of()), port)).isEqualTo("1 shown");
         assertThat(get(dialling("free", authority, false, List.of()), port)).isEqualTo("1 shown");
@@ -179,8 +222,19 @@ class TlsDiallingTest {
         int port = serve("long", List.of(long521.certificate()), List.of());
 
         assertThat(get(dialling("long", long521, false, List.of()), port)).isEqualTo("1 shown");
-        assertThat(get(new TlsDialSettings(directory.resolve("long.crt"), directory.resolve("long.key"), List.of(), true, "", List.of(),
-                List.of(), List.of(), BOTH), port)).isEqualTo("1 shown");
+        assertThat(get(
+                        new TlsDialSettings(
+                                directory.resolve("long.crt"),
+                                directory.resolve("long.key"),
+                                List.of(),
+                                true,
+                                "",
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                BOTH),
+                        port))
+                .isEqualTo("1 shown");
     }
 
     @Test
@@ -190,7 +244,8 @@ class TlsDiallingTest {
         Made next = make("next", "secp256r1", List.of("127.0.0.1"), authority);
 
         Files.writeString(directory.resolve("member.key"), next.keyPem());
-        assertThat(get(dialling(null, authority, false, List.of("member")), port)).isEqualTo("0 shown");
+        assertThat(get(dialling(null, authority, false, List.of("member")), port))
+                .isEqualTo("0 shown");
         Files.writeString(directory.resolve("member.crt"), next.certificatePem());
         assertThat(get(dialling(null, authority, false, List.of("next")), port)).isEqualTo("0 shown");
         assertThat(refused).isEmpty();
@@ -204,20 +259,25 @@ class TlsDiallingTest {
         Bytes otherKey = CertifiedKey.read(directory.resolve("other.key"));
         Bytes junk = Bytes.utf8("junk");
 
-        assertThatThrownBy(() -> CertifiedKey.of(junk, key)).hasMessage("tls: failed to find any PEM data in certificate input");
-        assertThatThrownBy(() -> CertifiedKey.of(certificate, junk)).hasMessage("tls: failed to find any PEM data in key input");
-        assertThatThrownBy(() -> CertifiedKey.of(key, certificate)).hasMessage("tls: failed to find certificate PEM data in certificate "
-                + "input, but did find a private key; PEM inputs may have been switched");
+        assertThatThrownBy(() -> CertifiedKey.of(junk, key))
+                .hasMessage("tls: failed to find any PEM data in certificate input");
+        assertThatThrownBy(() -> CertifiedKey.of(certificate, junk))
+                .hasMessage("tls: failed to find any PEM data in key input");
+        assertThatThrownBy(() -> CertifiedKey.of(key, certificate))
+                .hasMessage("tls: failed to find certificate PEM data in certificate "
+                        + "input, but did find a private key; PEM inputs may have been switched");
         assertThatThrownBy(() -> CertifiedKey.of(certificate, certificate))
                 .hasMessage("tls: found a certificate rather than a key in the PEM for the private key");
-        assertThatThrownBy(() -> CertifiedKey.of(certificate, otherKey)).hasMessage("tls: private key does not match public key");
+        assertThatThrownBy(() -> CertifiedKey.of(certificate, otherKey))
+                .hasMessage("tls: private key does not match public key");
         assertThatThrownBy(() -> CertifiedKey.read(directory.resolve("none")))
                 .hasMessage("open " + directory.resolve("none") + ": no such file or directory");
     }
 
     @Test
     void addressesAreWrittenAsGoDoes() throws Exception {
-        for (String text : List.of("::1", "fd00::5", "2001:db8::1:0:0:1", "1:2:3:4:5:6:7:8", "::", "10.0.0.5", "2001:db8:0:1:1:1:1:1")) {
+        for (String text : List.of(
+                "::1", "fd00::5", "2001:db8::1:0:0:1", "1:2:3:4:5:6:7:8", "::", "10.0.0.5", "2001:db8:0:1:1:1:1:1")) {
             assertThat(HostNames.text(InetAddress.ofLiteral(text))).isEqualTo(text);
         }
     }

@@ -58,7 +58,8 @@ class TlsTest {
 
     private static final List<String> BOTH = List.of("TLSv1.2", "TLSv1.3");
     private static final int BODY_BYTES = 300_000;
-    private static final Subject ALICE = new Subject("", "alice", List.of("alice.example"), false, List.of(Subject.CLIENT));
+    private static final Subject ALICE =
+            new Subject("", "alice", List.of("alice.example"), false, List.of(Subject.CLIENT));
     private static Made authority;
     private static Made stranger;
 
@@ -78,7 +79,12 @@ class TlsTest {
 
     private static Made make(Subject subject, @Nullable Made issuer) throws GeneralSecurityException {
         Instant now = Instant.now();
-        return CertificateMaker.make(subject, "secp256r1", now.minus(Duration.ofHours(1)), now.plus(Duration.ofHours(1)), issuer,
+        return CertificateMaker.make(
+                subject,
+                "secp256r1",
+                now.minus(Duration.ofHours(1)),
+                now.plus(Duration.ofHours(1)),
+                issuer,
                 new SecureRandom());
     }
 
@@ -100,21 +106,38 @@ class TlsTest {
     }
 
     private TlsSettings settings(boolean clientsShown, @Nullable Path revocations, List<String> hosts) {
-        return new TlsSettings(directory.resolve("server.crt"), directory.resolve("server.key"), clientsShown,
-                clientsShown ? List.of(authority.certificate()) : List.of(), revocations, hosts, List.of(), false, List.of(), BOTH,
-                List.of("h2", "http/1.1"), false);
+        return new TlsSettings(
+                directory.resolve("server.crt"),
+                directory.resolve("server.key"),
+                clientsShown,
+                clientsShown ? List.of(authority.certificate()) : List.of(),
+                revocations,
+                hosts,
+                List.of(),
+                false,
+                List.of(),
+                BOTH,
+                List.of("h2", "http/1.1"),
+                false);
     }
 
     private void serve(TlsSettings settings) throws Exception {
         HttpHandler answer = exchange -> {
-            String text = (exchange.secure() ? "secure " : "plain ") + exchange.peerCertificates().size();
-            if (!exchange.method().equals("POST")) exchange.respond(200, Metadata.of("X-Path", exchange.path()), Bytes.utf8(text));
-            else exchange.readAll(BODY_BYTES, body -> exchange.respond(200, Metadata.EMPTY, body),
-                    () -> exchange.respond(413, Metadata.EMPTY, Bytes.EMPTY));
+            String text = (exchange.secure() ? "secure " : "plain ")
+                    + exchange.peerCertificates().size();
+            if (!exchange.method().equals("POST")) {
+                exchange.respond(200, Metadata.of("X-Path", exchange.path()), Bytes.utf8(text));
+            } else {
+                exchange.readAll(
+                        BODY_BYTES,
+                        body -> exchange.respond(200, Metadata.EMPTY, body),
+                        () -> exchange.respond(413, Metadata.EMPTY, Bytes.EMPTY));
+            }
         };
         RpcServer started = RpcServer.builder(loops)
                 .http(answer)
-                .encryption(new TlsEncryption(settings, Thread::startVirtualThread, (remote, name, shown, why) -> refused.add(why)))
+                .encryption(new TlsEncryption(
+                        settings, Thread::startVirtualThread, (remote, name, shown, why) -> refused.add(why)))
                 .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
         server = started;
         started.serve();
@@ -144,7 +167,8 @@ class TlsTest {
 
     private static String ask(Socket socket) throws IOException {
         socket.setSoTimeout(10_000);
-        socket.getOutputStream().write("GET / HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+        socket.getOutputStream()
+                .write("GET / HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
         String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
         return answer.substring(answer.lastIndexOf('\n') + 1);
     }
@@ -162,7 +186,9 @@ class TlsTest {
         KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
         KeyStore own = KeyStore.getInstance("PKCS12");
         own.load(null, null);
-        if (client != null) own.setKeyEntry("own", client.key(), new char[0], new X509Certificate[] {client.certificate()});
+        if (client != null) {
+            own.setKeyEntry("own", client.key(), new char[0], new X509Certificate[] {client.certificate()});
+        }
         keys.init(own, new char[0]);
         SSLContext context = SSLContext.getInstance("TLS");
         // a key manager that shows its certificate whatever authorities the server names
@@ -216,9 +242,12 @@ class TlsTest {
                 .containsAnyOf("handshake_failure", "Broken pipe", "Connection reset");
         assertThat(refusal()).isEqualTo("tls: client didn't provide a certificate");
         assertThat(complaint(make(ALICE, stranger))).contains("unknown_ca");
-        assertThat(refusal()).isEqualTo("tls: failed to verify certificate: x509: certificate signed by unknown authority");
-        assertThat(complaint(make(new Subject("", "x", List.of(), false, List.of(Subject.SERVER)), authority))).contains("bad_certificate");
-        assertThat(refusal()).isEqualTo("tls: failed to verify certificate: x509: certificate specifies an incompatible key usage");
+        assertThat(refusal())
+                .isEqualTo("tls: failed to verify certificate: x509: certificate signed by unknown authority");
+        assertThat(complaint(make(new Subject("", "x", List.of(), false, List.of(Subject.SERVER)), authority)))
+                .contains("bad_certificate");
+        assertThat(refusal())
+                .isEqualTo("tls: failed to verify certificate: x509: certificate specifies an incompatible key usage");
     }
 
     @Test
@@ -277,10 +306,18 @@ class TlsTest {
         URI address = URI.create("https://localhost:" + port() + "/some/path?query");
         String body = "x".repeat(BODY_BYTES);
 
-        try (HttpClient client = HttpClient.newBuilder().sslContext(context(null)).build()) {
+        try (HttpClient client =
+                HttpClient.newBuilder().sslContext(context(null)).build()) {
             var got = client.send(HttpRequest.newBuilder(address).build(), BodyHandlers.ofString());
-            var echoed = client.send(HttpRequest.newBuilder(address).POST(BodyPublishers.ofString(body)).build(), BodyHandlers.ofString());
-            var tooLong = client.send(HttpRequest.newBuilder(address).POST(BodyPublishers.ofString(body + "x")).build(),
+            var echoed = client.send(
+                    HttpRequest.newBuilder(address)
+                            .POST(BodyPublishers.ofString(body))
+                            .build(),
+                    BodyHandlers.ofString());
+            var tooLong = client.send(
+                    HttpRequest.newBuilder(address)
+                            .POST(BodyPublishers.ofString(body + "x"))
+                            .build(),
                     BodyHandlers.ofString());
 
             assertThat(got.version()).isEqualTo(HttpClient.Version.HTTP_2);
@@ -307,8 +344,19 @@ class TlsTest {
     void aPortForBothServesBoth() throws Exception {
         certify("localhost");
         TlsSettings tls = settings(false, null, List.of());
-        serve(new TlsSettings(tls.certificate(), tls.key(), false, List.of(), null, List.of(), List.of(), false, List.of(), BOTH,
-                tls.protocols(), true));
+        serve(new TlsSettings(
+                tls.certificate(),
+                tls.key(),
+                false,
+                List.of(),
+                null,
+                List.of(),
+                List.of(),
+                false,
+                List.of(),
+                BOTH,
+                tls.protocols(),
+                true));
 
         assertThat(ask((Made) null)).isEqualTo("secure 0");
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port())) {
@@ -320,8 +368,19 @@ class TlsTest {
     void onlyTheSuitesAndVersionsAskedForAreServed() throws Exception {
         certify("localhost");
         TlsSettings tls = settings(false, null, List.of());
-        serve(new TlsSettings(tls.certificate(), tls.key(), false, List.of(), null, List.of(), List.of(), false,
-                List.of("TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384"), List.of("TLSv1.2"), tls.protocols(), false));
+        serve(new TlsSettings(
+                tls.certificate(),
+                tls.key(),
+                false,
+                List.of(),
+                null,
+                List.of(),
+                List.of(),
+                false,
+                List.of("TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384"),
+                List.of("TLSv1.2"),
+                tls.protocols(),
+                false));
 
         try (SSLSocket socket = connect(null)) {
             socket.startHandshake();
@@ -335,12 +394,19 @@ class TlsTest {
     private Path revoking(X509Certificate... certificates) throws IOException {
         List<byte[]> revoked = new ArrayList<>();
         for (X509Certificate each : certificates) {
-            revoked.add(Der.of(Der.SEQUENCE, Der.integer(each.getSerialNumber()), Der.text(Der.UTC_TIME, "260101000000Z")));
+            revoked.add(
+                    Der.of(Der.SEQUENCE, Der.integer(each.getSerialNumber()), Der.text(Der.UTC_TIME, "260101000000Z")));
         }
         byte[] algorithm = Der.of(Der.SEQUENCE, Der.oid("1.2.840.10045.4.3.2"));
-        byte[] list = Der.of(Der.SEQUENCE, Der.integer(BigInteger.ONE), algorithm, authority.certificate().getSubjectX500Principal().getEncoded(),
-                Der.text(Der.UTC_TIME, "260101000000Z"), Der.of(Der.SEQUENCE, revoked.toArray(byte[][]::new)));
-        return Files.write(directory.resolve("revoked.crl"), Der.of(Der.SEQUENCE, list, algorithm, Der.bits(new byte[8])));
+        byte[] list = Der.of(
+                Der.SEQUENCE,
+                Der.integer(BigInteger.ONE),
+                algorithm,
+                authority.certificate().getSubjectX500Principal().getEncoded(),
+                Der.text(Der.UTC_TIME, "260101000000Z"),
+                Der.of(Der.SEQUENCE, revoked.toArray(byte[][]::new)));
+        return Files.write(
+                directory.resolve("revoked.crl"), Der.of(Der.SEQUENCE, list, algorithm, Der.bits(new byte[8])));
     }
 
     @Test
@@ -357,7 +423,10 @@ class TlsTest {
 
             revoking(alice.certificate());
             assertThat(resumed(context, version)).as(version).isNotEqualTo("secure 1");
-            assertThat(refusal()).as(version).startsWith("transport: certificate serial ").endsWith(" revoked");
+            assertThat(refusal())
+                    .as(version)
+                    .startsWith("transport: certificate serial ")
+                    .endsWith(" revoked");
         }
     }
 
@@ -373,7 +442,8 @@ class TlsTest {
     @Test
     void whoDoesNotEndItsHandshakeIsClosedAfterTenSeconds() throws Exception {
         certify("localhost");
-        TlsEncryption tls = new TlsEncryption(settings(false, null, List.of()), Thread::startVirtualThread, (_, _, _, why) -> refused.add(why));
+        TlsEncryption tls = new TlsEncryption(
+                settings(false, null, List.of()), Thread::startVirtualThread, (_, _, _, why) -> refused.add(why));
         EmbeddedChannel channel = new EmbeddedChannel();
         channel.freezeTime();
         tls.encrypt(channel.pipeline());
@@ -403,7 +473,8 @@ class TlsTest {
         }
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port())) {
             socket.setSoTimeout(10_000);
-            socket.getOutputStream().write(new byte[] {22, 3, 1, 0, 4, 1, (byte) 0xff, (byte) 0xff, (byte) 0xff}); // a hello of 16 MiB
+            // a hello of 16 MiB
+            socket.getOutputStream().write(new byte[] {22, 3, 1, 0, 4, 1, (byte) 0xff, (byte) 0xff, (byte) 0xff});
             socket.shutdownOutput();
             socket.getInputStream().readAllBytes(); // an alert, or nothing
         }

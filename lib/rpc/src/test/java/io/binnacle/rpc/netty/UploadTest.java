@@ -16,23 +16,31 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** What clients send over a distance: windows make nobody wait for round trips, and what is received in part is accounted for. */
+/**
+ * What clients send over a distance: windows make nobody wait for round trips, and what is received in part is
+ * accounted for.
+ */
 class UploadTest {
 
     private static final int ROUND_TRIP_MILLIS = 400; // long beside what a busy machine adds
     private static final int ATTEMPTS = 3; // one undisturbed attempt shows what the windows allow
-    private static final RpcMethod NEVER_READ = new RpcMethod("test.Test", "NeverRead", CallKind.CLIENT_STREAM,
-            TestServer.onMessage((_, _) -> {}));
-    private static final RpcMethod NEVER = new RpcMethod("test.Test", "Never", CallKind.UNARY, TestServer.onMessage((_, _) -> {}));
+    private static final RpcMethod NEVER_READ =
+            new RpcMethod("test.Test", "NeverRead", CallKind.CLIENT_STREAM, TestServer.onMessage((_, _) -> {}));
+    private static final RpcMethod NEVER =
+            new RpcMethod("test.Test", "Never", CallKind.UNARY, TestServer.onMessage((_, _) -> {}));
 
     private static SimpleRequest request(int bytes) {
-        return SimpleRequest.newBuilder().setPayload(Payload.newBuilder().setBody(ByteString.copyFrom(new byte[bytes]))).build();
+        return SimpleRequest.newBuilder()
+                .setPayload(Payload.newBuilder().setBody(ByteString.copyFrom(new byte[bytes])))
+                .build();
     }
 
     /** How long it takes at best, in round trips. */
     private static double roundTrips(Action action) throws Exception {
         long best = Long.MAX_VALUE;
-        for (int attempt = 0; attempt < ATTEMPTS && best > TimeUnit.MILLISECONDS.toNanos(3 * ROUND_TRIP_MILLIS); attempt++) {
+        for (int attempt = 0;
+                attempt < ATTEMPTS && best > TimeUnit.MILLISECONDS.toNanos(3 * ROUND_TRIP_MILLIS);
+                attempt++) {
             long start = System.nanoTime();
             action.run();
             best = Math.min(best, System.nanoTime() - start);
@@ -47,7 +55,9 @@ class UploadTest {
     private static void overADistance(Asking test) throws Exception {
         try (TestServer server = new TestServer(InteropService.methods().toArray(RpcMethod[]::new));
                 FarServer far = new FarServer(server.port(), ROUND_TRIP_MILLIS)) {
-            ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", far.port()).usePlaintext().build();
+            ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", far.port())
+                    .usePlaintext()
+                    .build();
             try {
                 TestServiceBlockingStub stub = TestServiceGrpc.newBlockingStub(channel);
                 stub.unaryCall(request(1)); // connects
@@ -64,12 +74,14 @@ class UploadTest {
 
     @Test
     void aLongRequestTakesAFewRoundTrips() throws Exception {
-        overADistance(stub -> assertThat(roundTrips(() -> stub.unaryCall(request(1 << 20)))).isLessThan(8));
+        overADistance(stub ->
+                assertThat(roundTrips(() -> stub.unaryCall(request(1 << 20)))).isLessThan(8));
     }
 
     @Test
     void oneConnectionCarriesManyRequestsAtOnce() throws Exception {
-        try (TestServer server = new TestServer(NEVER); RawClient client = RawClient.open(server.port())) {
+        try (TestServer server = new TestServer(NEVER);
+                RawClient client = RawClient.open(server.port())) {
             client.send(RawClient.HEADERS, RawClient.END_HEADERS, 1, RawClient.grpcHeaders("/test.Test/Never"));
             client.send(RawClient.DATA, RawClient.END_STREAM, 1, RawClient.message(new byte[1]));
             client.flush();
@@ -97,7 +109,11 @@ class UploadTest {
             try (RawClient client = RawClient.open(server.port())) {
                 byte[] piece = RawClient.message(new byte[10_000]);
                 for (int stream = 1; stream < 80; stream += 2) {
-                    client.send(RawClient.HEADERS, RawClient.END_HEADERS, stream, RawClient.grpcHeaders("/test.Test/NeverRead"));
+                    client.send(
+                            RawClient.HEADERS,
+                            RawClient.END_HEADERS,
+                            stream,
+                            RawClient.grpcHeaders("/test.Test/NeverRead"));
                     for (int sent = 0; sent < 6; sent++) client.send(RawClient.DATA, 0, stream, piece);
                 }
                 settle(client);
@@ -109,7 +125,9 @@ class UploadTest {
                 settle(client);
                 assertThat(heldBytes(server)).isEqualTo(40 * 6 * 10_005L + 64 * 1024);
 
-                for (int stream = 1; stream <= 81; stream += 2) client.send(RawClient.RST_STREAM, 0, stream, (byte) 0, (byte) 0, (byte) 0, (byte) 8);
+                for (int stream = 1; stream <= 81; stream += 2) {
+                    client.send(RawClient.RST_STREAM, 0, stream, (byte) 0, (byte) 0, (byte) 0, (byte) 8);
+                }
                 settle(client);
                 assertThat(heldBytes(server)).isZero();
             }

@@ -64,7 +64,8 @@ class WriteGateTest {
         byte[] answer = random(2_000_000);
         channel.write(Unpooled.wrappedBuffer(answer, 0, 30));
         channel.write(Unpooled.wrappedBuffer(answer, 30, 1_000_000));
-        ChannelFuture last = channel.writeAndFlush(Unpooled.wrappedBuffer(answer, 1_000_030, answer.length - 1_000_030));
+        ChannelFuture last =
+                channel.writeAndFlush(Unpooled.wrappedBuffer(answer, 1_000_030, answer.length - 1_000_030));
         channel.runPendingTasks();
 
         assertThat(channel.withSocket()).isLessThanOrEqualTo(PIECE + 3 * ENTRY_BYTES);

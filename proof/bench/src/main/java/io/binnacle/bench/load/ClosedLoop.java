@@ -19,6 +19,7 @@ public final class ClosedLoop implements Load {
     private final Request request;
     /** Keys drawn from; 0: count up from zero. */
     private final long keySpace;
+
     private final AtomicLong draws = new AtomicLong();
 
     private ClosedLoop(Connections connections, int streams, Request request, long keySpace) {

@@ -39,7 +39,8 @@ public final class Connection implements AutoCloseable {
     }
 
     private static EventLoopGroup loop(String name) {
-        return new MultiThreadIoEventLoopGroup(1, Thread.ofPlatform().daemon().name(name).factory(), EpollIoHandler.newFactory());
+        return new MultiThreadIoEventLoopGroup(
+                1, Thread.ofPlatform().daemon().name(name).factory(), EpollIoHandler.newFactory());
     }
 
     /** A connection, made with the first call. */
@@ -58,8 +59,12 @@ public final class Connection implements AutoCloseable {
     }
 
     private static NettyChannelBuilder builder(int port, EventLoopGroup loop) {
-        return NettyChannelBuilder.forAddress("127.0.0.1", port).usePlaintext().directExecutor()
-                .eventLoopGroup(loop).channelType(EpollSocketChannel.class).maxInboundMessageSize(MESSAGE_BYTES_MAX);
+        return NettyChannelBuilder.forAddress("127.0.0.1", port)
+                .usePlaintext()
+                .directExecutor()
+                .eventLoopGroup(loop)
+                .channelType(EpollSocketChannel.class)
+                .maxInboundMessageSize(MESSAGE_BYTES_MAX);
     }
 
     /** Takes the outcome of a call, on the event loop: must not block. */
@@ -72,19 +77,21 @@ public final class Connection implements AutoCloseable {
     /** Begins a unary call. */
     void call(Method method, byte[] message, Answer answer) {
         ClientCall<byte[], byte[]> call = channel.newCall(method.descriptor(), CallOptions.DEFAULT);
-        call.start(new ClientCall.Listener<>() {
-            private byte @Nullable [] response;
+        call.start(
+                new ClientCall.Listener<>() {
+                    private byte @Nullable [] response;
 
-            @Override
-            public void onMessage(byte[] message) {
-                response = message;
-            }
+                    @Override
+                    public void onMessage(byte[] message) {
+                        response = message;
+                    }
 
-            @Override
-            public void onClose(Status status, Metadata trailers) {
-                answer.ended(status, response);
-            }
-        }, metadata());
+                    @Override
+                    public void onClose(Status status, Metadata trailers) {
+                        answer.ended(status, response);
+                    }
+                },
+                metadata());
         call.request(2); // one would do, the second asks for the half-close at once
         call.sendMessage(message);
         call.halfClose();
@@ -109,8 +116,11 @@ public final class Connection implements AutoCloseable {
     public byte[] await(Request request, long secondsMax) throws IOException, InterruptedException {
         CompletableFuture<byte[]> done = new CompletableFuture<>();
         call(request.method(), request.message(), (status, response) -> {
-            if (status.isOk() && response != null) done.complete(response);
-            else done.completeExceptionally(new IOException(request.method().path() + ": " + status));
+            if (status.isOk() && response != null) {
+                done.complete(response);
+            } else {
+                done.completeExceptionally(new IOException(request.method().path() + ": " + status));
+            }
         });
         return get(done, secondsMax);
     }
@@ -119,21 +129,27 @@ public final class Connection implements AutoCloseable {
     public long drain(Request request, long secondsMax) throws IOException, InterruptedException {
         CompletableFuture<Long> done = new CompletableFuture<>();
         ClientCall<byte[], byte[]> call = stream(request.method());
-        call.start(new ClientCall.Listener<>() {
-            private long bytes;
+        call.start(
+                new ClientCall.Listener<>() {
+                    private long bytes;
 
-            @Override
-            public void onMessage(byte[] message) {
-                bytes += message.length;
-                call.request(1);
-            }
+                    @Override
+                    public void onMessage(byte[] message) {
+                        bytes += message.length;
+                        call.request(1);
+                    }
 
-            @Override
-            public void onClose(Status status, Metadata trailers) {
-                if (status.isOk()) done.complete(bytes);
-                else done.completeExceptionally(new IOException(request.method().path() + ": " + status));
-            }
-        }, new Metadata());
+                    @Override
+                    public void onClose(Status status, Metadata trailers) {
+                        if (status.isOk()) {
+                            done.complete(bytes);
+                        } else {
+                            done.completeExceptionally(
+                                    new IOException(request.method().path() + ": " + status));
+                        }
+                    }
+                },
+                new Metadata());
         call.request(2);
         call.sendMessage(request.message());
         call.halfClose();

@@ -17,7 +17,8 @@ import org.HdrHistogram.Histogram;
 public final class H2Load implements Load {
 
     private static final Pattern FINISHED = Pattern.compile("finished in ([0-9.]+)(us|ms|s|m),");
-    private static final Pattern REQUESTS = Pattern.compile("(\\d+) succeeded, (\\d+) failed, (\\d+) errored, (\\d+) timeout");
+    private static final Pattern REQUESTS =
+            Pattern.compile("(\\d+) succeeded, (\\d+) failed, (\\d+) errored, (\\d+) timeout");
     private static final long SECONDS_MAX = 600;
     /** One thread makes some 40,000 gets a second at most, which is less than a server can answer. */
     private static final int THREADS = 2;
@@ -44,10 +45,29 @@ public final class H2Load implements Load {
         Path log = Files.createTempFile("bench-h2load", ".tsv");
         try {
             Files.write(body, request.framed());
-            String output = Tool.run(List.of("h2load", "-n", Long.toString(requests), "-c", Integer.toString(connections),
-                    "-m", Integer.toString(streams), "-t", Integer.toString(Math.min(connections, THREADS)), "-d", body.toString(), "--log-file=" + log,
-                    "-H", "content-type: application/grpc", "-H", "te: trailers", "-H", ":method: POST",
-                    "http://127.0.0.1:" + server.clientPort() + "/" + request.method().path()), SECONDS_MAX);
+            String output = Tool.run(
+                    List.of(
+                            "h2load",
+                            "-n",
+                            Long.toString(requests),
+                            "-c",
+                            Integer.toString(connections),
+                            "-m",
+                            Integer.toString(streams),
+                            "-t",
+                            Integer.toString(Math.min(connections, THREADS)),
+                            "-d",
+                            body.toString(),
+                            "--log-file=" + log,
+                            "-H",
+                            "content-type: application/grpc",
+                            "-H",
+                            "te: trailers",
+                            "-H",
+                            ":method: POST",
+                            "http://127.0.0.1:" + server.clientPort() + "/"
+                                    + request.method().path()),
+                    SECONDS_MAX);
             return result(output, latencies(log), requests);
         } finally {
             Files.delete(body);
@@ -71,14 +91,19 @@ public final class H2Load implements Load {
         Matcher finished = FINISHED.matcher(output);
         Matcher counts = REQUESTS.matcher(output);
         if (!finished.find() || !counts.find()) throw new IOException("h2load said what is not understood:\n" + output);
-        double seconds = Double.parseDouble(finished.group(1)) * switch (finished.group(2)) {
-            case "us" -> 1e-6;
-            case "ms" -> 1e-3;
-            case "m" -> 60;
-            default -> 1;
-        };
+        double seconds = Double.parseDouble(finished.group(1))
+                * switch (finished.group(2)) {
+                    case "us" -> 1e-6;
+                    case "ms" -> 1e-3;
+                    case "m" -> 60;
+                    default -> 1;
+                };
         long answered = Long.parseLong(counts.group(1));
-        return new LoadResult(answered, requests - answered, (long) (seconds * 1e9), LoadResult.latencies(latencies),
+        return new LoadResult(
+                answered,
+                requests - answered,
+                (long) (seconds * 1e9),
+                LoadResult.latencies(latencies),
                 answered == requests ? "" : "h2load: " + counts.group());
     }
 }

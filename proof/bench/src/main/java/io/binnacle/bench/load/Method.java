@@ -34,13 +34,18 @@ public enum Method {
     WATCH("etcdserverpb.Watch/Watch", MethodDescriptor.MethodType.BIDI_STREAMING);
 
     private final String path;
+
     @SuppressWarnings("ImmutableEnumChecker") // it is immutable, only not annotated
     private final MethodDescriptor<byte[], byte[]> descriptor;
 
     Method(String path, MethodDescriptor.MethodType type) {
         this.path = path;
-        descriptor = MethodDescriptor.<byte[], byte[]>newBuilder().setFullMethodName(path).setType(type)
-                .setRequestMarshaller(Raw.INSTANCE).setResponseMarshaller(Raw.INSTANCE).build();
+        descriptor = MethodDescriptor.<byte[], byte[]>newBuilder()
+                .setFullMethodName(path)
+                .setType(type)
+                .setRequestMarshaller(Raw.INSTANCE)
+                .setResponseMarshaller(Raw.INSTANCE)
+                .build();
     }
 
     /** Service and method, as in the URL. */

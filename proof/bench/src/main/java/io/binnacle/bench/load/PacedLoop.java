@@ -42,7 +42,7 @@ public final class PacedLoop implements AutoCloseable {
         long startNanos = System.nanoTime();
         for (long number = 0; !closed && number * intervalNanos < TimeUnit.SECONDS.toNanos(RUN_SECONDS_MAX); number++) {
             long dueNanos = startNanos + number * intervalNanos;
-            for (long early; (early = dueNanos - System.nanoTime()) > 0 && !closed;) LockSupport.parkNanos(early);
+            for (long early; (early = dueNanos - System.nanoTime()) > 0 && !closed; ) LockSupport.parkNanos(early);
             room.acquireUninterruptibly(); // a stalled server ends calls when it is stopped, so this ends too
             Phase mine = current();
             connections.of(number).call(request.method(), request.message(number % keys), (status, _) -> {
@@ -92,7 +92,7 @@ public final class PacedLoop implements AutoCloseable {
         /** Only when nothing begins any more. */
         synchronized LoadResult settled() throws InterruptedException {
             long giveUpNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(SETTLE_SECONDS_MAX);
-            for (long left; ended < begun && (left = giveUpNanos - System.nanoTime()) > 0;) {
+            for (long left; ended < begun && (left = giveUpNanos - System.nanoTime()) > 0; ) {
                 TimeUnit.NANOSECONDS.timedWait(this, left);
             }
             return tally.result(begun - ended);

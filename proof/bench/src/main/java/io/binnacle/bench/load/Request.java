@@ -54,10 +54,14 @@ public final class Request {
     /** What Kubernetes does to update: if the prefix's key 0 exists, put it, else read it. */
     public static Request guardedUpdate(String prefix, int valueBytes) {
         Bytes key = key(prefix, 0);
-        Compare exists = new Compare(COMPARE_GREATER, COMPARE_VERSION, key, VERSION_OPERAND, 0, Bytes.EMPTY, Bytes.EMPTY);
-        return fixed(Method.TXN, new Txn(List.of(exists),
-                List.of(new Put(key, value(valueBytes), 0, false, false, false)),
-                List.of(range(key, Bytes.EMPTY, false, false))));
+        Compare exists =
+                new Compare(COMPARE_GREATER, COMPARE_VERSION, key, VERSION_OPERAND, 0, Bytes.EMPTY, Bytes.EMPTY);
+        return fixed(
+                Method.TXN,
+                new Txn(
+                        List.of(exists),
+                        List.of(new Put(key, value(valueBytes), 0, false, false, false)),
+                        List.of(range(key, Bytes.EMPTY, false, false))));
     }
 
     /** A compaction that answers when the old revisions are deleted. */

@@ -28,8 +28,12 @@ final class Tally {
     /** The outcome up to now; {@code unanswered} count as failed. */
     LoadResult result(long unanswered) {
         if (unanswered > 0) note(unanswered + " without an answer");
-        return new LoadResult(answered.get(), failed.get() + unanswered, System.nanoTime() - startNanos,
-                LoadResult.latencies(latencies.copy()), firstFailure());
+        return new LoadResult(
+                answered.get(),
+                failed.get() + unanswered,
+                System.nanoTime() - startNanos,
+                LoadResult.latencies(latencies.copy()),
+                firstFailure());
     }
 
     private synchronized void note(String failure) {

@@ -41,7 +41,8 @@ public final class ThrottledLink implements AutoCloseable {
         try (Socket client = listener.accept()) {
             client.setTcpNoDelay(true);
             toServer.setTcpNoDelay(true);
-            Thread up = Thread.ofPlatform().name("link-up").daemon().start(() -> copy(client, toServer, Long.MAX_VALUE));
+            Thread up =
+                    Thread.ofPlatform().name("link-up").daemon().start(() -> copy(client, toServer, Long.MAX_VALUE));
             copy(toServer, client, bytesPerSecond);
             client.shutdownInput(); // ends the way up
             up.join();
@@ -61,7 +62,7 @@ public final class ThrottledLink implements AutoCloseable {
                 out.write(piece, 0, read);
                 if (perSecond == Long.MAX_VALUE) continue;
                 double dueNanos = (copied + read) * 1e9 / perSecond;
-                for (long early; !closed && (early = (long) dueNanos - (System.nanoTime() - startNanos)) > 0;) {
+                for (long early; !closed && (early = (long) dueNanos - (System.nanoTime() - startNanos)) > 0; ) {
                     LockSupport.parkNanos(early);
                 }
             }

@@ -59,7 +59,7 @@ public final class WatchCrowd implements AutoCloseable {
             reader.reset(Bytes.of(message));
             int newEvents = 0;
             int newWatchers = 0;
-            for (int tag; (tag = reader.next()) != 0;) {
+            for (int tag; (tag = reader.next()) != 0; ) {
                 if (tag == EVENTS) newEvents++;
                 if (tag == CREATED) newWatchers++;
                 reader.skip(tag);
@@ -90,9 +90,10 @@ public final class WatchCrowd implements AutoCloseable {
         return await(secondsMax, () -> events >= wanted);
     }
 
-    private synchronized boolean await(long secondsMax, java.util.function.BooleanSupplier done) throws InterruptedException {
+    private synchronized boolean await(long secondsMax, java.util.function.BooleanSupplier done)
+            throws InterruptedException {
         long giveUpNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(secondsMax);
-        for (long left; !done.getAsBoolean();) {
+        for (long left; !done.getAsBoolean(); ) {
             if ((left = giveUpNanos - System.nanoTime()) <= 0) return false;
             TimeUnit.NANOSECONDS.timedWait(this, left);
         }

@@ -44,7 +44,9 @@ import org.openjdk.jmh.annotations.Warmup;
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
-@Fork(value = 1, jvmArgsAppend = {"--enable-native-access=ALL-UNNAMED", "-Xmx3g"})
+@Fork(
+        value = 1,
+        jvmArgsAppend = {"--enable-native-access=ALL-UNNAMED", "-Xmx3g"})
 @Warmup(iterations = 5, time = 1)
 @Measurement(iterations = 5, time = 1)
 public class ApplyBenchmark {
@@ -96,16 +98,23 @@ public class ApplyBenchmark {
         Store(Path directory) throws IOException, InterruptedException {
             this.directory = directory;
             AtomicReference<@Nullable AgentThread> later = new AtomicReference<>();
-            BackendConfig config = BackendConfig.defaults(() -> {
-                AgentThread thread = later.get();
-                if (thread != null) thread.wake();
-            }, () -> {}, failure -> {
-                throw new IllegalStateException("the committer failed", failure);
-            });
+            BackendConfig config = BackendConfig.defaults(
+                    () -> {
+                        AgentThread thread = later.get();
+                        if (thread != null) thread.wake();
+                    },
+                    () -> {},
+                    failure -> {
+                        throw new IllegalStateException("the committer failed", failure);
+                    });
             backend = BoltBackend.open(new SystemDisk(), directory.resolve("db"), config, new SystemClock(), () -> {});
-            committer = new AgentThread(backend.committer(), new SystemClock(), (_, failure) -> {
-                throw new IllegalStateException("the committer failed", failure);
-            }, 0);
+            committer = new AgentThread(
+                    backend.committer(),
+                    new SystemClock(),
+                    (_, failure) -> {
+                        throw new IllegalStateException("the committer failed", failure);
+                    },
+                    0);
             later.set(committer);
             committer.start();
             store = MvccStore.restore(backend, MvccConfig.DEFAULT, (_, _) -> {});

@@ -50,7 +50,10 @@ public class PageSearchBenchmark {
     @Setup(Level.Trial)
     public void fill() throws IOException {
         Path directory = Files.createTempDirectory("bench-bolt");
-        BoltFile file = BoltFile.open(new SystemDisk(), directory.resolve("db"), BoltOptions.defaults().withNoSync(true));
+        BoltFile file = BoltFile.open(
+                new SystemDisk(),
+                directory.resolve("db"),
+                BoltOptions.defaults().withNoSync(true));
         BoltWriter writer = file.begin();
         writer.createBucket(BUCKET);
         Bytes value = Keys.value(256);

@@ -35,7 +35,10 @@ public final class Metrics {
             if (!isSeries(line, name)) continue;
             boolean fits = true;
             for (String label : labels) fits &= line.contains(label);
-            if (fits) sum += Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1).strip());
+            if (fits) {
+                sum += Double.parseDouble(
+                        line.substring(line.lastIndexOf(' ') + 1).strip());
+            }
         }
         return sum;
     }

@@ -27,7 +27,10 @@ public record ProcReading(long cpuNanos, long anonymousBytes, long residentBytes
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1); // from field 3, the state
         long ticks = Long.parseLong(fields[11]) + Long.parseLong(fields[12]);
         String status = Files.readString(proc.resolve("status"));
-        return new ProcReading(ticks * NANOS_PER_TICK, value(status, "RssAnon:") << 10, value(status, "VmRSS:") << 10,
+        return new ProcReading(
+                ticks * NANOS_PER_TICK,
+                value(status, "RssAnon:") << 10,
+                value(status, "VmRSS:") << 10,
                 voluntarySwitches(proc.resolve("task")));
     }
 
@@ -36,8 +39,11 @@ public record ProcReading(long cpuNanos, long anonymousBytes, long residentBytes
         ProcReading sum = new ProcReading(0, 0, 0, 0);
         for (ServerProcess server : servers) {
             ProcReading one = server.reading();
-            sum = new ProcReading(sum.cpuNanos + one.cpuNanos, sum.anonymousBytes + one.anonymousBytes,
-                    sum.residentBytes + one.residentBytes, sum.voluntarySwitches + one.voluntarySwitches);
+            sum = new ProcReading(
+                    sum.cpuNanos + one.cpuNanos,
+                    sum.anonymousBytes + one.anonymousBytes,
+                    sum.residentBytes + one.residentBytes,
+                    sum.voluntarySwitches + one.voluntarySwitches);
         }
         return sum;
     }
@@ -63,7 +69,10 @@ public record ProcReading(long cpuNanos, long anonymousBytes, long residentBytes
 
     private static long value(String status, String label) throws IOException {
         for (String line : (Iterable<String>) status.lines()::iterator) {
-            if (line.startsWith(label)) return Long.parseLong(line.substring(label.length()).replace("kB", "").strip());
+            if (line.startsWith(label)) {
+                return Long.parseLong(
+                        line.substring(label.length()).replace("kB", "").strip());
+            }
         }
         throw new IOException("no " + label + " in /proc/PID/status: the process has ended");
     }

@@ -15,8 +15,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 /**
- * A member as a process, mostly of a cluster of one. Its output goes to {@code server.log} beside the data directory. Ends
- * with this JVM at the latest.
+ * A member as a process, mostly of a cluster of one. Its output goes to {@code server.log} beside the data directory.
+ * Ends with this JVM at the latest.
  */
 public final class ServerProcess implements AutoCloseable {
 
@@ -40,7 +40,8 @@ public final class ServerProcess implements AutoCloseable {
     private ServerProcess(Launch launch) throws IOException {
         this.launch = launch;
         Files.createDirectories(launch.directory());
-        ProcessBuilder builder = new ProcessBuilder(launch.line()).redirectErrorStream(true)
+        ProcessBuilder builder = new ProcessBuilder(launch.line())
+                .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(launch.log().toFile()));
         this.startNanos = System.nanoTime();
         this.process = builder.start();
@@ -68,18 +69,33 @@ public final class ServerProcess implements AutoCloseable {
     public static List<ServerProcess> start(List<String> command, List<Path> directories) throws IOException {
         int[] ports = freePorts(2 * directories.size());
         String cluster = IntStream.range(0, directories.size())
-                .mapToObj(member -> "bench" + member + "=http://127.0.0.1:" + ports[2 * member + 1]).collect(joining(","));
+                .mapToObj(member -> "bench" + member + "=http://127.0.0.1:" + ports[2 * member + 1])
+                .collect(joining(","));
         List<ServerProcess> members = new ArrayList<>();
         try {
             for (int member = 0; member < directories.size(); member++) {
                 String client = "http://127.0.0.1:" + ports[2 * member];
                 String peer = "http://127.0.0.1:" + ports[2 * member + 1];
                 List<String> line = new ArrayList<>(command);
-                line.addAll(List.of("--name", "bench" + member, "--data-dir", dataOf(directories.get(member)).toString(),
-                        "--listen-client-urls", client, "--advertise-client-urls", client,
-                        "--listen-peer-urls", peer, "--initial-advertise-peer-urls", peer,
-                        "--initial-cluster", cluster, "--quota-backend-bytes", Long.toString(8L << 30)));
-                members.add(new ServerProcess(new Launch(List.copyOf(line), ports[2 * member], directories.get(member))));
+                line.addAll(List.of(
+                        "--name",
+                        "bench" + member,
+                        "--data-dir",
+                        dataOf(directories.get(member)).toString(),
+                        "--listen-client-urls",
+                        client,
+                        "--advertise-client-urls",
+                        client,
+                        "--listen-peer-urls",
+                        peer,
+                        "--initial-advertise-peer-urls",
+                        peer,
+                        "--initial-cluster",
+                        cluster,
+                        "--quota-backend-bytes",
+                        Long.toString(8L << 30)));
+                members.add(
+                        new ServerProcess(new Launch(List.copyOf(line), ports[2 * member], directories.get(member))));
             }
             for (ServerProcess member : members) member.awaitServing();
             return members;
@@ -154,7 +170,9 @@ public final class ServerProcess implements AutoCloseable {
     public void close() {
         process.destroy();
         try {
-            if (!process.waitFor(STOP_SECONDS_MAX, TimeUnit.SECONDS)) process.destroyForcibly().waitFor();
+            if (!process.waitFor(STOP_SECONDS_MAX, TimeUnit.SECONDS)) {
+                process.destroyForcibly().waitFor();
+            }
         } catch (InterruptedException e) {
             process.destroyForcibly();
             Thread.currentThread().interrupt();

@@ -54,7 +54,10 @@ public final class Tool {
     }
 
     private static Process start(List<String> command, Path output) throws IOException {
-        return new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile()).start();
+        return new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
     }
 
     private static void await(List<String> command, Process process, Path output, long secondsMax)
@@ -63,7 +66,7 @@ public final class Tool {
         if (!ended) process.destroyForcibly().waitFor();
         if (ended && process.exitValue() == 0) return;
         String text = Files.readString(output);
-        throw new IOException((ended ? "exit " + process.exitValue() : "no end after " + secondsMax + " s")
-                + " of " + String.join(" ", command) + "\n" + text.substring(Math.max(0, text.length() - 2000)));
+        throw new IOException((ended ? "exit " + process.exitValue() : "no end after " + secondsMax + " s") + " of "
+                + String.join(" ", command) + "\n" + text.substring(Math.max(0, text.length() - 2000)));
     }
 }

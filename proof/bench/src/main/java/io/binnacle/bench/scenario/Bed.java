@@ -25,7 +25,11 @@ import org.jspecify.annotations.Nullable;
  * @param scale how much to do
  * @param etcdBenchmark etcd's load generator, null if it is absent
  */
-public record Bed(List<String> command, Path directory, Scale scale, @Nullable Path etcdBenchmark) {
+public record Bed(
+        List<String> command,
+        Path directory,
+        Scale scale,
+        @Nullable Path etcdBenchmark) {
 
     /** Fills a store. */
     @FunctionalInterface
@@ -37,7 +41,9 @@ public record Bed(List<String> command, Path directory, Scale scale, @Nullable P
             return server -> {
                 try (ClosedLoop load = ClosedLoop.ascending(server.clientPort(), 10, 100, put)) {
                     LoadResult filled = load.run(server, keys);
-                    if (filled.failed() > 0) throw new IOException(filled.failed() + " puts failed while filling, " + filled.firstFailure());
+                    if (filled.failed() > 0) {
+                        throw new IOException(filled.failed() + " puts failed while filling, " + filled.firstFailure());
+                    }
                 }
             };
         }
@@ -51,7 +57,11 @@ public record Bed(List<String> command, Path directory, Scale scale, @Nullable P
     /** Starts a cluster of this size, each member on an empty directory. */
     List<ServerProcess> cluster(int size) throws IOException {
         Path run = emptyRun();
-        return ServerProcess.start(command, IntStream.range(0, size).mapToObj(member -> run.resolve("member" + member)).toList());
+        return ServerProcess.start(
+                command,
+                IntStream.range(0, size)
+                        .mapToObj(member -> run.resolve("member" + member))
+                        .toList());
     }
 
     /** Deletes what the last run left and answers where {@link #again} will look for data. */

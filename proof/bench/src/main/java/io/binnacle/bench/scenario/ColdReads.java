@@ -8,8 +8,8 @@ import io.binnacle.bench.process.ServerProcess;
 import java.io.IOException;
 
 /**
- * Reads all over a large store beside paced puts. It says something where the server's command bounds its memory, so that the store does
- * not fit: how much the puts wait for pages that others miss.
+ * Reads all over a large store beside paced puts. It says something where the server's command bounds its memory, so
+ * that the store does not fit: how much the puts wait for pages that others miss.
  */
 final class ColdReads implements Scenario {
 
@@ -26,7 +26,8 @@ final class ColdReads implements Scenario {
 
     @Override
     public String about() {
-        return "10 × 10 linearizable gets of random keys of a million of 1 KiB each, beside 200 puts/s (for commands that bound the memory)";
+        return "10 × 10 linearizable gets of random keys of a million of 1 KiB each, beside 200 puts/s (for commands"
+                + " that bound the memory)";
     }
 
     @Override
@@ -35,7 +36,10 @@ final class ColdReads implements Scenario {
         Figures figures = new Figures();
         try (ServerProcess server = bed.seeded("cold", Bed.Seeding.of(Request.put(PREFIX, VALUE_BYTES), keys));
                 ClosedLoop reads = ClosedLoop.random(server.clientPort(), 10, 10, Request.get(PREFIX, false), keys);
-                PacedLoop puts = new PacedLoop(server.clientPort(), Request.put("bench/other/", VALUE_BYTES), 1_000,
+                PacedLoop puts = new PacedLoop(
+                        server.clientPort(),
+                        Request.put("bench/other/", VALUE_BYTES),
+                        1_000,
                         bed.scale().rate(PUTS_PER_SECOND))) {
             reads.run(server, bed.scale().count(READS / 4));
             puts.phase();

@@ -12,7 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Puts of somebody who has logged in, while others log in: each login costs tens of milliseconds of processor for its password. */
+/**
+ * Puts of somebody who has logged in, while others log in: each login costs tens of milliseconds of processor for its
+ * password.
+ */
 final class Logins implements Scenario {
 
     private static final String ROOT = "root";
@@ -22,6 +25,7 @@ final class Logins implements Scenario {
     private static final int LOGINS_PER_SECOND = 20;
     /** Quiet turns and turns with logins alternate, so that a disk whose mood changes treats both alike. */
     private static final int TURNS = 7;
+
     private static final long TURN_MILLIS = 5_000;
     private static final long ANSWER_SECONDS_MAX = 30;
 
@@ -32,7 +36,8 @@ final class Logins implements Scenario {
 
     @Override
     public String about() {
-        return "500 puts/s of 256 bytes with a simple token, without and with 20 logins/s at the default cost of passwords, in turns; medians of the turns";
+        return "500 puts/s of 256 bytes with a simple token, without and with 20 logins/s at the default cost of"
+                + " passwords, in turns; medians of the turns";
     }
 
     @Override
@@ -44,7 +49,11 @@ final class Logins implements Scenario {
         long turnMillis = bed.scale().millis(TURN_MILLIS);
         try (ServerProcess server = bed.fresh()) {
             String token = enable(server);
-            try (PacedLoop puts = new PacedLoop(server.clientPort(), token, Request.put("bench/login/", VALUE_BYTES), 1_000,
+            try (PacedLoop puts = new PacedLoop(
+                    server.clientPort(),
+                    token,
+                    Request.put("bench/login/", VALUE_BYTES),
+                    1_000,
                     bed.scale().rate(PUTS_PER_SECOND))) {
                 TimeUnit.MILLISECONDS.sleep(3 * turnMillis); // warms the server
                 for (int turn = 0; turn < TURNS; turn++) {
@@ -82,21 +91,27 @@ final class Logins implements Scenario {
             connection.await(Request.ofTexts(Method.USER_ADD, ROOT, PASSWORD), ANSWER_SECONDS_MAX);
             connection.await(Request.ofTexts(Method.USER_GRANT_ROLE, ROOT, ROOT), ANSWER_SECONDS_MAX);
             connection.await(Request.empty(Method.AUTH_ENABLE), ANSWER_SECONDS_MAX);
-            return AuthenticateResponse.parseFrom(connection.await(login(), ANSWER_SECONDS_MAX)).getToken();
+            return AuthenticateResponse.parseFrom(connection.await(login(), ANSWER_SECONDS_MAX))
+                    .getToken();
         }
     }
 
     private static void note(Figures figures, String when, List<LoadResult> turns) {
         figures.less("put p99 " + when + " ms", median(turns, 99));
-        figures.less("worst put " + when + " ms", turns.stream().mapToDouble(LoadResult::worstMillis).max().orElseThrow());
+        figures.less(
+                "worst put " + when + " ms",
+                turns.stream().mapToDouble(LoadResult::worstMillis).max().orElseThrow());
         check(figures, "puts " + when, turns);
     }
 
     private static double median(List<LoadResult> turns, double percent) {
-        return Figures.median(turns.stream().mapToDouble(turn -> turn.millis(percent)).toArray());
+        return Figures.median(
+                turns.stream().mapToDouble(turn -> turn.millis(percent)).toArray());
     }
 
     private static void check(Figures figures, String what, List<LoadResult> turns) {
-        for (LoadResult turn : turns) figures.check(turn.failed() == 0, turn.failed() + " " + what + " failed, " + turn.firstFailure());
+        for (LoadResult turn : turns) {
+            figures.check(turn.failed() == 0, turn.failed() + " " + what + " failed, " + turn.firstFailure());
+        }
     }
 }

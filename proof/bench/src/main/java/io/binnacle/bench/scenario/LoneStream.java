@@ -22,7 +22,8 @@ record LoneStream(String name, String about, Request request, long requests, boo
 
     @Override
     public Figures run(Bed bed) throws IOException, InterruptedException {
-        try (ServerProcess server = bed.fresh(); Connection connection = Connection.to(server.clientPort())) {
+        try (ServerProcess server = bed.fresh();
+                Connection connection = Connection.to(server.clientPort())) {
             connection.await(Request.put(Throughput.EXISTING, Throughput.VALUE_BYTES), 60);
             new H2Load(request, 10, 100).run(server, bed.scale().count(WARM_UP));
             Load lone = new H2Load(request, 1, 1);

@@ -20,6 +20,7 @@ final class Maintenance implements Scenario {
     private static final int VALUE_BYTES = 1024;
     /** Each is written twice, so that compaction has half of the store to delete. */
     private static final long KEYS = 600_000;
+
     private static final int PUTS_PER_SECOND = 5_000;
     private static final long QUIET_MILLIS = 10_000;
     private static final long OPERATION_SECONDS_MAX = 600;
@@ -37,8 +38,8 @@ final class Maintenance implements Scenario {
 
     @Override
     public String about() {
-        return "a 1.4 GB store under 5,000 puts/s of 1 KiB (latency from the moment a put was due) while it is compacted"
-                + " (physical), saved and defragmented";
+        return "a 1.4 GB store under 5,000 puts/s of 1 KiB (latency from the moment a put was due) while it is"
+                + " compacted (physical), saved and defragmented";
     }
 
     @Override
@@ -52,8 +53,8 @@ final class Maintenance implements Scenario {
         };
         try (ServerProcess server = bed.seeded("maintenance", twice);
                 Connection connection = Connection.to(server.clientPort());
-                PacedLoop puts = new PacedLoop(server.clientPort(), put, keys,
-                        bed.scale().rate(PUTS_PER_SECOND))) {
+                PacedLoop puts = new PacedLoop(
+                        server.clientPort(), put, keys, bed.scale().rate(PUTS_PER_SECOND))) {
             Figures figures = new Figures();
             figures.less("dbSize before MB", ServerState.dbSizeBytes(server) / 1e6);
             TimeUnit.MILLISECONDS.sleep(bed.scale().millis(QUIET_MILLIS)); // warms the server
@@ -62,11 +63,23 @@ final class Maintenance implements Scenario {
             note(figures, "quiet", puts.phase());
 
             long revision = ServerState.revision(server);
-            during(figures, "compaction", puts, connection,
+            during(
+                    figures,
+                    "compaction",
+                    puts,
+                    connection,
                     to -> to.await(Request.physicalCompaction(revision), OPERATION_SECONDS_MAX));
-            during(figures, "save", puts, connection,
+            during(
+                    figures,
+                    "save",
+                    puts,
+                    connection,
                     from -> from.drain(Request.empty(Method.SNAPSHOT), OPERATION_SECONDS_MAX));
-            during(figures, "defragmentation", puts, connection,
+            during(
+                    figures,
+                    "defragmentation",
+                    puts,
+                    connection,
                     to -> to.await(Request.empty(Method.DEFRAGMENT), OPERATION_SECONDS_MAX));
             figures.less("dbSize after defragmentation MB", ServerState.dbSizeBytes(server) / 1e6);
             return figures;

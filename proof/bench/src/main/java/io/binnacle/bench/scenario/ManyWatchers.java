@@ -30,7 +30,8 @@ final class ManyWatchers implements Scenario {
 
     @Override
     public String about() {
-        return "16,000 watchers of one prefix that gets 2 puts/s; latency of 500 puts/s elsewhere without and with them";
+        return "16,000 watchers of one prefix that gets 2 puts/s; latency of 500 puts/s elsewhere without and with"
+                + " them";
     }
 
     @Override
@@ -39,7 +40,10 @@ final class ManyWatchers implements Scenario {
         long phaseMillis = bed.scale().millis(PHASE_MILLIS);
         Figures figures = new Figures();
         try (ServerProcess server = bed.fresh();
-                PacedLoop puts = new PacedLoop(server.clientPort(), Request.put("bench/other/", 256), 1_000,
+                PacedLoop puts = new PacedLoop(
+                        server.clientPort(),
+                        Request.put("bench/other/", 256),
+                        1_000,
                         bed.scale().rate(PUTS_PER_SECOND))) {
             TimeUnit.MILLISECONDS.sleep(phaseMillis); // warms the server
             puts.phase();
@@ -48,7 +52,8 @@ final class ManyWatchers implements Scenario {
             long quietCpuNanos = server.reading().cpuNanos() - before.cpuNanos();
             note(figures, "without watchers", puts.phase());
             try (WatchCrowd crowd = new WatchCrowd(server.clientPort(), WATCHED, STREAMS, perStream, SECONDS_MAX)) {
-                figures.less("anonymous memory of the watchers MB",
+                figures.less(
+                        "anonymous memory of the watchers MB",
                         (server.reading().anonymousBytes() - before.anonymousBytes()) / 1e6);
                 puts.phase();
                 measure(server, puts, crowd, new Crowd(STREAMS * perStream, phaseMillis, quietCpuNanos), figures);
@@ -64,7 +69,8 @@ final class ManyWatchers implements Scenario {
             throws IOException, InterruptedException {
         ProcReading before = server.reading();
         long written;
-        try (PacedLoop watched = new PacedLoop(server.clientPort(), Request.put(WATCHED, 256), 100, WATCHED_PUTS_PER_SECOND)) {
+        try (PacedLoop watched =
+                new PacedLoop(server.clientPort(), Request.put(WATCHED, 256), 100, WATCHED_PUTS_PER_SECOND)) {
             TimeUnit.MILLISECONDS.sleep(size.phaseMillis());
             LoadResult result = watched.phase();
             written = result.answered();

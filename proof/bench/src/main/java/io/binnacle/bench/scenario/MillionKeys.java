@@ -31,17 +31,20 @@ final class MillionKeys implements Scenario {
         Figures figures = new Figures();
         try (ServerProcess server = bed.fresh();
                 MemoryWatch memory = server.watchMemory();
-                ClosedLoop load = ClosedLoop.ascending(server.clientPort(), 10, 100, Request.put("bench/million/", VALUE_BYTES))) {
+                ClosedLoop load = ClosedLoop.ascending(
+                        server.clientPort(), 10, 100, Request.put("bench/million/", VALUE_BYTES))) {
             long before = ServerState.revision(server);
             LoadResult filled = load.run(server, keys);
             figures.check(filled.failed() == 0, filled.failed() + " failed, " + filled.firstFailure());
-            figures.check(ServerState.revision(server) - before == keys, "the revision did not grow by the keys written");
+            figures.check(
+                    ServerState.revision(server) - before == keys, "the revision did not grow by the keys written");
             figures.more("puts/s while filling", filled.perSecond());
             TimeUnit.MILLISECONDS.sleep(bed.scale().millis(SETTLE_MILLIS));
             figures.less("peak anonymous MB", memory.peakBytes() / 1e6);
             figures.less("settled anonymous MB", server.reading().anonymousBytes() / 1e6);
         }
-        try (ServerProcess server = bed.again(); MemoryWatch memory = server.watchMemory()) {
+        try (ServerProcess server = bed.again();
+                MemoryWatch memory = server.watchMemory()) {
             figures.less("start to serving ms", server.servingNanos() / 1e6);
             TimeUnit.MILLISECONDS.sleep(bed.scale().millis(SETTLE_MILLIS));
             figures.less("peak anonymous after start MB", memory.peakBytes() / 1e6);

@@ -11,6 +11,7 @@ public record Scale(int part) {
 
     /** The smallest: rates and numbers of watchers are smaller too from here on, and the figures mean nothing. */
     public static final int QUICK_PART = 100;
+
     private static final int QUICK_RATE_PART = 10;
 
     /** Checks the range: 1 to {@value #QUICK_PART}. */

@@ -37,7 +37,8 @@ final class ServerState {
                 == varint(new ProtoReader(header(new ProtoReader(Bytes.of(status)))), MEMBER);
     }
 
-    private static long ask(ServerProcess server, Request request, boolean inHeader) throws IOException, InterruptedException {
+    private static long ask(ServerProcess server, Request request, boolean inHeader)
+            throws IOException, InterruptedException {
         ProtoReader reader = new ProtoReader(Bytes.of(answer(server, request)));
         return inHeader ? varint(new ProtoReader(header(reader)), REVISION) : varint(reader, DB_SIZE);
     }
@@ -49,7 +50,7 @@ final class ServerState {
     }
 
     private static Bytes header(ProtoReader reader) throws IOException {
-        for (int tag; (tag = reader.next()) != 0;) {
+        for (int tag; (tag = reader.next()) != 0; ) {
             if (tag == HEADER) return reader.bytes();
             reader.skip(tag);
         }
@@ -57,7 +58,7 @@ final class ServerState {
     }
 
     private static long varint(ProtoReader reader, int wanted) {
-        for (int tag; (tag = reader.next()) != 0;) {
+        for (int tag; (tag = reader.next()) != 0; ) {
             if (tag == wanted) return reader.varint();
             reader.skip(tag);
         }

@@ -36,7 +36,8 @@ final class SlowReaders implements Scenario {
 
     @Override
     public String about() {
-        return "five clients read 100,000 keys of 256 bytes each in one unary answer at 1 MB/s, while 1,000 puts/s go on";
+        return "five clients read 100,000 keys of 256 bytes each in one unary answer at 1 MB/s, while 1,000 puts/s go"
+                + " on";
     }
 
     @Override
@@ -44,13 +45,14 @@ final class SlowReaders implements Scenario {
         long keys = bed.scale().count(KEYS);
         Figures figures = new Figures();
         try (ServerProcess server = bed.fresh()) {
-            try (ClosedLoop load = ClosedLoop.ascending(server.clientPort(), 10, 100, Request.put(PREFIX, VALUE_BYTES))) {
+            try (ClosedLoop load =
+                    ClosedLoop.ascending(server.clientPort(), 10, 100, Request.put(PREFIX, VALUE_BYTES))) {
                 LoadResult filled = load.run(server, keys);
                 figures.check(filled.failed() == 0, filled.failed() + " failed, " + filled.firstFailure());
             }
             Request put = Request.put("bench/other/", VALUE_BYTES);
-            try (PacedLoop puts = new PacedLoop(server.clientPort(), put, 1_000,
-                    bed.scale().rate(PUTS_PER_SECOND))) {
+            try (PacedLoop puts =
+                    new PacedLoop(server.clientPort(), put, 1_000, bed.scale().rate(PUTS_PER_SECOND))) {
                 TimeUnit.MILLISECONDS.sleep(bed.scale().millis(QUIET_MILLIS)); // warms the server
                 puts.phase();
                 TimeUnit.MILLISECONDS.sleep(bed.scale().millis(QUIET_MILLIS));

@@ -8,7 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What an operator waits for: a store of 2 GB saved by etcdctl, and restored by etcdutl. The tools are those beside the server. */
+/**
+ * What an operator waits for: a store of 2 GB saved by etcdctl, and restored by etcdutl. The tools are those beside the
+ * server.
+ */
 final class Snapshots implements Scenario {
 
     private static final long KEYS = 200_000;
@@ -31,17 +34,37 @@ final class Snapshots implements Scenario {
         Path etcdutl = tool(bed, "etcdutl");
         Path snapshot = bed.directory().resolve("snapshot.db");
         Files.deleteIfExists(snapshot); // of the run before: replacing it would take the save's time
-        Bed.Seeding seeding = Bed.Seeding.of(Request.put("bench/snapshots/", VALUE_BYTES), bed.scale().count(KEYS));
+        Bed.Seeding seeding = Bed.Seeding.of(
+                Request.put("bench/snapshots/", VALUE_BYTES), bed.scale().count(KEYS));
         Figures figures = new Figures();
         long revision;
         try (ServerProcess server = bed.seeded("snapshots", seeding)) {
             revision = ServerState.revision(server);
-            note(figures, "save", Tool.measure(List.of(etcdctl.toString(), "--endpoints=127.0.0.1:" + server.clientPort(),
-                    "snapshot", "save", snapshot.toString()), SECONDS_MAX));
+            note(
+                    figures,
+                    "save",
+                    Tool.measure(
+                            List.of(
+                                    etcdctl.toString(),
+                                    "--endpoints=127.0.0.1:" + server.clientPort(),
+                                    "snapshot",
+                                    "save",
+                                    snapshot.toString()),
+                            SECONDS_MAX));
         }
         figures.less("snapshot MB", Files.size(snapshot) / 1e6);
-        note(figures, "restore", Tool.measure(List.of(etcdutl.toString(), "snapshot", "restore", snapshot.toString(),
-                "--data-dir", bed.emptyData().toString()), SECONDS_MAX));
+        note(
+                figures,
+                "restore",
+                Tool.measure(
+                        List.of(
+                                etcdutl.toString(),
+                                "snapshot",
+                                "restore",
+                                snapshot.toString(),
+                                "--data-dir",
+                                bed.emptyData().toString()),
+                        SECONDS_MAX));
         try (ServerProcess server = bed.again()) {
             figures.check(ServerState.revision(server) == revision, "the revision is another after the restore");
         }
@@ -50,7 +73,9 @@ final class Snapshots implements Scenario {
 
     private static Path tool(Bed bed, String name) throws MissingTool {
         Path tool = Path.of(bed.command().getFirst()).toAbsolutePath().resolveSibling(name);
-        if (!Files.isExecutable(tool)) throw new MissingTool(name + " beside " + bed.command().getFirst());
+        if (!Files.isExecutable(tool)) {
+            throw new MissingTool(name + " beside " + bed.command().getFirst());
+        }
         return tool;
     }
 

@@ -30,7 +30,8 @@ record ThreeMembers(String name, String about, Request request, boolean writes, 
             new H2Load(Request.put(Throughput.EXISTING, Throughput.VALUE_BYTES), 1, 1).run(asked, 1); // gets find it
             Load load = new H2Load(request, 10, 100);
             load.run(asked, bed.scale().count(WARM_UP));
-            Figures figures = Throughput.measure(cluster, asked, load, bed.scale().count(REQUESTS), writes);
+            Figures figures =
+                    Throughput.measure(cluster, asked, load, bed.scale().count(REQUESTS), writes);
             figures.check(ServerState.leads(asked) == toLeader, "another member leads now");
             return figures;
         } finally {

@@ -22,10 +22,12 @@ import java.util.List;
  * @param writes whether each request makes a revision
  * @param source makes the load for a server
  */
-record Throughput(String name, String about, long warmUp, long requests, boolean writes, Source source) implements Scenario {
+record Throughput(String name, String about, long warmUp, long requests, boolean writes, Source source)
+        implements Scenario {
 
     /** What {@code get} and {@code txn} find. */
     static final String EXISTING = "bench/one/";
+
     static final int VALUE_BYTES = 256;
 
     /** Makes a load. */
@@ -55,7 +57,10 @@ record Throughput(String name, String about, long warmUp, long requests, boolean
         return measure(List.of(server), server, load, requests, writes);
     }
 
-    /** Runs a load on one member of a cluster between two readings of everything; the processor time is that of all members. */
+    /**
+     * Runs a load on one member of a cluster between two readings of everything; the processor time is that of all
+     * members.
+     */
     static Figures measure(List<ServerProcess> cluster, ServerProcess server, Load load, long requests, boolean writes)
             throws IOException, InterruptedException {
         long revisionBefore = ServerState.revision(server);
@@ -65,7 +70,8 @@ record Throughput(String name, String about, long warmUp, long requests, boolean
         ProcReading after = ProcReading.sum(cluster);
         Metrics metrics = server.metrics();
         long grown = ServerState.revision(server) - revisionBefore;
-        double okCalls = metrics.okCalls(load.method().shortName()) - metricsBefore.okCalls(load.method().shortName());
+        double okCalls = metrics.okCalls(load.method().shortName())
+                - metricsBefore.okCalls(load.method().shortName());
 
         Figures figures = new Figures();
         figures.more("requests/s", result.perSecond());
@@ -74,13 +80,16 @@ record Throughput(String name, String about, long warmUp, long requests, boolean
         figures.less("latency p99 ms", result.millis(99));
         figures.less("latency worst ms", result.worstMillis());
         if (writes) figures.less("syncs/request", (metrics.syncs() - metricsBefore.syncs()) / requests);
-        figures.less("voluntary switches/request", (double) (after.voluntarySwitches() - before.voluntarySwitches()) / requests);
+        figures.less(
+                "voluntary switches/request",
+                (double) (after.voluntarySwitches() - before.voluntarySwitches()) / requests);
         figures.check(result.failed() == 0, result.failed() + " failed, " + result.firstFailure());
         long expected = writes ? result.answered() : 0;
         figures.check(grown == expected, "revision grew by " + grown + ", acknowledged were " + expected);
         // The revision is asked for once within the two readings of the metrics only if ranges are what is counted.
         long ownProbes = load.method() == Method.RANGE ? 1 : 0;
-        figures.check(okCalls >= result.answered() && okCalls <= result.answered() + ownProbes,
+        figures.check(
+                okCalls >= result.answered() && okCalls <= result.answered() + ownProbes,
                 "the server counts " + (long) okCalls + " good calls, the client " + result.answered());
         return figures;
     }

@@ -28,14 +28,18 @@ class RequestTest {
     @Test
     void theOtherRequestsSayWhatTheyAreNamed() throws InvalidProtocolBufferException {
         RangeRequest list = RangeRequest.parseFrom(Request.list("a/").message());
-        assertThat(list.getKey().toStringUtf8() + " " + list.getRangeEnd().toStringUtf8()).isEqualTo("a/ a0");
-        assertThat(RangeRequest.parseFrom(Request.get("a/", true).message()).getSerializable()).isTrue();
+        assertThat(list.getKey().toStringUtf8() + " " + list.getRangeEnd().toStringUtf8())
+                .isEqualTo("a/ a0");
+        assertThat(RangeRequest.parseFrom(Request.get("a/", true).message()).getSerializable())
+                .isTrue();
 
         TxnRequest txn = TxnRequest.parseFrom(Request.guardedUpdate("a/", 3).message());
         assertThat(txn.getCompare(0).getResult()).isEqualTo(io.binnacle.api.etcdserverpb.Compare.CompareResult.GREATER);
-        assertThat(txn.getSuccess(0).getRequestPut().getKey()).isEqualTo(txn.getCompare(0).getKey());
+        assertThat(txn.getSuccess(0).getRequestPut().getKey())
+                .isEqualTo(txn.getCompare(0).getKey());
 
-        CompactionRequest compaction = CompactionRequest.parseFrom(Request.physicalCompaction(300).message());
+        CompactionRequest compaction =
+                CompactionRequest.parseFrom(Request.physicalCompaction(300).message());
         assertThat(compaction.getRevision()).isEqualTo(300);
         assertThat(compaction.getPhysical()).isTrue();
 
@@ -47,6 +51,8 @@ class RequestTest {
     void aFrameIsAZeroByteTheLengthAndTheMessage() {
         byte[] frame = Request.probe().framed();
 
-        assertThat(frame).startsWith(0, 0, 0, 0, frame.length - 5).endsWith(Request.probe().message());
+        assertThat(frame)
+                .startsWith(0, 0, 0, 0, frame.length - 5)
+                .endsWith(Request.probe().message());
     }
 }

@@ -11,31 +11,31 @@ import org.junit.jupiter.api.Test;
 class ToolOutputTest {
 
     private static final String H2LOAD = """
-            finished in 402.15ms, 24866.34 req/s, 3.01MB/s
-            requests: 10000 total, 10000 started, 10000 done, 9998 succeeded, 2 failed, 0 errored, 0 timeout
-            status codes: 9998 2xx, 0 3xx, 0 4xx, 2 5xx
-            """;
+        finished in 402.15ms, 24866.34 req/s, 3.01MB/s
+        requests: 10000 total, 10000 started, 10000 done, 9998 succeeded, 2 failed, 0 errored, 0 timeout
+        status codes: 9998 2xx, 0 3xx, 0 4xx, 2 5xx
+        """;
 
     private static final String BENCHMARK = """
-            Summary:
-              Total:\t0.2163 secs.
-              Slowest:\t0.0143 secs.
-              Fastest:\t0.0008 secs.
-              Requests/sec:\t4622.3697
+        Summary:
+          Total:\t0.2163 secs.
+          Slowest:\t0.0143 secs.
+          Fastest:\t0.0008 secs.
+          Requests/sec:\t4622.3697
 
-            Response time histogram:
-              0.0008 [1]\t|
-              0.0021 [137]\t|∎∎∎∎∎∎∎∎∎∎∎
-              0.0035 [860]\t|∎∎∎∎∎∎∎∎∎∎∎∎∎∎∎∎∎∎∎∎∎∎
+        Response time histogram:
+          0.0008 [1]\t|
+          0.0021 [137]\t|∎∎∎∎∎∎∎∎∎∎∎
+          0.0035 [860]\t|∎∎∎∎∎∎∎∎∎∎∎∎∎∎∎∎∎∎∎∎∎∎
 
-            Latency distribution:
-              50% in 0.0031 secs.
-              99% in 0.0140 secs.
-              99.9% in 0.0143 secs.
+        Latency distribution:
+          50% in 0.0031 secs.
+          99% in 0.0140 secs.
+          99.9% in 0.0143 secs.
 
-            Error distribution:
-              [2]\tetcdserver: too many requests
-            """;
+        Error distribution:
+          [2]\tetcdserver: too many requests
+        """;
 
     @Test
     void h2loadsFailuresAreCountedAndItsTimeIsReadInAnyUnit() throws IOException {
@@ -61,7 +61,8 @@ class ToolOutputTest {
 
     @Test
     void outputThatIsNotUnderstoodIsNoResult() {
-        assertThatThrownBy(() -> EtcdBenchmark.result("panic: no endpoint", 1)).isInstanceOf(IOException.class)
+        assertThatThrownBy(() -> EtcdBenchmark.result("panic: no endpoint", 1))
+                .isInstanceOf(IOException.class)
                 .hasMessageContaining("panic: no endpoint");
     }
 }

@@ -58,19 +58,25 @@ final class CaseActions {
             case "alarm" -> alarm(AlarmType.valueOf(rest));
             case "puthex" -> put(words[0], words.length > 1 ? words[1] : "");
             case "putfile" -> putFile(words[0], words[1]);
-            case "file" -> Files.writeString(directory.resolve(words[0]), ToolCase.words("[" + rest.substring(words[0].length() + 1) + "]").getFirst());
+            case "file" ->
+                Files.writeString(
+                        directory.resolve(words[0]),
+                        ToolCase.words("[" + rest.substring(words[0].length() + 1) + "]")
+                                .getFirst());
             case "fill" -> fill(words[0], Integer.parseInt(words[1]));
             case "mkdir" -> Files.createDirectories(directory.resolve(rest));
             case "copy" -> Files.copy(files.resolve(words[0]), directory.resolve(words[1]));
             case "truncate" -> damage(words[0], file -> file.setLength(Long.parseLong(words[1])));
-            case "patch" -> damage(words[0], file -> {
-                file.seek(Long.parseLong(words[1]));
-                file.write(HexFormat.of().parseHex(words[2]));
-            });
+            case "patch" ->
+                damage(words[0], file -> {
+                    file.seek(Long.parseLong(words[1]));
+                    file.write(HexFormat.of().parseHex(words[2]));
+                });
             case "addlearner" -> bed.id("added", bed.add(rest));
             case "mirror" -> mirror(rest);
             case "settled" -> bed.settled();
-            case "healthy" -> Waiting.pause(Duration.ofMillis(5_500)); // nothing tells for how long a peer has been active
+            // nothing tells for how long a peer has been active
+            case "healthy" -> Waiting.pause(Duration.ofMillis(5_500));
             case "stop" -> bed.stop();
             case "kill" -> bed.kill();
             case "start" -> bed.restart();
@@ -85,10 +91,13 @@ final class CaseActions {
         String rest = bed.filled(blank < 0 ? "" : action.substring(blank + 1));
         switch (word) {
             case "run" -> before(rest);
-            case "watchers" -> Waiting.until(action, STEP_MAX, () -> bed.metrics().watchers() == Long.parseLong(rest));
+            case "watchers" ->
+                Waiting.until(action, STEP_MAX, () -> bed.metrics().watchers() == Long.parseLong(rest));
             case "lines" -> Waiting.until(action, STEP_MAX, () -> lines(run.stdout()) >= Integer.parseInt(rest));
             case "errlines" -> Waiting.until(action, STEP_MAX, () -> lines(run.stderr()) >= Integer.parseInt(rest));
-            case "keys" -> Waiting.until(action, STEP_MAX, () -> keys(rest.split(" ", -1)[0]) == Long.parseLong(rest.split(" ", -1)[1]));
+            case "keys" ->
+                Waiting.until(
+                        action, STEP_MAX, () -> keys(rest.split(" ", -1)[0]) == Long.parseLong(rest.split(" ", -1)[1]));
             case "keys-some" -> Waiting.until(action, STEP_MAX, () -> keys(rest) > 0);
             case "stdin" -> run.write(ToolCase.words("[" + rest + "]").getFirst());
             case "eof" -> run.endInput();
@@ -100,9 +109,7 @@ final class CaseActions {
 
     private static int lines(byte[] output) {
         int count = 0;
-        for (byte b : output) {
-            count += b == '\n' ? 1 : 0;
-        }
+        for (byte b : output) count += b == '\n' ? 1 : 0;
         return count;
     }
 
@@ -110,7 +117,8 @@ final class CaseActions {
         RunningTool run = start(program, arguments);
         Integer exit = run.await(STEP_MAX);
         if (exit == null || exit != 0) {
-            throw new IllegalStateException(program + " " + arguments + " ended with " + exit + ": " + new String(run.stderr(), java.nio.charset.StandardCharsets.UTF_8));
+            throw new IllegalStateException(program + " " + arguments + " ended with " + exit + ": "
+                    + new String(run.stderr(), java.nio.charset.StandardCharsets.UTF_8));
         }
     }
 
@@ -119,7 +127,8 @@ final class CaseActions {
         if (program.equals("etcdctl") && arguments.stream().noneMatch(a -> a.startsWith("--endpoints"))) {
             environment.put("ETCDCTL_ENDPOINTS", bed.filled("${ep}"));
         }
-        return java.util.Objects.requireNonNull(tools.get(program)).start(arguments, environment, directory, new byte[0], false);
+        return java.util.Objects.requireNonNull(tools.get(program))
+                .start(arguments, environment, directory, new byte[0], false);
     }
 
     private void mirror(String rest) {
@@ -135,15 +144,29 @@ final class CaseActions {
 
     private void lease(long id, long ttl) {
         try (EtcdClient client = bed.client(0)) {
-            client.call("/etcdserverpb.Lease/LeaseGrant", LeaseGrantRequest.newBuilder().setID(id).setTTL(ttl).build(), LeaseGrantResponse.parser()).orThrow();
+            client.call(
+                            "/etcdserverpb.Lease/LeaseGrant",
+                            LeaseGrantRequest.newBuilder().setID(id).setTTL(ttl).build(),
+                            LeaseGrantResponse.parser())
+                    .orThrow();
         }
     }
 
     private void revokeAll() {
         try (EtcdClient client = bed.client(0)) {
-            LeaseLeasesResponse leases = client.call("/etcdserverpb.Lease/LeaseLeases", LeaseLeasesRequest.getDefaultInstance(), LeaseLeasesResponse.parser()).orThrow();
+            LeaseLeasesResponse leases = client.call(
+                            "/etcdserverpb.Lease/LeaseLeases",
+                            LeaseLeasesRequest.getDefaultInstance(),
+                            LeaseLeasesResponse.parser())
+                    .orThrow();
             for (LeaseStatus lease : leases.getLeasesList()) {
-                client.call("/etcdserverpb.Lease/LeaseRevoke", LeaseRevokeRequest.newBuilder().setID(lease.getID()).build(), LeaseRevokeResponse.parser()).orThrow();
+                client.call(
+                                "/etcdserverpb.Lease/LeaseRevoke",
+                                LeaseRevokeRequest.newBuilder()
+                                        .setID(lease.getID())
+                                        .build(),
+                                LeaseRevokeResponse.parser())
+                        .orThrow();
             }
         }
     }
@@ -151,21 +174,34 @@ final class CaseActions {
     private void alarm(AlarmType type) {
         try (EtcdClient client = bed.client(0)) {
             long member = client.status().orThrow().getHeader().getMemberId();
-            AlarmRequest request = AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.ACTIVATE).setMemberID(member).setAlarm(type).build();
-            client.call("/etcdserverpb.Maintenance/Alarm", request, AlarmResponse.parser()).orThrow();
+            AlarmRequest request = AlarmRequest.newBuilder()
+                    .setAction(AlarmRequest.AlarmAction.ACTIVATE)
+                    .setMemberID(member)
+                    .setAlarm(type)
+                    .build();
+            client.call("/etcdserverpb.Maintenance/Alarm", request, AlarmResponse.parser())
+                    .orThrow();
         }
     }
 
     private void put(String key, String value) {
         try (EtcdClient client = bed.client(0)) {
-            client.put(PutRequest.newBuilder().setKey(hex(key)).setValue(hex(value)).build()).orThrow();
+            client.put(PutRequest.newBuilder()
+                            .setKey(hex(key))
+                            .setValue(hex(value))
+                            .build())
+                    .orThrow();
         }
     }
 
     private void putFile(String key, String file) throws IOException {
         try (EtcdClient client = bed.client(0)) {
             ByteString value = ByteString.copyFrom(Files.readAllBytes(directory.resolve(file)));
-            client.put(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).setValue(value).build()).orThrow();
+            client.put(PutRequest.newBuilder()
+                            .setKey(ByteString.copyFromUtf8(key))
+                            .setValue(value)
+                            .build())
+                    .orThrow();
         }
     }
 
@@ -177,8 +213,14 @@ final class CaseActions {
         byte[] end = prefix.getBytes(java.nio.charset.StandardCharsets.UTF_8);
         end[end.length - 1]++;
         try (EtcdClient client = bed.client(0)) {
-            RangeRequest request = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(prefix)).setRangeEnd(ByteString.copyFrom(end)).setCountOnly(true).build();
-            return client.range(request) instanceof Answer.Done<RangeResponse>(RangeResponse response) ? response.getCount() : -1;
+            RangeRequest request = RangeRequest.newBuilder()
+                    .setKey(ByteString.copyFromUtf8(prefix))
+                    .setRangeEnd(ByteString.copyFrom(end))
+                    .setCountOnly(true)
+                    .build();
+            return client.range(request) instanceof Answer.Done<RangeResponse>(RangeResponse response)
+                    ? response.getCount()
+                    : -1;
         }
     }
 
@@ -193,7 +235,8 @@ final class CaseActions {
     }
 
     private void damage(String name, Change change) throws IOException {
-        try (RandomAccessFile file = new RandomAccessFile(directory.resolve(name).toFile(), "rw")) {
+        try (RandomAccessFile file =
+                new RandomAccessFile(directory.resolve(name).toFile(), "rw")) {
             change.apply(file);
         }
     }

@@ -66,15 +66,17 @@ final class CaseBed implements AutoCloseable {
             all.addAll(List.of("--heartbeat-interval=20", "--election-timeout=200"));
         }
         all.addAll(List.of("--bcrypt-cost=4", "--listen-client-urls=" + scheme + "://127.0.0.1:" + port));
-        List<String> identity = List.of("--name=default", "--initial-cluster=default=http://localhost:2380",
-                "--initial-advertise-peer-urls=http://localhost:2380", "--advertise-client-urls=" + scheme + "://127.0.0.1:" + port);
-        launch(new ServerSetup(directory.resolve("data"), ServerSetup.LOOPBACK, port, ServerSetup.freePort(), identity, all));
+        List<String> identity = List.of(
+                "--name=default",
+                "--initial-cluster=default=http://localhost:2380",
+                "--initial-advertise-peer-urls=http://localhost:2380",
+                "--advertise-client-urls=" + scheme + "://127.0.0.1:" + port);
+        launch(new ServerSetup(
+                directory.resolve("data"), ServerSetup.LOOPBACK, port, ServerSetup.freePort(), identity, all));
         variables.put("ep", "127.0.0.1:" + port);
         id("id1", 0x8e9e05c52164694dL);
         id("cluster", 0xcdf818194e3a8c32L);
-        if (scheme.equals("http")) {
-            awaitVersion();
-        }
+        if (scheme.equals("http")) awaitVersion();
     }
 
     private void launch(ServerSetup setup) throws StartFailure {
@@ -88,12 +90,13 @@ final class CaseBed implements AutoCloseable {
         int[] peers = new int[3];
         List<String> urls = List.of();
         for (int tries = 0; tries < PORT_TRIES_MAX; tries++) {
-            for (int i = 0; i < 3; i++) {
-                peers[i] = ServerSetup.freePort();
-            }
-            urls = java.util.Arrays.stream(peers).mapToObj(p -> "http://127.0.0.1:" + p)
-                    .sorted((a, b) -> Long.compareUnsigned(idOf(a), idOf(b))).toList();
-            if (clusterId(urls.stream().map(CaseBed::idOf).toList()) >>> 60 != 0 && urls.stream().allMatch(u -> idOf(u) >>> 60 != 0)) {
+            for (int i = 0; i < 3; i++) peers[i] = ServerSetup.freePort();
+            urls = java.util.Arrays.stream(peers)
+                    .mapToObj(p -> "http://127.0.0.1:" + p)
+                    .sorted((a, b) -> Long.compareUnsigned(idOf(a), idOf(b)))
+                    .toList();
+            if (clusterId(urls.stream().map(CaseBed::idOf).toList()) >>> 60 != 0
+                    && urls.stream().allMatch(u -> idOf(u) >>> 60 != 0)) {
                 break;
             }
         }
@@ -109,9 +112,7 @@ final class CaseBed implements AutoCloseable {
         }
         variables.put("ep", variable("ep1"));
         id("cluster", clusterId(urls.stream().map(CaseBed::idOf).toList()));
-        for (CaseServer server : running) {
-            server.awaitReady(START_MAX);
-        }
+        for (CaseServer server : running) server.awaitReady(START_MAX);
         awaitVersion();
         Waiting.until("m1 leads", WAIT_MAX, this::firstLeads);
     }
@@ -121,11 +122,11 @@ final class CaseBed implements AutoCloseable {
         boolean all = true;
         for (int i = 0; i < setups.size(); i++) {
             try (EtcdClient client = client(i)) {
-                if (!(client.status() instanceof Answer.Done<StatusResponse>(StatusResponse status))) {
-                    return false;
-                }
+                if (!(client.status() instanceof Answer.Done<StatusResponse>(StatusResponse status))) return false;
                 if (status.getLeader() == status.getHeader().getMemberId() && status.getLeader() != first) {
-                    client.call("/etcdserverpb.Maintenance/MoveLeader", MoveLeaderRequest.newBuilder().setTargetID(first).build(),
+                    client.call(
+                            "/etcdserverpb.Maintenance/MoveLeader",
+                            MoveLeaderRequest.newBuilder().setTargetID(first).build(),
                             MoveLeaderResponse.parser());
                 }
                 all &= status.getLeader() == first;
@@ -152,13 +153,18 @@ final class CaseBed implements AutoCloseable {
         variables.put("ep2", "127.0.0.1:" + secondPort);
         variables.put("peer2", second.substring("http://".length()));
         launch(setup("m2", second, secondPort, "m1=" + peer + ",m2=" + second, "existing"));
-        Waiting.until("the learner is published and in step", WAIT_MAX, () -> members().stream().noneMatch(m -> m.getName().isEmpty()) && inStep());
+        Waiting.until(
+                "the learner is published and in step",
+                WAIT_MAX,
+                () -> members().stream().noneMatch(m -> m.getName().isEmpty()) && inStep());
     }
 
     private boolean inStep() {
-        try (EtcdClient one = client(0); EtcdClient two = client(1)) {
+        try (EtcdClient one = client(0);
+                EtcdClient two = client(1)) {
             return one.status() instanceof Answer.Done<StatusResponse>(StatusResponse a)
-                    && two.status() instanceof Answer.Done<StatusResponse>(StatusResponse b) && a.getRaftIndex() == b.getRaftIndex();
+                    && two.status() instanceof Answer.Done<StatusResponse>(StatusResponse b)
+                    && a.getRaftIndex() == b.getRaftIndex();
         }
     }
 
@@ -167,9 +173,7 @@ final class CaseBed implements AutoCloseable {
         for (int tries = 0; tries < PORT_TRIES_MAX; tries++) {
             String peer = "http://127.0.0.1:" + ServerSetup.freePort();
             long first = idOf(peer) >>> 60;
-            if (first > 0 && first < 8 && clusterId(List.of(idOf(peer))) >>> 60 != 0) {
-                return peer;
-            }
+            if (first > 0 && first < 8 && clusterId(List.of(idOf(peer))) >>> 60 != 0) return peer;
         }
         throw new IllegalStateException("no port whose ids have 16 digits and a small first one");
     }
@@ -177,11 +181,12 @@ final class CaseBed implements AutoCloseable {
     private long addLearner(String url, long above) {
         for (int tries = 0; tries < 60; tries++) {
             long id = add(url);
-            if (Long.compareUnsigned(id, above) > 0 && id >>> 60 != 0) {
-                return id;
-            }
+            if (Long.compareUnsigned(id, above) > 0 && id >>> 60 != 0) return id;
             try (EtcdClient client = client(0)) {
-                client.call("/etcdserverpb.Cluster/MemberRemove", MemberRemoveRequest.newBuilder().setID(id).build(), MemberRemoveResponse.parser())
+                client.call(
+                                "/etcdserverpb.Cluster/MemberRemove",
+                                MemberRemoveRequest.newBuilder().setID(id).build(),
+                                MemberRemoveResponse.parser())
                         .orThrow();
             }
             Waiting.pause(Duration.ofMillis(1_050)); // the id is drawn from the second
@@ -192,24 +197,41 @@ final class CaseBed implements AutoCloseable {
     /** Adds a learner that is not started. */
     long add(String url) {
         try (EtcdClient client = client(0)) {
-            MemberAddRequest request = MemberAddRequest.newBuilder().addPeerURLs(url).setIsLearner(true).build();
-            return client.call("/etcdserverpb.Cluster/MemberAdd", request, MemberAddResponse.parser()).orThrow().getMember().getID();
+            MemberAddRequest request = MemberAddRequest.newBuilder()
+                    .addPeerURLs(url)
+                    .setIsLearner(true)
+                    .build();
+            return client.call("/etcdserverpb.Cluster/MemberAdd", request, MemberAddResponse.parser())
+                    .orThrow()
+                    .getMember()
+                    .getID();
         }
     }
 
     private List<Member> members() {
         try (EtcdClient client = client(0)) {
-            return client.call("/etcdserverpb.Cluster/MemberList", MemberListRequest.newBuilder().setLinearizable(true).build(),
-                    MemberListResponse.parser()).orThrow().getMembersList();
+            return client.call(
+                            "/etcdserverpb.Cluster/MemberList",
+                            MemberListRequest.newBuilder().setLinearizable(true).build(),
+                            MemberListResponse.parser())
+                    .orThrow()
+                    .getMembersList();
         }
     }
 
     private ServerSetup setup(String name, String peer, int clientPort, String cluster, String state) {
         int peerPort = Integer.parseInt(peer.substring(peer.lastIndexOf(':') + 1));
-        return new ServerSetup(directory.resolve(setups.isEmpty() ? "data" : "data" + (setups.size() + 1)),
-                ServerSetup.LOOPBACK, clientPort, peerPort,
-                List.of("--name=" + name, "--initial-cluster=" + cluster, "--initial-advertise-peer-urls=" + peer,
-                        "--advertise-client-urls=http://127.0.0.1:" + clientPort, "--initial-cluster-state=" + state),
+        return new ServerSetup(
+                directory.resolve(setups.isEmpty() ? "data" : "data" + (setups.size() + 1)),
+                ServerSetup.LOOPBACK,
+                clientPort,
+                peerPort,
+                List.of(
+                        "--name=" + name,
+                        "--initial-cluster=" + cluster,
+                        "--initial-advertise-peer-urls=" + peer,
+                        "--advertise-client-urls=http://127.0.0.1:" + clientPort,
+                        "--initial-cluster-state=" + state),
                 List.of("--heartbeat-interval=50", "--election-timeout=500", "--bcrypt-cost=4"));
     }
 
@@ -217,7 +239,10 @@ final class CaseBed implements AutoCloseable {
         try (EtcdClient client = client(0)) {
             client.awaitReads();
         }
-        Waiting.until("the cluster version is set", WAIT_MAX, () -> new MetricsPage(setups.getFirst().clientAddress()).clusterVersionKnown());
+        Waiting.until(
+                "the cluster version is set",
+                WAIT_MAX,
+                () -> new MetricsPage(setups.getFirst().clientAddress()).clusterVersionKnown());
     }
 
     /** Waits until every member has stored its storage version. */
@@ -225,14 +250,16 @@ final class CaseBed implements AutoCloseable {
         Waiting.until("storage versions", WAIT_MAX, () -> {
             for (int i = 0; i < setups.size(); i++) {
                 try (EtcdClient client = client(i)) {
-                    if (!(client.status() instanceof Answer.Done<StatusResponse>(StatusResponse s)) || !s.getStorageVersion().equals("3.7.0")) {
+                    if (!(client.status() instanceof Answer.Done<StatusResponse>(StatusResponse s))
+                            || !s.getStorageVersion().equals("3.7.0")) {
                         return false;
                     }
                 }
             }
             return true;
         });
-        Waiting.pause(Duration.ofMillis(300)); // the value is told before its transaction is committed, and a stop drops it
+        // the value is told before its transaction is committed, and a stop drops it
+        Waiting.pause(Duration.ofMillis(300));
     }
 
     /** A client of a member, without credentials. */
@@ -269,9 +296,7 @@ final class CaseBed implements AutoCloseable {
 
     private String variable(String name) {
         String value = variables.get(name);
-        if (value == null) {
-            throw new IllegalStateException("no variable " + name);
-        }
+        if (value == null) throw new IllegalStateException("no variable " + name);
         return value;
     }
 
@@ -290,13 +315,16 @@ final class CaseBed implements AutoCloseable {
 
     private static long clusterId(List<Long> members) {
         StringBuilder hex = new StringBuilder();
-        members.stream().sorted(Comparator.comparing(id -> id, Long::compareUnsigned)).forEach(id -> hex.append(HexFormat.of().toHexDigits(id)));
+        members.stream()
+                .sorted(Comparator.comparing(id -> id, Long::compareUnsigned))
+                .forEach(id -> hex.append(HexFormat.of().toHexDigits(id)));
         return sha1(HexFormat.of().parseHex(hex));
     }
 
     private static long sha1(byte[] bytes) {
         try {
-            return java.nio.ByteBuffer.wrap(MessageDigest.getInstance("SHA-1").digest(bytes)).getLong();
+            return java.nio.ByteBuffer.wrap(MessageDigest.getInstance("SHA-1").digest(bytes))
+                    .getLong();
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every JDK has SHA-1", e);
         }

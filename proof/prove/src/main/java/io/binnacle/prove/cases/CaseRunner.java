@@ -16,12 +16,17 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Replays recorded runs, each in an empty directory against servers of its own. One thread; several runners may run side by side. */
+/**
+ * Replays recorded runs, each in an empty directory against servers of its own. One thread; several runners may run
+ * side by side.
+ */
 public final class CaseRunner {
-    private static final Pattern OWN_BUILD = Pattern.compile("(?<=API version: 3\\.7\n)Binnacle: \\S+ \\(commit \\w+\\)\n\\z");
+    private static final Pattern OWN_BUILD =
+            Pattern.compile("(?<=API version: 3\\.7\n)Binnacle: \\S+ \\(commit \\w+\\)\n\\z");
     private static final int DRAWS_MAX = 20;
     /** A busy machine may miss a deadline of some hundred milliseconds, though hardly so often in a row. */
     private static final int LATE_MAX = 5;
+
     private static final Pattern SHORT_DEADLINE = Pattern.compile("--command-timeout=[0-9]+ms");
     /** Ids of members change with the second. */
     private static final Duration DRAW_EVERY = Duration.ofMillis(1_010);
@@ -56,12 +61,8 @@ public final class CaseRunner {
     public @Nullable String run(ToolCase it) {
         for (int draw = 1; ; draw++) {
             Difference difference = once(it);
-            if (difference == null) {
-                return null;
-            }
-            if (draw >= (it.redraw() ? DRAWS_MAX : difference.late ? LATE_MAX : 1)) {
-                return difference.text;
-            }
+            if (difference == null) return null;
+            if (draw >= (it.redraw() ? DRAWS_MAX : difference.late ? LATE_MAX : 1)) return difference.text;
             Waiting.pause(DRAW_EVERY);
         }
     }
@@ -69,7 +70,11 @@ public final class CaseRunner {
     private static boolean late(ToolCase it, byte[] stderr) {
         long expected = it.stderr().lines().stream().filter(CaseRunner::ranOut).count();
         return it.arguments().stream().anyMatch(a -> SHORT_DEADLINE.matcher(a).matches())
-                && new String(stderr, StandardCharsets.UTF_8).lines().filter(CaseRunner::ranOut).count() > expected;
+                && new String(stderr, StandardCharsets.UTF_8)
+                                .lines()
+                                .filter(CaseRunner::ranOut)
+                                .count()
+                        > expected;
     }
 
     private static boolean ranOut(String line) {
@@ -82,9 +87,7 @@ public final class CaseRunner {
             try (CaseBed bed = new CaseBed(servers, directory)) {
                 bed.start(it.server());
                 CaseActions actions = new CaseActions(bed, directory, outputs.resolve("_files"), helpers);
-                for (String action : it.before()) {
-                    actions.before(action);
-                }
+                for (String action : it.before()) actions.before(action);
                 return compared(it, bed, actions, directory);
             } finally {
                 Directories.delete(directory);
@@ -94,7 +97,8 @@ public final class CaseRunner {
         }
     }
 
-    private @Nullable Difference compared(ToolCase it, CaseBed bed, CaseActions actions, Path directory) throws IOException, StartFailure {
+    private @Nullable Difference compared(ToolCase it, CaseBed bed, CaseActions actions, Path directory)
+            throws IOException, StartFailure {
         Map<String, String> environment = new HashMap<>(Map.of("PATH", System.getenv("PATH")));
         for (String line : it.environment()) {
             String text = bed.filled(line);
@@ -102,31 +106,36 @@ public final class CaseRunner {
         }
         List<String> arguments = it.arguments().stream().map(bed::filled).toList();
         Bytes given = it.stdin() == null ? Bytes.EMPTY : it.stdin();
-        byte[] stdin = bed.filled(new String(given.toByteArray(), StandardCharsets.ISO_8859_1)).getBytes(StandardCharsets.ISO_8859_1);
+        byte[] stdin = bed.filled(new String(given.toByteArray(), StandardCharsets.ISO_8859_1))
+                .getBytes(StandardCharsets.ISO_8859_1);
         boolean open = it.steps().stream().anyMatch(s -> s.startsWith("stdin") || s.equals("eof"));
-        RunningTool run = java.util.Objects.requireNonNull(tools.get(it.program())).start(arguments, environment, directory, stdin, open);
+        RunningTool run = java.util.Objects.requireNonNull(tools.get(it.program()))
+                .start(arguments, environment, directory, stdin, open);
         String failedStep = null;
         try {
-            for (String step : it.steps()) {
-                actions.step(step, run);
-            }
+            for (String step : it.steps()) actions.step(step, run);
         } catch (IllegalStateException e) {
             failedStep = e.toString();
         }
         Integer exit = run.await(Duration.ofSeconds(failedStep == null ? it.timeoutSeconds() * 2L : 1));
         StringBuilder text = new StringBuilder();
-        if (failedStep != null) {
-            text.append("step: ").append(failedStep).append('\n');
-        }
+        if (failedStep != null) text.append("step: ").append(failedStep).append('\n');
         // A tool of ours names its build in a line behind those of etcd's, which are compared as they are.
-        byte[] stdout = OWN_BUILD.matcher(new String(run.stdout(), StandardCharsets.ISO_8859_1)).replaceFirst("").getBytes(StandardCharsets.ISO_8859_1);
+        byte[] stdout = OWN_BUILD
+                .matcher(new String(run.stdout(), StandardCharsets.ISO_8859_1))
+                .replaceFirst("")
+                .getBytes(StandardCharsets.ISO_8859_1);
         if (it.folder().equals("etcdctl/check")) {
             LoadVerdict verdict = LoadVerdict.of(Bytes.of(stdout), exit);
             stdout = verdict.stdout().toByteArray();
             exit = verdict.exit();
         }
         if (exit == null || exit != it.exit()) {
-            text.append("exit ").append(exit).append(" instead of ").append(it.exit()).append('\n');
+            text.append("exit ")
+                    .append(exit)
+                    .append(" instead of ")
+                    .append(it.exit())
+                    .append('\n');
         }
         append(text, "stdout", it.stdout(), stdout, bed);
         append(text, "stderr", it.stderr(), run.stderr(), bed);
@@ -136,8 +145,15 @@ public final class CaseRunner {
     private static void append(StringBuilder text, String name, ExpectedText expected, byte[] actual, CaseBed bed) {
         // Recorded with 3.7.1.
         if (!expected.matches(actual, line -> bed.filled(line).replace("3.7.1", Release.ETCD))) {
-            text.append("--- ").append(name).append(" expected\n").append(expected).append("\n--- ").append(name).append(" actual\n")
-                    .append(new String(actual, StandardCharsets.UTF_8)).append('\n');
+            text.append("--- ")
+                    .append(name)
+                    .append(" expected\n")
+                    .append(expected)
+                    .append("\n--- ")
+                    .append(name)
+                    .append(" actual\n")
+                    .append(new String(actual, StandardCharsets.UTF_8))
+                    .append('\n');
         }
     }
 }

@@ -13,7 +13,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The recorded table of all commands and flags, compared with what a tool says of itself, and with the cases that use them. */
+/**
+ * The recorded table of all commands and flags, compared with what a tool says of itself, and with the cases that use
+ * them.
+ */
 public final class CommandRows {
     private static final Duration RUN_MAX = Duration.ofSeconds(30);
     private static final List<String> NO_VALUE = List.of("\"\"", "0", "false", "-");
@@ -58,9 +61,7 @@ public final class CommandRows {
 
     /** How the help texts of a tool differ from a row; empty where they do not. */
     public static String difference(Row row, Tool tool, Path directory) {
-        if (row.command().startsWith("__")) {
-            return hiddenDifference(row, tool, directory);
-        }
+        if (row.command().startsWith("__")) return hiddenDifference(row, tool, directory);
         List<String> arguments = new ArrayList<>(row.words());
         if (row.command().equals("(every command)")) {
             arguments.add("version"); // one of them; the recorded help texts have the others
@@ -69,16 +70,10 @@ public final class CommandRows {
         RunningTool run = tool.start(arguments, Map.of(), directory, new byte[0], false);
         Integer exit = run.await(RUN_MAX);
         String help = new String(run.stdout(), StandardCharsets.UTF_8);
-        if (exit == null) {
-            return row + ": the help text does not come";
-        }
+        if (exit == null) return row + ": the help text does not come";
         boolean known = row.flag().equals("-") ? exit == 0 && isAbout(row, help) : line(row, help) != null;
-        if (!row.present()) {
-            return known ? row + ": should not be there" : "";
-        }
-        if (!known) {
-            return row + ": is not there";
-        }
+        if (!row.present()) return known ? row + ": should not be there" : "";
+        if (!known) return row + ": is not there";
         return row.flag().equals("-") ? "" : flagDifference(row, String.valueOf(line(row, help)));
     }
 
@@ -86,12 +81,14 @@ public final class CommandRows {
     private static String hiddenDifference(Row row, Tool tool, Path directory) {
         RunningTool run = tool.start(List.of(row.command(), "versio"), Map.of(), directory, new byte[0], false);
         Integer exit = run.await(RUN_MAX);
-        boolean answered = exit != null && exit == 0 && new String(run.stdout(), StandardCharsets.UTF_8).startsWith("version");
+        boolean answered =
+                exit != null && exit == 0 && new String(run.stdout(), StandardCharsets.UTF_8).startsWith("version");
         return answered ? "" : row + ": is not there";
     }
 
     private static boolean isAbout(Row row, String help) {
-        return help.contains("  " + String.join(" ", prefixed(row)) + " ") || help.contains("  " + String.join(" ", prefixed(row)) + "\n");
+        return help.contains("  " + String.join(" ", prefixed(row)) + " ")
+                || help.contains("  " + String.join(" ", prefixed(row)) + "\n");
     }
 
     private static List<String> prefixed(Row row) {
@@ -101,45 +98,55 @@ public final class CommandRows {
     }
 
     private static @Nullable String line(Row row, String help) {
-        String name = row.names().stream().filter(n -> n.startsWith("--")).findFirst().orElseThrow();
+        String name =
+                row.names().stream().filter(n -> n.startsWith("--")).findFirst().orElseThrow();
         Pattern wanted = Pattern.compile("(?:  |, )" + Pattern.quote(name) + "(?: |$)");
-        return help.lines().filter(l -> l.startsWith("  ") && wanted.matcher(l).find()).findFirst().orElse(null);
+        return help.lines()
+                .filter(l -> l.startsWith("  ") && wanted.matcher(l).find())
+                .findFirst()
+                .orElse(null);
     }
 
     private static String flagDifference(Row row, String line) {
-        Matcher shown = Pattern.compile("^ +(?:(-[a-z]), )?--[a-z-]+(?: ([a-z]+))?(?:   |$)").matcher(line);
-        if (!shown.find()) {
-            return row + ": a line of another form: " + line;
-        }
-        String letter = row.names().stream().filter(n -> n.length() == 2).findFirst().orElse("");
+        Matcher shown = Pattern.compile("^ +(?:(-[a-z]), )?--[a-z-]+(?: ([a-z]+))?(?:   |$)")
+                .matcher(line);
+        if (!shown.find()) return row + ": a line of another form: " + line;
+        String letter =
+                row.names().stream().filter(n -> n.length() == 2).findFirst().orElse("");
         String type = shown.group(2) == null ? "bool" : shown.group(2);
         String initial = NO_VALUE.contains(row.initial()) ? "" : "(default " + row.initial() + ")";
-        boolean same = letter.equals(shown.group(1) == null ? "" : shown.group(1)) && type.equals(row.type())
+        boolean same = letter.equals(shown.group(1) == null ? "" : shown.group(1))
+                && type.equals(row.type())
                 && (initial.isEmpty() ? !line.contains("(default ") : line.endsWith(initial));
         return same ? "" : row + ": differs from " + line.strip();
     }
 
     /** How many of these cases use what a row is about. */
     public static long uses(Row row, List<ToolCase> cases) {
-        return cases.stream().filter(it -> it.program().equals(row.program()) && uses(row, it)).count();
+        return cases.stream()
+                .filter(it -> it.program().equals(row.program()) && uses(row, it))
+                .count();
     }
 
     private static boolean uses(Row row, ToolCase it) {
-        List<String> plain = it.arguments().stream().filter(a -> !a.startsWith("-")).toList();
+        List<String> plain =
+                it.arguments().stream().filter(a -> !a.startsWith("-")).toList();
         int found = 0;
         for (String word : plain) {
             found += found < row.words().size() && word.equals(row.words().get(found)) ? 1 : 0;
         }
-        if (found < row.words().size()) {
-            return false;
-        }
-        if (row.flag().equals("-")) {
-            return true;
-        }
+        if (found < row.words().size()) return false;
+        if (row.flag().equals("-")) return true;
         return row.names().stream().anyMatch(name -> {
             boolean letter = name.length() == 2;
-            String variable = "ETCDCTL_" + name.substring(Math.min(2, name.length())).toUpperCase(Locale.ROOT).replace('-', '_') + "=";
-            return it.arguments().stream().anyMatch(a -> a.equals(name) || a.startsWith(name + "=") || (letter && a.startsWith(name) && !a.startsWith("--")))
+            String variable = "ETCDCTL_"
+                    + name.substring(Math.min(2, name.length()))
+                            .toUpperCase(Locale.ROOT)
+                            .replace('-', '_') + "=";
+            return it.arguments().stream()
+                            .anyMatch(a -> a.equals(name)
+                                    || a.startsWith(name + "=")
+                                    || (letter && a.startsWith(name) && !a.startsWith("--")))
                     || (!letter && it.environment().stream().anyMatch(e -> e.startsWith(variable)));
         });
     }

@@ -50,13 +50,9 @@ public record ExpectedText(List<String> lines, List<String> attributes) {
 
     /** Whether these bytes are what was expected; {@code filled} puts values in place of variables. */
     public boolean matches(byte[] actual, UnaryOperator<String> filled) {
-        if (has("hex")) {
-            return matchesHex(actual, filled);
-        }
+        if (has("hex")) return matchesHex(actual, filled);
         String text = new String(actual, StandardCharsets.UTF_8);
-        if (has("unordered")) {
-            return matchesUnordered(text, filled);
-        }
+        if (has("unordered")) return matchesUnordered(text, filled);
         StringBuilder regex = new StringBuilder();
         for (int i = 0; i < lines.size(); i++) {
             String line = filled.apply(lines.get(i));
@@ -67,9 +63,7 @@ public record ExpectedText(List<String> lines, List<String> attributes) {
             String end = i == lines.size() - 1 && has("noeol") ? "" : "\n";
             regex.append(optional(line) ? "(?:" + pattern(line) + end + ")?" : pattern(line) + end);
         }
-        if (has("prefix")) {
-            regex.append("(?s:.*)");
-        }
+        if (has("prefix")) regex.append("(?s:.*)");
         return Pattern.compile(regex.toString()).matcher(squeezed(text)).matches();
     }
 
@@ -84,10 +78,9 @@ public record ExpectedText(List<String> lines, List<String> attributes) {
         int from = 0;
         while (matcher.find()) {
             String form = FORMS.get(matcher.group(1));
-            if (form == null) {
-                continue;
-            }
-            regex.append(Pattern.quote(expected.substring(from, matcher.start()))).append(form);
+            if (form == null) continue;
+            regex.append(Pattern.quote(expected.substring(from, matcher.start())))
+                    .append(form);
             from = matcher.end();
         }
         return regex.append(Pattern.quote(expected.substring(from))).toString();
@@ -95,9 +88,7 @@ public record ExpectedText(List<String> lines, List<String> attributes) {
 
     private boolean matchesUnordered(String text, UnaryOperator<String> filled) {
         List<String> left = new ArrayList<>(text.isEmpty() ? List.of() : Arrays.asList(text.split("\n", -1)));
-        if (!text.isEmpty() && !left.removeLast().isEmpty()) {
-            return false;
-        }
+        if (!text.isEmpty() && !left.removeLast().isEmpty()) return false;
         for (String line : lines) {
             Pattern pattern = Pattern.compile(pattern(filled.apply(line)));
             int found = -1;
@@ -118,10 +109,13 @@ public record ExpectedText(List<String> lines, List<String> attributes) {
         Pattern variable = Pattern.compile("\\$\\{[^}]*}");
         for (String line : lines) {
             Matcher matcher = variable.matcher(line);
-            String hex = matcher.replaceAll(m -> HexFormat.of().formatHex(filled.apply(m.group()).getBytes(StandardCharsets.UTF_8)));
+            String hex = matcher.replaceAll(
+                    m -> HexFormat.of().formatHex(filled.apply(m.group()).getBytes(StandardCharsets.UTF_8)));
             regex.append(hex.replace("{{any}}", "(?:[0-9a-f]{2})*"));
         }
-        return Pattern.compile(regex.toString()).matcher(HexFormat.of().formatHex(actual)).matches();
+        return Pattern.compile(regex.toString())
+                .matcher(HexFormat.of().formatHex(actual))
+                .matches();
     }
 
     @Override

@@ -28,10 +28,16 @@ public record InProcessTool(Entry entry) implements Tool {
     }
 
     @Override
-    public RunningTool start(List<String> arguments, Map<String, String> environment, Path directory, byte[] stdin, boolean stdinStaysOpen) {
+    public RunningTool start(
+            List<String> arguments,
+            Map<String, String> environment,
+            Path directory,
+            byte[] stdin,
+            boolean stdinStaysOpen) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        Console console = new Console(environment, directory, new ByteArrayInputStream(stdin), new Output(out), new Output(err), false);
+        Console console = new Console(
+                environment, directory, new ByteArrayInputStream(stdin), new Output(out), new Output(err), false);
         CompletableFuture<Integer> exit = new CompletableFuture<>();
         Thread thread = Thread.ofPlatform().daemon().start(() -> {
             try {
@@ -43,7 +49,8 @@ public record InProcessTool(Entry entry) implements Tool {
         return new Run(out, err, exit, thread);
     }
 
-    private record Run(ByteArrayOutputStream out, ByteArrayOutputStream err, CompletableFuture<Integer> exit, Thread thread)
+    private record Run(
+            ByteArrayOutputStream out, ByteArrayOutputStream err, CompletableFuture<Integer> exit, Thread thread)
             implements RunningTool {
         @Override
         public byte[] stdout() {

@@ -8,8 +8,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code check perf} found, read as if the machine had been fast: recorded were runs that passed, and a slow disk or a busy machine
- * is no difference between tools. A line is read so only where its own number bears it out, and a run only where it ends as failed.
+ * What {@code check perf} found, read as if the machine had been fast: recorded were runs that passed, and a slow disk
+ * or a busy machine is no difference between tools. A line is read so only where its own number bears it out, and a run
+ * only where it ends as failed.
  *
  * @param stdout its standard output
  * @param exit its exit code
@@ -19,7 +20,8 @@ record LoadVerdict(Bytes stdout, @Nullable Integer exit) {
     private record Measure(String within, String beyond, double least, double most) {}
 
     private static final List<Measure> MEASURES = List.of(
-            new Measure("PASS: Throughput is ", "FAIL: Throughput too low: ", 136, Double.MAX_VALUE), // nine tenths of 150, and one, as shown
+            // nine tenths of 150, and one, as shown
+            new Measure("PASS: Throughput is ", "FAIL: Throughput too low: ", 136, Double.MAX_VALUE),
             new Measure("PASS: Slowest request took ", "Slowest request took too long: ", 0, 0.5),
             new Measure("PASS: Stddev is ", "Stddev too high: ", 0, 0.1));
     private static final Pattern NUMBER = Pattern.compile("^[0-9]+(?:\\.[0-9]+)?");
@@ -41,9 +43,7 @@ record LoadVerdict(Bytes stdout, @Nullable Integer exit) {
             }
             fast.append(line);
         }
-        if (!slow) {
-            return new LoadVerdict(Bytes.utf8(fast.toString()), exit);
-        }
+        if (!slow) return new LoadVerdict(Bytes.utf8(fast.toString()), exit);
         boolean failed = exit != null && exit == 1 && text.endsWith("\nFAIL\n");
         return failed
                 ? new LoadVerdict(Bytes.utf8(fast.toString().replaceFirst("FAIL\n$", "PASS\n")), 0)
@@ -52,10 +52,10 @@ record LoadVerdict(Bytes stdout, @Nullable Integer exit) {
 
     private static boolean isTrue(Measure measure, boolean beyond, String rest) {
         Matcher number = NUMBER.matcher(rest);
-        if (!number.find()) {
-            return false;
-        }
+        if (!number.find()) return false;
         double value = Double.parseDouble(number.group());
-        return beyond ? value <= measure.least || value >= measure.most : value >= measure.least && value <= measure.most;
+        return beyond
+                ? value <= measure.least || value >= measure.most
+                : value >= measure.least && value <= measure.most;
     }
 }

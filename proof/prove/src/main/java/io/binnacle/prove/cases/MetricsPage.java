@@ -9,7 +9,8 @@ import java.time.Duration;
 
 /** What a member tells over HTTP. */
 final class MetricsPage {
-    private static final HttpClient CLIENT = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private static final HttpClient CLIENT =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final String address;
 
     MetricsPage(String address) {
@@ -18,8 +19,12 @@ final class MetricsPage {
 
     /** How many watchers there are. */
     long watchers() {
-        return get("/metrics").lines().filter(l -> l.startsWith("etcd_debugging_mvcc_watcher_total "))
-                .mapToLong(l -> (long) Double.parseDouble(l.substring(l.indexOf(' ') + 1))).findFirst().orElse(0);
+        return get("/metrics")
+                .lines()
+                .filter(l -> l.startsWith("etcd_debugging_mvcc_watcher_total "))
+                .mapToLong(l -> (long) Double.parseDouble(l.substring(l.indexOf(' ') + 1)))
+                .findFirst()
+                .orElse(0);
     }
 
     /** How many watches have ever been made. */
@@ -29,7 +34,9 @@ final class MetricsPage {
 
     private String get(String path) {
         try {
-            HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + address + path)).timeout(Duration.ofSeconds(10)).build();
+            HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + address + path))
+                    .timeout(Duration.ofSeconds(10))
+                    .build();
             return CLIENT.send(request, HttpResponse.BodyHandlers.ofString()).body();
         } catch (IOException e) {
             return "";

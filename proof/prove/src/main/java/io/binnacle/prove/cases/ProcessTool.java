@@ -26,7 +26,12 @@ public record ProcessTool(List<String> command) implements Tool {
     }
 
     @Override
-    public RunningTool start(List<String> arguments, Map<String, String> environment, Path directory, byte[] stdin, boolean stdinStaysOpen) {
+    public RunningTool start(
+            List<String> arguments,
+            Map<String, String> environment,
+            Path directory,
+            byte[] stdin,
+            boolean stdinStaysOpen) {
         List<String> line = new ArrayList<>(command);
         line.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(line).directory(directory.toFile());
@@ -38,9 +43,7 @@ public record ProcessTool(List<String> command) implements Tool {
             try {
                 process.getOutputStream().write(stdin);
                 process.getOutputStream().flush();
-                if (!stdinStaysOpen) {
-                    process.getOutputStream().close();
-                }
+                if (!stdinStaysOpen) process.getOutputStream().close();
             } catch (IOException e) {
                 return run; // it ended without reading; its exit code tells
             }

@@ -21,5 +21,6 @@ public interface RunningTool {
     void signal(String name);
 
     /** Its exit code, or null if it has not ended in time; then it is killed. */
-    @Nullable Integer await(Duration most);
+    @Nullable
+    Integer await(Duration most);
 }

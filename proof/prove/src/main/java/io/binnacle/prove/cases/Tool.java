@@ -7,5 +7,10 @@ import java.util.Map;
 /** A command line tool, however it is run. */
 public interface Tool {
     /** Starts it in a directory with exactly these variables. */
-    RunningTool start(List<String> arguments, Map<String, String> environment, Path directory, byte[] stdin, boolean stdinStaysOpen);
+    RunningTool start(
+            List<String> arguments,
+            Map<String, String> environment,
+            Path directory,
+            byte[] stdin,
+            boolean stdinStaysOpen);
 }

@@ -74,9 +74,14 @@ public record ToolCase(
     /** All cases of these programs under a folder, by name; set-ups are looked for under {@code outputs}. */
     public static List<ToolCase> all(Path outputs, Path root, Collection<String> programs) {
         List<ToolCase> cases = new ArrayList<>();
-        for (String program : programs.stream().sorted().filter(p -> Files.isDirectory(root.resolve(p))).toList()) {
+        for (String program : programs.stream()
+                .sorted()
+                .filter(p -> Files.isDirectory(root.resolve(p)))
+                .toList()) {
             try (Stream<Path> files = Files.walk(root.resolve(program))) {
-                for (Path file : files.filter(f -> f.toString().endsWith(".txt")).sorted().toList()) {
+                for (Path file : files.filter(f -> f.toString().endsWith(".txt"))
+                        .sorted()
+                        .toList()) {
                     cases.add(read(outputs, root, file));
                 }
             } catch (IOException e) {
@@ -127,18 +132,18 @@ public record ToolCase(
                 default -> throw new IOException(name + ": what is " + line + "?");
             }
         }
-        return new ToolCase(name, server, before, redraw, environment, stdin, arguments, steps, timeout, exit, stdout, stderr);
+        return new ToolCase(
+                name, server, before, redraw, environment, stdin, arguments, steps, timeout, exit, stdout, stderr);
     }
 
     private static List<String> setup(Path outputs, String name) throws IOException {
         return Files.readAllLines(outputs.resolve("_setups/" + name + ".txt"), StandardCharsets.UTF_8).stream()
-                .filter(l -> !l.startsWith("#") && !l.isBlank()).toList();
+                .filter(l -> !l.startsWith("#") && !l.isBlank())
+                .toList();
     }
 
     private static Bytes input(String attribute, List<String> section) {
-        if (attribute.equals("hex")) {
-            return Bytes.of(HexFormat.of().parseHex(String.join("", section)));
-        }
+        if (attribute.equals("hex")) return Bytes.of(HexFormat.of().parseHex(String.join("", section)));
         String text = String.join("\n", section) + (section.isEmpty() || attribute.equals("noeol") ? "" : "\n");
         return Bytes.utf8(text);
     }

@@ -38,7 +38,13 @@ public final class ToolCases {
     private final Path outputs;
     private final Path own;
 
-    private ToolCases(Map<String, Tool> inside, Map<String, Tool> outside, Map<String, Tool> helpers, CaseServers servers, CaseServers processes, Path shared) {
+    private ToolCases(
+            Map<String, Tool> inside,
+            Map<String, Tool> outside,
+            Map<String, Tool> helpers,
+            CaseServers servers,
+            CaseServers processes,
+            Path shared) {
         this.inside = inside;
         this.outside = outside;
         this.helpers = helpers;
@@ -50,8 +56,13 @@ public final class ToolCases {
 
     /** The real tools; real ones prepare the cases too. */
     public static ToolCases real(RealEtcd etcd, ServerCommand server, Path shared) {
-        Map<String, Tool> tools = Map.of("etcdctl", new ProcessTool(List.of(etcd.ctl())), "etcdutl", new ProcessTool(List.of(etcd.utl())),
-                "etcd", new ProcessTool(etcd.server().command()));
+        Map<String, Tool> tools = Map.of(
+                "etcdctl",
+                new ProcessTool(List.of(etcd.ctl())),
+                "etcdutl",
+                new ProcessTool(List.of(etcd.utl())),
+                "etcd",
+                new ProcessTool(etcd.server().command()));
         CaseServers servers = CaseServers.processes(server);
         return new ToolCases(tools, tools, tools, servers, servers, shared);
     }
@@ -59,26 +70,37 @@ public final class ToolCases {
     /** The tools of this project against processes of a server. */
     public static ToolCases ours(ServerCommand server, Path shared) {
         CaseServers servers = CaseServers.processes(server);
-        return ours(servers, servers, OurServer.find().map(ServerCommand::command).orElse(List.of("false")), shared);
+        return ours(
+                servers, servers, OurServer.find().map(ServerCommand::command).orElse(List.of("false")), shared);
     }
 
-    /** The tools of this project against members inside this JVM; where that does not do, against processes of {@code server}. */
+    /**
+     * The tools of this project against members inside this JVM; where that does not do, against processes of
+     * {@code server}.
+     */
     public static ToolCases oursInside(ServerCommand server, Path shared) {
         return ours(CaseServers.embedded(), CaseServers.processes(server), server.command(), shared);
     }
 
     /** {@code bin/etcdctl} with a resident one to help it ({@code bin/.resident}), against members inside this JVM. */
     public static ToolCases resident(ServerCommand server, Path shared) {
-        List<String> launcher = List.of("env", "BINNACLE_RESIDENT=1", "PATH=" + System.getenv("PATH"), "LC_ALL=C.UTF-8",
+        List<String> launcher = List.of(
+                "env",
+                "BINNACLE_RESIDENT=1",
+                "PATH=" + System.getenv("PATH"),
+                "LC_ALL=C.UTF-8",
                 Repository.root().resolve("bin/etcdctl").toString());
-        Map<String, Tool> tools = Map.of("etcdctl", new ProcessTool(launcher), "etcd", new ProcessTool(server.command()));
+        Map<String, Tool> tools =
+                Map.of("etcdctl", new ProcessTool(launcher), "etcd", new ProcessTool(server.command()));
         return new ToolCases(tools, tools, tools, CaseServers.embedded(), CaseServers.processes(server), shared);
     }
 
     /** Tools run inside this JVM where a case allows it, else as processes on this JVM's class path. */
     private static ToolCases ours(CaseServers servers, CaseServers processes, List<String> server, Path shared) {
-        Map<String, Tool> inside = new HashMap<>(Map.of("etcdctl", new InProcessTool(Etcdctl::run), "etcdutl", new InProcessTool(Etcdutl::run)));
-        Map<String, Tool> outside = new HashMap<>(Map.of("etcdctl", process(Etcdctl.class), "etcdutl", process(Etcdutl.class)));
+        Map<String, Tool> inside = new HashMap<>(
+                Map.of("etcdctl", new InProcessTool(Etcdctl::run), "etcdutl", new InProcessTool(Etcdutl::run)));
+        Map<String, Tool> outside =
+                new HashMap<>(Map.of("etcdctl", process(Etcdctl.class), "etcdutl", process(Etcdutl.class)));
         inside.put("etcd", new ProcessTool(server));
         outside.put("etcd", new ProcessTool(server));
         return new ToolCases(inside, outside, outside, servers, processes, shared);
@@ -86,27 +108,41 @@ public final class ToolCases {
 
     private static ProcessTool process(Class<?> main) {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        return new ProcessTool(List.of(java, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto", "--enable-native-access=ALL-UNNAMED",
-                "--sun-misc-unsafe-memory-access=allow", "-cp", classPath(), main.getName()));
+        return new ProcessTool(List.of(
+                java,
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-Xshare:auto",
+                "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow",
+                "-cp",
+                classPath(),
+                main.getName()));
     }
 
     /** This JVM's class path without what logs: the tools carry no logging library. */
     private static String classPath() {
-        return String.join(":", Arrays.stream(System.getProperty("java.class.path").split(":"))
-                .filter(entry -> !entry.contains("logback") && !entry.contains("slf4j")).toList());
+        return String.join(
+                ":",
+                Arrays.stream(System.getProperty("java.class.path").split(":"))
+                        .filter(entry -> !entry.contains("logback") && !entry.contains("slf4j"))
+                        .toList());
     }
 
     /** Whether the tool must be a process: it gets signals, is talked to, or would not end with the case. */
     private static boolean needsProcess(ToolCase it) {
         String command = it.folder().substring(it.folder().indexOf('/') + 1);
-        return it.steps().stream().anyMatch(s -> s.startsWith("signal") || s.startsWith("stdin") || s.equals("eof")) || (List.of("lock", "elect", "watch", "make-mirror", "check").contains(command) && it.needsServer());
+        return it.steps().stream().anyMatch(s -> s.startsWith("signal") || s.startsWith("stdin") || s.equals("eof"))
+                || (List.of("lock", "elect", "watch", "make-mirror", "check").contains(command) && it.needsServer());
     }
 
     private CaseRunner runner(ToolCase it) {
         boolean apart = needsProcess(it);
-        boolean mirrors = it.before().stream().anyMatch(a -> a.startsWith("mirror")); // runs in the background and is ended by a kill
+        // runs in the background and is ended by a kill
+        boolean mirrors = it.before().stream().anyMatch(a -> a.startsWith("mirror"));
         boolean killed = it.before().contains("kill") || it.steps().contains("run kill");
-        return new CaseRunner(killed ? processes : servers, outputs, apart ? outside : inside, mirrors ? helpers : inside);
+        return new CaseRunner(
+                killed ? processes : servers, outputs, apart ? outside : inside, mirrors ? helpers : inside);
     }
 
     /** The cases that {@link #run} chooses from. */
@@ -116,17 +152,16 @@ public final class ToolCases {
         return cases;
     }
 
-    /** What differs in a case. One that comes out otherwise than recorded may come out as the one of the same name that is ours. */
+    /**
+     * What differs in a case. One that comes out otherwise than recorded may come out as the one of the same name that
+     * is ours.
+     */
     private @Nullable String difference(ToolCase it, Map<String, ToolCase> otherwise, Set<String> documented) {
         String difference = runner(it).run(it);
         ToolCase ours = otherwise.get(it.name());
-        if (difference == null || ours == null) {
-            return difference;
-        }
+        if (difference == null || ours == null) return difference;
         String second = runner(ours).run(ours);
-        if (second == null) {
-            documented.add(it.name());
-        }
+        if (second == null) documented.add(it.name());
         return second;
     }
 
@@ -145,7 +180,9 @@ public final class ToolCases {
         Map<String, ToolCase> otherwise = ToolCase.all(outputs, own.resolve("differences"), inside.keySet()).stream()
                 .collect(Collectors.toMap(ToolCase::name, it -> it));
         // The long ones first, so that nobody waits for them at the end.
-        List<ToolCase> ordered = cases.stream().sorted(Comparator.comparingInt(it -> -it.timeoutSeconds())).toList();
+        List<ToolCase> ordered = cases.stream()
+                .sorted(Comparator.comparingInt(it -> -it.timeoutSeconds()))
+                .toList();
         try (ExecutorService threads = Executors.newFixedThreadPool(SIDE_BY_SIDE)) {
             for (ToolCase it : ordered) {
                 threads.execute(() -> {
@@ -163,21 +200,29 @@ public final class ToolCases {
             count[1]++;
         }
         counts.forEach((folder, count) -> progress.accept(folder + ": " + count[0] + " of " + count[1]));
-        progress.accept("all: " + (cases.size() - differences.size() - documented.size()) + " of " + cases.size() + " equal, " + documented.size()
-                + " as docs/compat.md says " + documented + ", " + differences.size() + " differ; " + (System.nanoTime() - began) / 1_000_000_000 + " s");
+        progress.accept("all: " + (cases.size() - differences.size() - documented.size()) + " of " + cases.size()
+                + " equal, " + documented.size() + " as docs/compat.md says " + documented + ", " + differences.size()
+                + " differ; " + (System.nanoTime() - began) / 1_000_000_000 + " s");
         return differences;
     }
 
-    /** {@code ToolCases real|ours|resident real|ours|inside [REGEX]}: tools, server, and which cases; a resident has it inside. */
+    /**
+     * {@code ToolCases real|ours|resident real|ours|inside [REGEX]}: tools, server, and which cases; a resident has it
+     * inside.
+     */
     public static void main(String[] arguments) {
         RealEtcd etcd = RealEtcd.v37().orElseThrow();
         Path shared = Repository.shared().orElseThrow();
-        ServerCommand server = arguments[1].equals("real") ? etcd.server() : OurServer.find().orElseThrow();
-        ToolCases all = arguments[0].equals("real") ? real(etcd, server, shared)
-                : arguments[0].equals("resident") ? resident(server, shared)
-                : arguments[1].equals("inside") ? oursInside(server, shared) : ours(server, shared);
+        ServerCommand server =
+                arguments[1].equals("real") ? etcd.server() : OurServer.find().orElseThrow();
+        ToolCases all = arguments[0].equals("real")
+                ? real(etcd, server, shared)
+                : arguments[0].equals("resident")
+                        ? resident(server, shared)
+                        : arguments[1].equals("inside") ? oursInside(server, shared) : ours(server, shared);
         Pattern pattern = Pattern.compile(arguments.length > 2 ? arguments[2] : "");
-        Map<String, String> differences = all.run(it -> pattern.matcher(it.name()).find(), System.out::println);
+        Map<String, String> differences =
+                all.run(it -> pattern.matcher(it.name()).find(), System.out::println);
         System.exit(differences.isEmpty() ? 0 : 1);
     }
 }

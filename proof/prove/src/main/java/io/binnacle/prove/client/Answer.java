@@ -11,7 +11,9 @@ public sealed interface Answer<T> {
 
     /** It did not; {@code code} is the gRPC status code. */
     record Failed<T>(int code, String message) implements Answer<T> {
-        /** Whether the request may have taken effect all the same: deadline exceeded, cancelled, unavailable, unknown. */
+        /**
+         * Whether the request may have taken effect all the same: deadline exceeded, cancelled, unavailable, unknown.
+         */
         public boolean unknownOutcome() {
             return code == 1 || code == 2 || code == 4 || code == 14;
         }
@@ -21,7 +23,8 @@ public sealed interface Answer<T> {
     default T orThrow() {
         return switch (this) {
             case Done<T>(T response) -> response;
-            case Failed<T>(int code, String message) -> throw new IllegalStateException("call failed with " + code + ": " + message);
+            case Failed<T>(int code, String message) ->
+                throw new IllegalStateException("call failed with " + code + ": " + message);
         };
     }
 }

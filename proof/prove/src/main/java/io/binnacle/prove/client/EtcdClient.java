@@ -39,7 +39,10 @@ public final class EtcdClient implements AutoCloseable {
         this(new RawCalls(address), token, CALL_MAX);
     }
 
-    /** A client for a member that may be gone: its calls fail at once without a connection, and at the latest after the time given. */
+    /**
+     * A client for a member that may be gone: its calls fail at once without a connection, and at the latest after the
+     * time given.
+     */
     public static EtcdClient impatient(String address, Duration callMax) {
         return new EtcdClient(new RawCalls(address, false), "", callMax);
     }
@@ -94,7 +97,10 @@ public final class EtcdClient implements AutoCloseable {
 
     /** Compact. */
     public Answer<CompactionResponse> compact(long revision, boolean physical) {
-        CompactionRequest request = CompactionRequest.newBuilder().setRevision(revision).setPhysical(physical).build();
+        CompactionRequest request = CompactionRequest.newBuilder()
+                .setRevision(revision)
+                .setPhysical(physical)
+                .build();
         return call("/etcdserverpb.KV/Compact", request, CompactionResponse.parser());
     }
 
@@ -112,13 +118,20 @@ public final class EtcdClient implements AutoCloseable {
     /** All keys with their metadata at the newest revision, linearizable. */
     public RangeResponse everything() {
         ByteString zero = ByteString.copyFrom(new byte[1]);
-        return range(RangeRequest.newBuilder().setKey(zero).setRangeEnd(zero).build()).orThrow();
+        return range(RangeRequest.newBuilder().setKey(zero).setRangeEnd(zero).build())
+                .orThrow();
     }
 
     /** Waits until a linearizable read works. */
     public void awaitReads() {
-        RangeRequest probe = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("-")).setCountOnly(true).build();
-        Waiting.until("a linearizable read", Duration.ofSeconds(30), () -> range(probe) instanceof Answer.Done<RangeResponse>);
+        RangeRequest probe = RangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("-"))
+                .setCountOnly(true)
+                .build();
+        Waiting.until(
+                "a linearizable read",
+                Duration.ofSeconds(30),
+                () -> range(probe) instanceof Answer.Done<RangeResponse>);
     }
 
     @Override

@@ -60,32 +60,43 @@ public record Facts(
         for (long at = revision - step; at > Math.max(compacted, 1) && hashes.size() < HASHES_MAX; at -= step) {
             hashes.put(at, client.hashKv(at).orThrow().getHash());
         }
-        List<String> live = all.getKvsList().stream().map(kv -> Integer.toHexString(kv.toByteString().hashCode()) + " "
-                + kv.getKey().toStringUtf8() + " " + kv.getCreateRevision() + "/" + kv.getModRevision() + "/" + kv.getVersion()
-                + " lease " + kv.getLease()).toList();
+        List<String> live = all.getKvsList().stream()
+                .map(kv -> Integer.toHexString(kv.toByteString().hashCode()) + " "
+                        + kv.getKey().toStringUtf8() + " " + kv.getCreateRevision() + "/" + kv.getModRevision() + "/"
+                        + kv.getVersion()
+                        + " lease " + kv.getLease())
+                .toList();
         return new Facts(revision, compacted, hashes, live, leases(client), users(client));
     }
 
     private static TreeMap<String, String> leases(EtcdClient client) {
         TreeMap<String, String> leases = new TreeMap<>();
         LeaseLeasesResponse list = client.call(
-                        "/etcdserverpb.Lease/LeaseLeases", LeaseLeasesRequest.getDefaultInstance(), LeaseLeasesResponse.parser())
+                        "/etcdserverpb.Lease/LeaseLeases",
+                        LeaseLeasesRequest.getDefaultInstance(),
+                        LeaseLeasesResponse.parser())
                 .orThrow();
         list.getLeasesList().forEach(lease -> {
             LeaseTimeToLiveResponse one = client.call(
                             "/etcdserverpb.Lease/LeaseTimeToLive",
-                            LeaseTimeToLiveRequest.newBuilder().setID(lease.getID()).setKeys(true).build(),
+                            LeaseTimeToLiveRequest.newBuilder()
+                                    .setID(lease.getID())
+                                    .setKeys(true)
+                                    .build(),
                             LeaseTimeToLiveResponse.parser())
                     .orThrow();
-            List<String> keys = one.getKeysList().stream().map(ByteString::toStringUtf8).sorted().toList();
+            List<String> keys = one.getKeysList().stream()
+                    .map(ByteString::toStringUtf8)
+                    .sorted()
+                    .toList();
             leases.put(Long.toString(lease.getID()), one.getGrantedTTL() + " " + keys);
         });
         return leases;
     }
 
     private static @Nullable List<String> users(EtcdClient client) {
-        Answer<AuthUserListResponse> list =
-                client.call("/etcdserverpb.Auth/UserList", AuthUserListRequest.getDefaultInstance(), AuthUserListResponse.parser());
+        Answer<AuthUserListResponse> list = client.call(
+                "/etcdserverpb.Auth/UserList", AuthUserListRequest.getDefaultInstance(), AuthUserListResponse.parser());
         if (list instanceof Answer.Failed<AuthUserListResponse>(int code, String _) && code == UNIMPLEMENTED) {
             return null;
         }
@@ -99,7 +110,9 @@ public record Facts(
             users.put("user " + user, one.getRolesList().toString());
         }
         AuthRoleListResponse roles = client.call(
-                        "/etcdserverpb.Auth/RoleList", AuthRoleListRequest.getDefaultInstance(), AuthRoleListResponse.parser())
+                        "/etcdserverpb.Auth/RoleList",
+                        AuthRoleListRequest.getDefaultInstance(),
+                        AuthRoleListResponse.parser())
                 .orThrow();
         roles.getRolesList().forEach(role -> users.put("role " + role, ""));
         return users.entrySet().stream().map(e -> e.getKey() + e.getValue()).toList();
@@ -108,9 +121,7 @@ public record Facts(
     /** HashKV at the newest revision. */
     public int newestHash() {
         Integer hash = hashes.get(revision);
-        if (hash == null) {
-            throw new IllegalStateException("no hash at revision " + revision);
-        }
+        if (hash == null) throw new IllegalStateException("no hash at revision " + revision);
         return hash;
     }
 
@@ -118,17 +129,12 @@ public record Facts(
     public List<String> differences(Facts later) {
         List<String> found = new ArrayList<>();
         if (revision != later.revision || compactRevision != later.compactRevision) {
-            found.add("revision/compacted " + revision + "/" + compactRevision + " became " + later.revision + "/" + later.compactRevision);
+            found.add("revision/compacted " + revision + "/" + compactRevision + " became " + later.revision + "/"
+                    + later.compactRevision);
         }
-        if (!hashes.equals(later.hashes)) {
-            found.add("HashKV " + hashes + " became " + later.hashes);
-        }
-        if (!live.equals(later.live)) {
-            found.add("keys " + change(live, later.live));
-        }
-        if (!leases.equals(later.leases)) {
-            found.add("leases " + change(leases.entrySet(), later.leases.entrySet()));
-        }
+        if (!hashes.equals(later.hashes)) found.add("HashKV " + hashes + " became " + later.hashes);
+        if (!live.equals(later.live)) found.add("keys " + change(live, later.live));
+        if (!leases.equals(later.leases)) found.add("leases " + change(leases.entrySet(), later.leases.entrySet()));
         if (users != null && later.users != null && !users.equals(later.users)) {
             found.add("users " + change(users, later.users));
         }

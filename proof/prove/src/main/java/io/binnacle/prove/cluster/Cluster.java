@@ -22,8 +22,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Members on loopback, each a process of its own on a directory of its own. A member may be stopped, killed, and started again by another
- * server on the same directory. One thread.
+ * Members on loopback, each a process of its own on a directory of its own. A member may be stopped, killed, and
+ * started again by another server on the same directory. One thread.
  */
 public final class Cluster implements AutoCloseable {
     private static final Duration SETTLE_MAX = Duration.ofSeconds(60);
@@ -55,15 +55,18 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** The same with an address for each member. */
-    public static Cluster found(Path directory, List<ServerCommand> commands, List<String> hosts, List<String> flags) throws StartFailure {
+    public static Cluster found(Path directory, List<ServerCommand> commands, List<String> hosts, List<String> flags)
+            throws StartFailure {
         Cluster cluster = new Cluster();
-        List<Integer> peerPorts = commands.stream().map(_ -> ServerSetup.freePort()).toList();
+        List<Integer> peerPorts =
+                commands.stream().map(_ -> ServerSetup.freePort()).toList();
         List<String> members = new ArrayList<>();
         for (int i = 0; i < commands.size(); i++) {
             members.add("m" + i + "=" + ServerSetup.peerScheme(flags) + "://" + hosts.get(i) + ":" + peerPorts.get(i));
         }
         for (int i = 0; i < commands.size(); i++) {
-            cluster.nodes.add(new Node(setup(directory.resolve("m" + i), hosts.get(i), peerPorts.get(i), String.join(",", members), i, flags)));
+            cluster.nodes.add(new Node(setup(
+                    directory.resolve("m" + i), hosts.get(i), peerPorts.get(i), String.join(",", members), i, flags)));
         }
         try {
             cluster.startAll(commands);
@@ -79,12 +82,15 @@ public final class Cluster implements AutoCloseable {
      *
      * @param flags for every member
      */
-    public static Cluster foundOne(Path directory, ServerCommand command, int places, List<String> flags) throws StartFailure {
+    public static Cluster foundOne(Path directory, ServerCommand command, int places, List<String> flags)
+            throws StartFailure {
         Cluster cluster = new Cluster();
         for (int i = 0; i < places; i++) {
             int peerPort = ServerSetup.freePort();
-            String alone = "m" + i + "=" + ServerSetup.peerScheme(flags) + "://" + ServerSetup.LOOPBACK + ":" + peerPort;
-            cluster.nodes.add(new Node(setup(directory.resolve("m" + i), ServerSetup.LOOPBACK, peerPort, alone, i, flags)));
+            String alone =
+                    "m" + i + "=" + ServerSetup.peerScheme(flags) + "://" + ServerSetup.LOOPBACK + ":" + peerPort;
+            cluster.nodes.add(
+                    new Node(setup(directory.resolve("m" + i), ServerSetup.LOOPBACK, peerPort, alone, i, flags)));
         }
         try {
             cluster.start(0, command);
@@ -95,14 +101,20 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    private static ServerSetup setup(Path directory, String host, int peerPort, String members, int number, List<String> flags) {
+    private static ServerSetup setup(
+            Path directory, String host, int peerPort, String members, int number, List<String> flags) {
         int clientPort = ServerSetup.freePort();
-        return new ServerSetup(directory, host, clientPort, peerPort,
-                identity(number, members, "new", host, peerPort, clientPort, flags), flags);
+        return new ServerSetup(
+                directory,
+                host,
+                clientPort,
+                peerPort,
+                identity(number, members, "new", host, peerPort, clientPort, flags),
+                flags);
     }
 
-    private static List<String> identity(int number, String members, String state, String host, int peerPort, int clientPort,
-            List<String> flags) {
+    private static List<String> identity(
+            int number, String members, String state, String host, int peerPort, int clientPort, List<String> flags) {
         return List.of(
                 "--name=m" + number,
                 "--initial-cluster=" + members,
@@ -134,15 +146,14 @@ public final class Cluster implements AutoCloseable {
     /** The process of a member that runs. */
     public ServerProcess process(int member) {
         ServerProcess process = nodes.get(member).process;
-        if (process == null) {
-            throw new IllegalStateException("member " + member + " does not run");
-        }
+        if (process == null) throw new IllegalStateException("member " + member + " does not run");
         return process;
     }
 
     /** The URL at which other members reach this one. */
     public String peerUrl(int member) {
-        return ServerSetup.peerScheme(nodes.get(member).setup.flags()) + "://" + nodes.get(member).setup.host() + ":" + nodes.get(member).setup.peerPort();
+        return ServerSetup.peerScheme(nodes.get(member).setup.flags()) + "://"
+                + nodes.get(member).setup.host() + ":" + nodes.get(member).setup.peerPort();
     }
 
     /** Whether a member's process was started and has not been ended by this cluster. */
@@ -151,15 +162,21 @@ public final class Cluster implements AutoCloseable {
     }
 
     /**
-     * Starts a member in an empty place, into a cluster that knows of it already, and waits until it serves; a learner serves too.
+     * Starts a member in an empty place, into a cluster that knows of it already, and waits until it serves; a learner
+     * serves too.
      *
      * @param members what {@code --initial-cluster} says
      */
     public void join(int member, ServerCommand command, String members) throws StartFailure {
         Node node = nodes.get(member);
         ServerSetup old = node.setup;
-        node.setup = new ServerSetup(old.dataDir(), old.host(), old.clientPort(), old.peerPort(),
-                identity(member, members, "existing", old.host(), old.peerPort(), old.clientPort(), old.flags()), old.flags());
+        node.setup = new ServerSetup(
+                old.dataDir(),
+                old.host(),
+                old.clientPort(),
+                old.peerPort(),
+                identity(member, members, "existing", old.host(), old.peerPort(), old.clientPort(), old.flags()),
+                old.flags());
         start(member, command);
     }
 
@@ -167,7 +184,8 @@ public final class Cluster implements AutoCloseable {
     public void move(int member) {
         Node node = nodes.get(member);
         ServerSetup old = node.setup;
-        node.setup = new ServerSetup(old.dataDir(), old.host(), old.clientPort(), ServerSetup.freePort(), old.identity(), old.flags());
+        node.setup = new ServerSetup(
+                old.dataDir(), old.host(), old.clientPort(), ServerSetup.freePort(), old.identity(), old.flags());
     }
 
     /** Starts a member that does not run with these flags besides its own, this one time. */
@@ -183,7 +201,8 @@ public final class Cluster implements AutoCloseable {
     public int awaitEnd(int member) {
         Integer exit = process(member).awaitExit(SETTLE_MAX);
         if (exit == null) {
-            throw new IllegalStateException("m" + member + " still runs; its log ends:\n" + process(member).log().tail(10));
+            throw new IllegalStateException("m" + member + " still runs; its log ends:\n"
+                    + process(member).log().tail(10));
         }
         nodes.get(member).process = null;
         return exit;
@@ -198,9 +217,7 @@ public final class Cluster implements AutoCloseable {
     public void stop(int member) {
         int exit = process(member).stop();
         nodes.get(member).process = null;
-        if (exit != 0 && exit != 143) {
-            throw new IllegalStateException("member " + member + " ended with " + exit);
-        }
+        if (exit != 0 && exit != 143) throw new IllegalStateException("member " + member + " ended with " + exit);
     }
 
     /** Ends a member by SIGKILL. */
@@ -222,9 +239,7 @@ public final class Cluster implements AutoCloseable {
             Node node = nodes.get(i);
             node.process = ServerProcess.launch(commands.get(i), node.setup);
         }
-        for (int i = 0; i < commands.size(); i++) {
-            process(i).requireReady(SETTLE_MAX);
-        }
+        for (int i = 0; i < commands.size(); i++) process(i).requireReady(SETTLE_MAX);
     }
 
     /** Waits until all running members name the same leader, and says which one. */
@@ -242,19 +257,14 @@ public final class Cluster implements AutoCloseable {
         long leaderId = 0;
         int number = -1;
         for (int i = 0; i < nodes.size(); i++) {
-            if (nodes.get(i).process == null) {
-                continue;
-            }
-            if (!(client(i).status() instanceof Answer.Done<StatusResponse>(StatusResponse status)) || status.getLeader() == 0) {
+            if (nodes.get(i).process == null) continue;
+            if (!(client(i).status() instanceof Answer.Done<StatusResponse>(StatusResponse status))
+                    || status.getLeader() == 0) {
                 return Optional.empty();
             }
-            if (leaderId != 0 && leaderId != status.getLeader()) {
-                return Optional.empty();
-            }
+            if (leaderId != 0 && leaderId != status.getLeader()) return Optional.empty();
             leaderId = status.getLeader();
-            if (leaderId == status.getHeader().getMemberId()) {
-                number = i;
-            }
+            if (leaderId == status.getHeader().getMemberId()) number = i;
         }
         return number < 0 ? Optional.empty() : Optional.of(number);
     }
@@ -275,9 +285,11 @@ public final class Cluster implements AutoCloseable {
         Map<String, String> all = new TreeMap<>();
         for (int i = 0; i < nodes.size(); i++) {
             if (nodes.get(i).process != null) {
-                all.put("m" + i, client(i).hashKv(0) instanceof Answer.Done<HashKVResponse>(HashKVResponse h)
-                        ? h.getHeader().getRevision() + "/" + h.getHash() + "/" + h.getCompactRevision()
-                        : "");
+                all.put(
+                        "m" + i,
+                        client(i).hashKv(0) instanceof Answer.Done<HashKVResponse>(HashKVResponse h)
+                                ? h.getHeader().getRevision() + "/" + h.getHash() + "/" + h.getCompactRevision()
+                                : "");
             }
         }
         return all;
@@ -286,9 +298,7 @@ public final class Cluster implements AutoCloseable {
     @Override
     public void close() {
         for (Node node : nodes) {
-            if (node.process != null) {
-                node.process.close();
-            }
+            if (node.process != null) node.process.close();
             node.client.close();
         }
     }

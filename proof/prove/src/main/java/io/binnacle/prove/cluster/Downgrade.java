@@ -20,12 +20,13 @@ public final class Downgrade {
                 .setAction(DowngradeRequest.DowngradeAction.ENABLE)
                 .setVersion("3.6")
                 .build();
-        client.call("/etcdserverpb.Maintenance/Downgrade", enable, DowngradeResponse.parser()).orThrow();
+        client.call("/etcdserverpb.Maintenance/Downgrade", enable, DowngradeResponse.parser())
+                .orThrow();
     }
 
     /**
-     * Waits until a member's directory can be handed over: its storage version fell, and a snapshot holds all that came before, since 3.6
-     * refuses entries of 3.7.
+     * Waits until a member's directory can be handed over: its storage version fell, and a snapshot holds all that came
+     * before, since 3.6 refuses entries of 3.7.
      */
     public static void awaitReady(EtcdClient client, ServerLog log) {
         awaitStorageVersion(client, "3.6.0");
@@ -37,14 +38,15 @@ public final class Downgrade {
 
     private static int lastWith(List<String> lines, String text) {
         int at = lines.size() - 1;
-        while (at >= 0 && !lines.get(at).contains(text)) {
-            at--;
-        }
+        while (at >= 0 && !lines.get(at).contains(text)) at--;
         return at;
     }
 
     /** Waits until a member says this storage version. */
     public static void awaitStorageVersion(EtcdClient client, String version) {
-        Waiting.until("storage version " + version, STEP_MAX, () -> client.status().orThrow().getStorageVersion().equals(version));
+        Waiting.until(
+                "storage version " + version,
+                STEP_MAX,
+                () -> client.status().orThrow().getStorageVersion().equals(version));
     }
 }

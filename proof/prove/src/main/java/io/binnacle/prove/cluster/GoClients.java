@@ -18,12 +18,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Etcd's own Go client on all members of a cluster, as its etcdctl uses it: a watch that must hear of every write once and in order, and a
- * lease that is kept alive and must not end, whatever happens to members meanwhile. One thread.
+ * Etcd's own Go client on all members of a cluster, as its etcdctl uses it: a watch that must hear of every write once
+ * and in order, and a lease that is kept alive and must not end, whatever happens to members meanwhile. One thread.
  */
 final class GoClients implements AutoCloseable {
     private static final Duration HEARD_MAX = Duration.ofSeconds(60);
-    private static final int LEASE_SECONDS = 25; // longer than any step keeps a member from its leader, shorter than all of them
+    // longer than any step keeps a member from its leader, shorter than all of them
+    private static final int LEASE_SECONDS = 25;
     private static final Pattern MOD_REVISION = Pattern.compile("\"mod_revision\":(\\d+)");
     private static final Pattern LEASE = Pattern.compile("lease ([0-9a-f]+) granted");
 
@@ -59,13 +60,18 @@ final class GoClients implements AutoCloseable {
 
     private Process start(Path out, String... words) {
         try {
-            return new ProcessBuilder(line(words)).redirectErrorStream(true).redirectOutput(Redirect.appendTo(out.toFile())).start();
+            return new ProcessBuilder(line(words))
+                    .redirectErrorStream(true)
+                    .redirectOutput(Redirect.appendTo(out.toFile()))
+                    .start();
         } catch (IOException failed) {
             throw new UncheckedIOException("cannot start " + line(words), failed);
         }
     }
 
-    /** A watch of etcdctl ends when its member has lost the leader; then a script begins another behind the last event. */
+    /**
+     * A watch of etcdctl ends when its member has lost the leader; then a script begins another behind the last event.
+     */
     private boolean heardOf(Collection<Long> written) {
         List<Long> revisions = revisions();
         if (!watch.isAlive()) watch = watchFrom(revisions.isEmpty() ? 1 : revisions.getLast() + 1);
@@ -74,12 +80,15 @@ final class GoClients implements AutoCloseable {
 
     /** Waits until the watch has heard of these revisions; the answer is empty, or what it or the lease did wrong. */
     Optional<String> wrong(Collection<Long> written) {
-        if (!tool("lease", "timetolive", lease).contains("remaining")) return Optional.of("etcdctl could not keep its lease alive");
+        if (!tool("lease", "timetolive", lease).contains("remaining")) {
+            return Optional.of("etcdctl could not keep its lease alive");
+        }
         Waiting.until("all writes heard of by etcdctl watch", HEARD_MAX, () -> heardOf(written));
         List<Long> revisions = revisions();
         for (int at = 1; at < revisions.size(); at++) {
             if (revisions.get(at) <= revisions.get(at - 1)) {
-                return Optional.of("etcdctl watch heard of revision " + revisions.get(at) + " after " + revisions.get(at - 1));
+                return Optional.of(
+                        "etcdctl watch heard of revision " + revisions.get(at) + " after " + revisions.get(at - 1));
             }
         }
         return Optional.empty();
@@ -87,7 +96,11 @@ final class GoClients implements AutoCloseable {
 
     private List<Long> revisions() {
         try {
-            return MOD_REVISION.matcher(Files.readString(heard)).results().map(each -> Long.valueOf(each.group(1))).toList();
+            return MOD_REVISION
+                    .matcher(Files.readString(heard))
+                    .results()
+                    .map(each -> Long.valueOf(each.group(1)))
+                    .toList();
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

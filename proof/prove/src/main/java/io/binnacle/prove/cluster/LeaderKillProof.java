@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Kills the leader of three members under load, again and again: writes must resume within two election timeouts, counted from the kill
- * to the first acknowledgement of a put begun later, nothing acknowledged may be lost, and no member may give a stale answer. One thread;
- * used once.
+ * Kills the leader of three members under load, again and again: writes must resume within two election timeouts,
+ * counted from the kill to the first acknowledgement of a put begun later, nothing acknowledged may be lost, and no
+ * member may give a stale answer. One thread; used once.
  */
 public final class LeaderKillProof {
     private static final int MEMBERS = 3;
@@ -57,10 +57,10 @@ public final class LeaderKillProof {
             cluster.awaitLeader();
             cluster.awaitEqualHashes();
             List<String> lost = writers.lost(cluster.client(0));
-            if (!lost.isEmpty()) {
-                return Optional.of("lost: " + lost.subList(0, Math.min(10, lost.size())));
-            }
-            return writers.wrongErrors().isEmpty() ? witnesses.wrong(cluster) : Optional.of("errors seen: " + writers.wrongErrors());
+            if (!lost.isEmpty()) return Optional.of("lost: " + lost.subList(0, Math.min(10, lost.size())));
+            return writers.wrongErrors().isEmpty()
+                    ? witnesses.wrong(cluster)
+                    : Optional.of("errors seen: " + writers.wrongErrors());
         } catch (IllegalStateException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }

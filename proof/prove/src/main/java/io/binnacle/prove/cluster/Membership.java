@@ -40,12 +40,13 @@ final class Membership {
         Waiting.until("etcdctl " + String.join(" ", words), CHANGE_MAX, () -> {
             last[0] = ctl(through, words);
             String error = last[0].stderr();
-            boolean later = error.contains("unhealthy cluster") || error.contains("not enough started members")
-                    || error.contains("in sync with leader") || error.contains("too many learner members")
-                    || error.contains("leader changed") || error.contains("request timed out");
-            if (last[0].exit() != 0 && later) {
-                Waiting.pause(Duration.ofMillis(200));
-            }
+            boolean later = error.contains("unhealthy cluster")
+                    || error.contains("not enough started members")
+                    || error.contains("in sync with leader")
+                    || error.contains("too many learner members")
+                    || error.contains("leader changed")
+                    || error.contains("request timed out");
+            if (last[0].exit() != 0 && later) Waiting.pause(Duration.ofMillis(200));
             return last[0].exit() == 0 || !later;
         });
         return last[0].output();
@@ -53,15 +54,12 @@ final class Membership {
 
     /** Adds a member; what it is to be told of the cluster. */
     String add(int through, int member, boolean learner) {
-        List<String> words = new ArrayList<>(List.of("member", "add", "m" + member, "--peer-urls=" + cluster.peerUrl(member)));
-        if (learner) {
-            words.add("--learner");
-        }
+        List<String> words =
+                new ArrayList<>(List.of("member", "add", "m" + member, "--peer-urls=" + cluster.peerUrl(member)));
+        if (learner) words.add("--learner");
         String output = change(through, words.toArray(String[]::new));
         Matcher found = INITIAL_CLUSTER.matcher(output);
-        if (!found.find()) {
-            throw new IllegalStateException("no ETCD_INITIAL_CLUSTER in: " + output);
-        }
+        if (!found.find()) throw new IllegalStateException("no ETCD_INITIAL_CLUSTER in: " + output);
         return found.group(1);
     }
 
@@ -95,7 +93,9 @@ final class Membership {
 
     /** The id of a member in hexadecimal, by its name. */
     String id(int through, int member) {
-        Optional<JsonNode> found = list(through).stream().filter(node -> node.path("name").asText().equals("m" + member)).findFirst();
+        Optional<JsonNode> found = list(through).stream()
+                .filter(node -> node.path("name").asText().equals("m" + member))
+                .findFirst();
         JsonNode node = found.orElseThrow(() -> new IllegalStateException("no m" + member));
         return Long.toHexString(node.path("ID").bigIntegerValue().longValue());
     }

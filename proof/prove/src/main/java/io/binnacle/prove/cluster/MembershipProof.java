@@ -14,9 +14,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Members come, move and go under continuous writes: one grows to five, a learner among them; leaders are moved and removed; a dead
- * member is replaced; five shrink to one. Then quorums are lost, and a lone survivor is made a cluster of its own. Nothing acknowledged
- * is lost and all members have the same keys. All changes are made by real {@code etcdctl}. One thread; used once.
+ * Members come, move and go under continuous writes: one grows to five, a learner among them; leaders are moved and
+ * removed; a dead member is replaced; five shrink to one. Then quorums are lost, and a lone survivor is made a cluster
+ * of its own. Nothing acknowledged is lost and all members have the same keys. All changes are made by real
+ * {@code etcdctl}. One thread; used once.
  */
 public final class MembershipProof {
     private static final int PLACES = 5;
@@ -24,6 +25,7 @@ public final class MembershipProof {
     private static final int PUTS_BETWEEN = 30;
     /** What a leader that is handing over, or is not a member any more, says of a put; etcd's clients see it too. */
     private static final String DROPPED = "2: raft proposal dropped";
+
     private static final Duration TRY_MAX = Duration.ofSeconds(1);
     private static final Duration PROGRESS_MAX = Duration.ofSeconds(40);
 
@@ -76,9 +78,7 @@ public final class MembershipProof {
         progress(writers, "learner m3 joined and was promoted through follower m" + follower);
         cluster.join(4, server, members.add(3, 4, false));
         progress(writers, "m4 joined through m3");
-        if (members.list(4).size() != PLACES) {
-            wrong.add("members of five: " + members.list(4));
-        }
+        if (members.list(4).size() != PLACES) wrong.add("members of five: " + members.list(4));
     }
 
     private void expectRefusedByLearner(Membership members) {
@@ -104,7 +104,8 @@ public final class MembershipProof {
         progress(writers, "m" + leader + " moved to another peer URL");
     }
 
-    private void replaceTheDead(Cluster cluster, Membership members, SteadyWriters writers) throws StartFailure, IOException {
+    private void replaceTheDead(Cluster cluster, Membership members, SteadyWriters writers)
+            throws StartFailure, IOException {
         int leader = cluster.awaitLeader();
         int dead = another(cluster, leader);
         cluster.kill(dead);
@@ -137,9 +138,7 @@ public final class MembershipProof {
 
     private void ended(Cluster cluster, int member) throws IOException {
         int exit = cluster.awaitEnd(member);
-        if (exit != 0) {
-            wrong.add("m" + member + " was removed and ended with " + exit);
-        }
+        if (exit != 0) wrong.add("m" + member + " was removed and ended with " + exit);
         cluster.wipe(member);
     }
 
@@ -155,13 +154,17 @@ public final class MembershipProof {
         }
         members.ctl(survivor, "put", "before", "loss").output();
         others.forEach(cluster::kill);
-        expect("a put without a quorum", members.ctl(survivor, "--command-timeout=3s", "put", "x", "y"), "context deadline exceeded");
-        expect("a change without a quorum",
-                members.ctl(survivor, "--command-timeout=3s", "member", "remove", Long.toHexString(1)), "");
-        String stale = members.ctl(survivor, "get", "before", "--consistency=s", "--print-value-only").output();
-        if (!stale.equals("loss\n")) {
-            wrong.add("a stale read without a quorum: " + stale);
-        }
+        expect(
+                "a put without a quorum",
+                members.ctl(survivor, "--command-timeout=3s", "put", "x", "y"),
+                "context deadline exceeded");
+        expect(
+                "a change without a quorum",
+                members.ctl(survivor, "--command-timeout=3s", "member", "remove", Long.toHexString(1)),
+                "");
+        String stale = members.ctl(survivor, "get", "before", "--consistency=s", "--print-value-only")
+                .output();
+        if (!stale.equals("loss\n")) wrong.add("a stale read without a quorum: " + stale);
         steps.add("quorum lost");
         cluster.start(others.getFirst(), server);
         cluster.awaitLeader();
@@ -173,30 +176,27 @@ public final class MembershipProof {
     }
 
     private void expect(String what, ToolRun run, String error) {
-        if (run.exit() == 0 || !run.stderr().contains(error)) {
-            wrong.add(what + ": " + run);
-        }
+        if (run.exit() == 0 || !run.stderr().contains(error)) wrong.add(what + ": " + run);
     }
 
-    /** All but one are lost for good, and it goes on as a cluster of its own, with all that it had and under its ids. */
+    /**
+     * All but one are lost for good, and it goes on as a cluster of its own, with all that it had and under its ids.
+     */
     private void forceNewCluster(Cluster cluster, Membership members) throws StartFailure {
         int survivor = cluster.awaitLeader();
         JsonNode before = members.list(survivor).stream()
-                .filter(node -> node.path("name").asText().equals("m" + survivor)).findFirst().orElseThrow();
+                .filter(node -> node.path("name").asText().equals("m" + survivor))
+                .findFirst()
+                .orElseThrow();
         for (int member = 0; member < cluster.size(); member++) {
-            if (cluster.runs(member)) {
-                cluster.kill(member);
-            }
+            if (cluster.runs(member)) cluster.kill(member);
         }
         cluster.startWith(survivor, server, List.of("--force-new-cluster=true"));
         List<JsonNode> after = members.list(survivor);
-        if (!after.equals(List.of(before))) {
-            wrong.add("after --force-new-cluster: " + after + ", before " + before);
-        }
-        String value = members.ctl(survivor, "get", "after", "--print-value-only").output();
-        if (!value.equals("loss\n")) {
-            wrong.add("after --force-new-cluster: " + value);
-        }
+        if (!after.equals(List.of(before))) wrong.add("after --force-new-cluster: " + after + ", before " + before);
+        String value =
+                members.ctl(survivor, "get", "after", "--print-value-only").output();
+        if (!value.equals("loss\n")) wrong.add("after --force-new-cluster: " + value);
         members.ctl(survivor, "put", "alone", "again").output();
         cluster.stop(survivor);
         cluster.start(survivor, server);
@@ -207,9 +207,7 @@ public final class MembershipProof {
     /** A member that runs, but this one. */
     private static int another(Cluster cluster, int but) {
         for (int member = 0; member < cluster.size(); member++) {
-            if (member != but && cluster.runs(member)) {
-                return member;
-            }
+            if (member != but && cluster.runs(member)) return member;
         }
         throw new IllegalStateException("m" + but + " is alone");
     }
@@ -226,10 +224,14 @@ public final class MembershipProof {
         cluster.awaitEqualHashes();
         for (int member = 0; member < cluster.size(); member++) {
             if (cluster.runs(member)) {
-                writers.lost(cluster.client(member)).stream().limit(5).forEach(key -> wrong.add(step + ": lost " + key));
+                writers.lost(cluster.client(member)).stream()
+                        .limit(5)
+                        .forEach(key -> wrong.add(step + ": lost " + key));
             }
         }
-        writers.wrongErrors().stream().filter(error -> !error.equals(DROPPED)).forEach(error -> wrong.add(step + ": " + error));
+        writers.wrongErrors().stream()
+                .filter(error -> !error.equals(DROPPED))
+                .forEach(error -> wrong.add(step + ": " + error));
         steps.add(step + ": " + writers.acknowledged() + " puts acknowledged, " + writers.retries() + " tried again");
     }
 

@@ -13,12 +13,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A cluster of different servers: each leads once, each is away for so long that only a snapshot brings it back, each is killed as the
- * leader; after every step all members have equal hashes at one revision. One thread; used once.
+ * A cluster of different servers: each leads once, each is away for so long that only a snapshot brings it back, each
+ * is killed as the leader; after every step all members have equal hashes at one revision. One thread; used once.
  */
 public final class MixedProof {
     /** So little of the log is kept that a member that was away needs a snapshot. */
     private static final List<String> FLAGS = List.of("--snapshot-count=50", "--snapshot-catchup-entries=10");
+
     private static final int REQUESTS = 80;
     private static final int REQUESTS_AWAY = 400;
 
@@ -52,9 +53,7 @@ public final class MixedProof {
             }
             for (int member = 0; member < cluster.size(); member++) {
                 for (int leader = 0; leader < cluster.size(); leader++) {
-                    if (leader != member) {
-                        bringBack(cluster, member, leader);
-                    }
+                    if (leader != member) bringBack(cluster, member, leader);
                 }
             }
             for (int member = 0; member < cluster.size(); member++) {
@@ -89,15 +88,15 @@ public final class MixedProof {
 
     private static void lead(Cluster cluster, int member) {
         int leader = cluster.awaitLeader();
-        if (leader == member) {
-            return;
-        }
+        if (leader == member) return;
         StatusResponse target = cluster.client(member).status().orThrow();
-        MoveLeaderRequest move = MoveLeaderRequest.newBuilder().setTargetID(target.getHeader().getMemberId()).build();
-        cluster.client(leader).call("/etcdserverpb.Maintenance/MoveLeader", move, MoveLeaderResponse.parser()).orThrow();
+        MoveLeaderRequest move = MoveLeaderRequest.newBuilder()
+                .setTargetID(target.getHeader().getMemberId())
+                .build();
+        cluster.client(leader)
+                .call("/etcdserverpb.Maintenance/MoveLeader", move, MoveLeaderResponse.parser())
+                .orThrow();
         int now = cluster.awaitLeader();
-        if (now != member) {
-            throw new IllegalStateException("m" + member + " was to lead, m" + now + " does");
-        }
+        if (now != member) throw new IllegalStateException("m" + member + " was to lead, m" + now + " does");
     }
 }

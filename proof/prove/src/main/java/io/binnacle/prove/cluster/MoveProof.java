@@ -20,9 +20,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A living cluster of three moves from one server to another member by member, under continuous writes, as people do it: an old member is
- * started again in between, and one step is undone and done again. A client of an old member names a role in Latin-1, one of a new member
- * wants to read the future. Nothing acknowledged is lost, and all members have equal hashes after each step. One thread; used once.
+ * A living cluster of three moves from one server to another member by member, under continuous writes, as people do
+ * it: an old member is started again in between, and one step is undone and done again. A client of an old member names
+ * a role in Latin-1, one of a new member wants to read the future. Nothing acknowledged is lost, and all members have
+ * equal hashes after each step. One thread; used once.
  */
 public final class MoveProof {
     private static final int MEMBERS = 3;
@@ -31,7 +32,9 @@ public final class MoveProof {
     private static final Duration TRY_MAX = Duration.ofSeconds(1);
     private static final Duration PROGRESS_MAX = Duration.ofSeconds(30);
     /** A role's name in field 1, where the request has it, but with any bytes. */
-    private static final Role LATIN = Role.newBuilder().setName(ByteString.copyFrom(new byte[] {'c', 'a', 'f', (byte) 0xe9})).build();
+    private static final Role LATIN = Role.newBuilder()
+            .setName(ByteString.copyFrom(new byte[] {'c', 'a', 'f', (byte) 0xe9}))
+            .build();
 
     private final ServerCommand old;
     private final ServerCommand next;
@@ -47,12 +50,15 @@ public final class MoveProof {
 
     /** Runs it; the answer is empty, or what went wrong after which steps. */
     public Optional<String> run() throws StartFailure {
-        try (Cluster cluster = Cluster.found(directory, Collections.nCopies(MEMBERS, old), List.of("--snapshot-count=200"))) {
+        try (Cluster cluster =
+                Cluster.found(directory, Collections.nCopies(MEMBERS, old), List.of("--snapshot-count=200"))) {
             try (SteadyWriters writers = new SteadyWriters(cluster.addresses(), WRITERS, TRY_MAX)) {
                 step(cluster, writers, 0, next);
                 step(cluster, writers, 1, old);
                 readAhead(cluster, 0);
-                cluster.client(2).call("/etcdserverpb.Auth/RoleAdd", LATIN, AuthRoleAddResponse.parser()).orThrow();
+                cluster.client(2)
+                        .call("/etcdserverpb.Auth/RoleAdd", LATIN, AuthRoleAddResponse.parser())
+                        .orThrow();
                 step(cluster, writers, 1, next);
                 step(cluster, writers, 1, old);
                 step(cluster, writers, 1, next);
@@ -70,12 +76,16 @@ public final class MoveProof {
         }
     }
 
-    /** Asks for a write together with a read of a revision that is still to come: refused, by all members or by none. */
+    /**
+     * Asks for a write together with a read of a revision that is still to come: refused, by all members or by none.
+     */
     private static void readAhead(Cluster cluster, int member) {
         ByteString key = ByteString.copyFromUtf8("ahead");
         TxnRequest request = TxnRequest.newBuilder()
-                .addSuccess(RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(key).setRevision(Long.MAX_VALUE)))
-                .addSuccess(RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder().setKey(key)))
+                .addSuccess(RequestOp.newBuilder()
+                        .setRequestRange(RangeRequest.newBuilder().setKey(key).setRevision(Long.MAX_VALUE)))
+                .addSuccess(RequestOp.newBuilder()
+                        .setRequestPut(PutRequest.newBuilder().setKey(key)))
                 .build();
         if (!(cluster.client(member).txn(request) instanceof Answer.Failed<TxnResponse>)) {
             throw new IllegalStateException("a read of the future was answered");

@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Network namespaces on one bridge, so that the way from one member to another can be cut, in either direction alone, while clients
- * outside reach all of them. Needs root, {@code ip} and {@code tc}. One thread.
+ * Network namespaces on one bridge, so that the way from one member to another can be cut, in either direction alone,
+ * while clients outside reach all of them. Needs root, {@code ip} and {@code tc}. One thread.
  */
 public final class Namespaces implements AutoCloseable {
     private static final Pattern DROPPED = Pattern.compile("dropped (\\d+)");
@@ -31,9 +31,7 @@ public final class Namespaces implements AutoCloseable {
             made.run("ip", "link", "add", made.bridge(), "type", "bridge");
             made.run("ip", "addr", "add", made.subnet + "254/24", "dev", made.bridge());
             made.run("ip", "link", "set", made.bridge(), "up");
-            for (int i = 0; i < size; i++) {
-                made.add(i);
-            }
+            for (int i = 0; i < size; i++) made.add(i);
             return Optional.of(made);
         } catch (IllegalStateException | java.io.UncheckedIOException notAllowed) {
             made.close();
@@ -73,9 +71,7 @@ public final class Namespaces implements AutoCloseable {
     /** The addresses of all. */
     public List<String> hosts() {
         List<String> hosts = new ArrayList<>();
-        for (int i = 0; i < size; i++) {
-            hosts.add(host(i));
-        }
+        for (int i = 0; i < size; i++) hosts.add(host(i));
         return hosts;
     }
 
@@ -102,12 +98,25 @@ public final class Namespaces implements AutoCloseable {
     }
 
     /**
-     * Makes the way into each so narrow that packets wait for others, and are lost where too many wait. On this side of the link: a sender
-     * whose own queue is full would wait instead.
+     * Makes the way into each so narrow that packets wait for others, and are lost where too many wait. On this side of
+     * the link: a sender whose own queue is full would wait instead.
      */
     public void narrow() {
         for (int number = 0; number < size; number++) {
-            run("tc", "qdisc", "add", "dev", outside(number), "root", "tbf", "rate", "512kbit", "burst", "1600", "limit", "1600");
+            run(
+                    "tc",
+                    "qdisc",
+                    "add",
+                    "dev",
+                    outside(number),
+                    "root",
+                    "tbf",
+                    "rate",
+                    "512kbit",
+                    "burst",
+                    "1600",
+                    "limit",
+                    "1600");
         }
     }
 
@@ -115,7 +124,8 @@ public final class Namespaces implements AutoCloseable {
     public long lost() {
         long lost = 0;
         for (int number = 0; number < size; number++) {
-            Matcher figure = DROPPED.matcher(ToolRun.of(List.of("tc", "-s", "qdisc", "show", "dev", outside(number))).output());
+            Matcher figure = DROPPED.matcher(ToolRun.of(List.of("tc", "-s", "qdisc", "show", "dev", outside(number)))
+                    .output());
             if (figure.find()) lost += Long.parseLong(figure.group(1));
         }
         return lost;
@@ -129,8 +139,16 @@ public final class Namespaces implements AutoCloseable {
     /** Opens every way again. */
     public void heal() {
         for (int from = 0; from < size; from++) {
-            for (String route : inside(from, "ip", "route", "show", "type", "blackhole").lines().toList()) {
-                inside(from, "ip", "route", "del", "blackhole", route.replace("blackhole", "").strip());
+            for (String route : inside(from, "ip", "route", "show", "type", "blackhole")
+                    .lines()
+                    .toList()) {
+                inside(
+                        from,
+                        "ip",
+                        "route",
+                        "del",
+                        "blackhole",
+                        route.replace("blackhole", "").strip());
             }
         }
     }
@@ -148,9 +166,7 @@ public final class Namespaces implements AutoCloseable {
     /** Removes what there is of them; the servers inside must have ended. */
     @Override
     public void close() {
-        for (int i = 0; i < size; i++) {
-            ToolRun.of(List.of("ip", "netns", "del", name(i)));
-        }
+        for (int i = 0; i < size; i++) ToolRun.of(List.of("ip", "netns", "del", name(i)));
         ToolRun.of(List.of("ip", "link", "del", bridge()));
     }
 }

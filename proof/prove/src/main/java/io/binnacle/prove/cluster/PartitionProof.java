@@ -19,10 +19,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Three members in namespaces under continuous writes, through one trouble after the other: the leader cut off, a follower cut off, a
- * one-way link, links that delay and lose packets, a stopped process, all killed at once. Nothing acknowledged may be lost, no member may
- * give a stale answer, none that is cut off may answer a linearizable request at all, and etcd's Go client must miss no event and keep its
- * lease. One thread; used once.
+ * Three members in namespaces under continuous writes, through one trouble after the other: the leader cut off, a
+ * follower cut off, a one-way link, links that delay and lose packets, a stopped process, all killed at once. Nothing
+ * acknowledged may be lost, no member may give a stale answer, none that is cut off may answer a linearizable request
+ * at all, and etcd's Go client must miss no event and keep its lease. One thread; used once.
  */
 public final class PartitionProof {
     private static final int MEMBERS = 3;
@@ -38,7 +38,10 @@ public final class PartitionProof {
     private final Path directory;
     private final List<String> steps = new ArrayList<>();
 
-    /** {@code directory} must be empty; the network has three namespaces and nothing cut; the Go client is that of {@code etcd}. */
+    /**
+     * {@code directory} must be empty; the network has three namespaces and nothing cut; the Go client is that of
+     * {@code etcd}.
+     */
     public PartitionProof(ServerCommand command, RealEtcd etcd, Namespaces network, Path directory) {
         this.command = command;
         this.etcd = etcd;
@@ -49,9 +52,7 @@ public final class PartitionProof {
     /** Runs it; the answer is empty, or what went wrong. */
     public Optional<String> run() throws StartFailure {
         List<ServerCommand> commands = new ArrayList<>();
-        for (int i = 0; i < MEMBERS; i++) {
-            commands.add(network.inside(i, command));
-        }
+        for (int i = 0; i < MEMBERS; i++) commands.add(network.inside(i, command));
         try (Cluster cluster = Cluster.found(directory, commands, network.hosts(), List.of());
                 SteadyWriters writers = new SteadyWriters(cluster.addresses(), WRITERS, TRY_MAX);
                 Witnesses witnesses = new Witnesses(cluster.addresses(), TRY_MAX);
@@ -62,9 +63,7 @@ public final class PartitionProof {
             oneWay(cluster, writers);
             narrow(cluster, writers);
             stopped(cluster, writers);
-            for (int i = 0; i < MEMBERS; i++) {
-                cluster.kill(i);
-            }
+            for (int i = 0; i < MEMBERS; i++) cluster.kill(i);
             cluster.startAll(commands);
             progress(writers);
             steps.add("all killed and started again");
@@ -78,9 +77,7 @@ public final class PartitionProof {
                     return Optional.of("lost on m" + i + ": " + lost.subList(0, Math.min(10, lost.size())));
                 }
             }
-            if (!writers.wrongErrors().isEmpty()) {
-                return Optional.of("errors seen: " + writers.wrongErrors());
-            }
+            if (!writers.wrongErrors().isEmpty()) return Optional.of("errors seen: " + writers.wrongErrors());
             steps.add(witnesses.recorded() + " requests through all members");
             return witnesses.wrong(cluster).or(() -> clients.wrong(writers.revisions()));
         } catch (IllegalStateException e) {
@@ -100,9 +97,14 @@ public final class PartitionProof {
         Waiting.until("writes without the old leader", RESUME_MAX, () -> writers.resumedAfter() != null);
         steps.add("leader cut off, writes after " + writers.resumedAfter());
         try (EtcdClient alone = EtcdClient.impatient(cluster.address(leader), HOLD)) {
-            PutRequest put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("alone")).build();
-            RangeRequest read = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("alone")).build();
-            if (alone.put(put) instanceof Answer.Done<PutResponse> || alone.range(read) instanceof Answer.Done<RangeResponse>) {
+            PutRequest put = PutRequest.newBuilder()
+                    .setKey(ByteString.copyFromUtf8("alone"))
+                    .build();
+            RangeRequest read = RangeRequest.newBuilder()
+                    .setKey(ByteString.copyFromUtf8("alone"))
+                    .build();
+            if (alone.put(put) instanceof Answer.Done<PutResponse>
+                    || alone.range(read) instanceof Answer.Done<RangeResponse>) {
                 throw new IllegalStateException("a member that was cut off answered a linearizable request");
             }
             if (!(alone.range(read.toBuilder().setSerializable(true).build()) instanceof Answer.Done<RangeResponse>)) {
@@ -123,7 +125,8 @@ public final class PartitionProof {
         progress(writers);
         Duration gap = writers.takeLongestGap();
         network.heal();
-        if (cluster.awaitLeader() != leader || cluster.client(leader).status().orThrow().getRaftTerm() != term) {
+        if (cluster.awaitLeader() != leader
+                || cluster.client(leader).status().orThrow().getRaftTerm() != term) {
             throw new IllegalStateException("a follower that came back unseated the leader");
         }
         steps.add("follower cut off, longest pause " + gap.toMillis() + " ms");

@@ -44,8 +44,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a cluster refuses and in which words: the same requests to the same members of a cluster of either implementation, in the same
- * states. The answers are compared by the caller. One thread; used once.
+ * What a cluster refuses and in which words: the same requests to the same members of a cluster of either
+ * implementation, in the same states. The answers are compared by the caller. One thread; used once.
  */
 public final class RefusalProof {
     private static final String CLUSTER = "/etcdserverpb.Cluster/";
@@ -95,38 +95,73 @@ public final class RefusalProof {
         ask(cluster, who, member, path, request, Map.of());
     }
 
-    private void ask(Cluster cluster, String who, int member, String path, Message request, Map<String, String> metadata) {
+    private void ask(
+            Cluster cluster, String who, int member, String path, Message request, Map<String, String> metadata) {
         try (RawCalls calls = new RawCalls(cluster.address(member))) {
             String end = switch (calls.unary(path, request.toByteArray(), metadata, CALL_MAX)) {
                 case Outcome.Message _ -> "done";
                 case Outcome.End(int code, String message) -> code + " " + (code == 4 ? "" : message);
                 case Outcome.Silence _ -> "silence";
             };
-            String what = who + " " + path.substring(path.lastIndexOf('/') + 1) + " " + request.toString().strip().replaceAll("\\s+", " ")
-                    .replaceAll("ID: -?\\d{6,}", "ID: <id>").replaceAll("http://127.0.0.1:\\d{4,}", "<url>") + metadata;
+            String what = who + " " + path.substring(path.lastIndexOf('/') + 1) + " "
+                    + request.toString()
+                            .strip()
+                            .replaceAll("\\s+", " ")
+                            .replaceAll("ID: -?\\d{6,}", "ID: <id>")
+                            .replaceAll("http://127.0.0.1:\\d{4,}", "<url>")
+                    + metadata;
             answers.put(answers.size() + " " + what, end);
         }
     }
 
     private static MemberAddRequest add(boolean learner, String... urls) {
-        return MemberAddRequest.newBuilder().setIsLearner(learner).addAllPeerURLs(List.of(urls)).build();
+        return MemberAddRequest.newBuilder()
+                .setIsLearner(learner)
+                .addAllPeerURLs(List.of(urls))
+                .build();
     }
 
     private static List<Member> list(Cluster cluster, int through) {
-        return cluster.client(through).call(CLUSTER + "MemberList", MemberListRequest.getDefaultInstance(), MemberListResponse.parser())
-                .orThrow().getMembersList();
+        return cluster.client(through)
+                .call(CLUSTER + "MemberList", MemberListRequest.getDefaultInstance(), MemberListResponse.parser())
+                .orThrow()
+                .getMembersList();
     }
 
     private static long id(Cluster cluster, int through, int member) {
-        return list(cluster, through).stream().filter(each -> each.getName().equals("m" + member)).findFirst().orElseThrow().getID();
+        return list(cluster, through).stream()
+                .filter(each -> each.getName().equals("m" + member))
+                .findFirst()
+                .orElseThrow()
+                .getID();
     }
 
     private void alone(Cluster cluster) {
         long id = id(cluster, 0, 0);
-        ask(cluster, "alone", 0, CLUSTER + "MemberRemove", MemberRemoveRequest.newBuilder().setID(id).build());
-        ask(cluster, "alone", 0, CLUSTER + "MemberPromote", MemberPromoteRequest.newBuilder().setID(id).build());
-        ask(cluster, "alone", 0, CLUSTER + "MemberPromote", MemberPromoteRequest.newBuilder().setID(7).build());
-        ask(cluster, "alone", 0, MAINTENANCE + "MoveLeader", MoveLeaderRequest.newBuilder().setTargetID(7).build());
+        ask(
+                cluster,
+                "alone",
+                0,
+                CLUSTER + "MemberRemove",
+                MemberRemoveRequest.newBuilder().setID(id).build());
+        ask(
+                cluster,
+                "alone",
+                0,
+                CLUSTER + "MemberPromote",
+                MemberPromoteRequest.newBuilder().setID(id).build());
+        ask(
+                cluster,
+                "alone",
+                0,
+                CLUSTER + "MemberPromote",
+                MemberPromoteRequest.newBuilder().setID(7).build());
+        ask(
+                cluster,
+                "alone",
+                0,
+                MAINTENANCE + "MoveLeader",
+                MoveLeaderRequest.newBuilder().setTargetID(7).build());
     }
 
     private void membership(Cluster cluster, String who, int member) {
@@ -136,36 +171,120 @@ public final class RefusalProof {
         ask(cluster, who, member, CLUSTER + "MemberAdd", add(true, "http://127.0.0.1:1/path"));
         ask(cluster, who, member, CLUSTER + "MemberAdd", add(false, cluster.peerUrl(0)));
         ask(cluster, who, member, CLUSTER + "MemberAdd", add(true, cluster.peerUrl(1)));
-        ask(cluster, who, member, CLUSTER + "MemberRemove", MemberRemoveRequest.newBuilder().setID(777).build());
-        ask(cluster, who, member, CLUSTER + "MemberUpdate",
-                MemberUpdateRequest.newBuilder().setID(777).addPeerURLs("http://127.0.0.1:1").build());
-        ask(cluster, who, member, CLUSTER + "MemberUpdate",
-                MemberUpdateRequest.newBuilder().setID(other).addPeerURLs(cluster.peerUrl(member)).build());
-        ask(cluster, who, member, CLUSTER + "MemberPromote", MemberPromoteRequest.newBuilder().setID(777).build());
-        ask(cluster, who, member, CLUSTER + "MemberPromote", MemberPromoteRequest.newBuilder().setID(other).build());
+        ask(
+                cluster,
+                who,
+                member,
+                CLUSTER + "MemberRemove",
+                MemberRemoveRequest.newBuilder().setID(777).build());
+        ask(
+                cluster,
+                who,
+                member,
+                CLUSTER + "MemberUpdate",
+                MemberUpdateRequest.newBuilder()
+                        .setID(777)
+                        .addPeerURLs("http://127.0.0.1:1")
+                        .build());
+        ask(
+                cluster,
+                who,
+                member,
+                CLUSTER + "MemberUpdate",
+                MemberUpdateRequest.newBuilder()
+                        .setID(other)
+                        .addPeerURLs(cluster.peerUrl(member))
+                        .build());
+        ask(
+                cluster,
+                who,
+                member,
+                CLUSTER + "MemberPromote",
+                MemberPromoteRequest.newBuilder().setID(777).build());
+        ask(
+                cluster,
+                who,
+                member,
+                CLUSTER + "MemberPromote",
+                MemberPromoteRequest.newBuilder().setID(other).build());
     }
 
     /** Of a learner only three calls are answered. */
     private void learner(Cluster cluster) {
         Message read = RangeRequest.newBuilder().setKey(KEY).build();
         ask(cluster, "learner", 3, KV + "Range", read);
-        ask(cluster, "learner", 3, KV + "Range", RangeRequest.newBuilder().setKey(KEY).setSerializable(true).build());
-        ask(cluster, "learner", 3, KV + "RangeStream", RangeRequest.newBuilder().setKey(KEY).setSerializable(true).build());
-        ask(cluster, "learner", 3, KV + "Put", PutRequest.newBuilder().setKey(KEY).build());
+        ask(
+                cluster,
+                "learner",
+                3,
+                KV + "Range",
+                RangeRequest.newBuilder().setKey(KEY).setSerializable(true).build());
+        ask(
+                cluster,
+                "learner",
+                3,
+                KV + "RangeStream",
+                RangeRequest.newBuilder().setKey(KEY).setSerializable(true).build());
+        ask(
+                cluster,
+                "learner",
+                3,
+                KV + "Put",
+                PutRequest.newBuilder().setKey(KEY).build());
         ask(cluster, "learner", 3, KV + "Put", PutRequest.getDefaultInstance());
-        ask(cluster, "learner", 3, KV + "DeleteRange", DeleteRangeRequest.newBuilder().setKey(KEY).build());
+        ask(
+                cluster,
+                "learner",
+                3,
+                KV + "DeleteRange",
+                DeleteRangeRequest.newBuilder().setKey(KEY).build());
         ask(cluster, "learner", 3, KV + "Txn", TxnRequest.getDefaultInstance());
-        ask(cluster, "learner", 3, KV + "Compact", CompactionRequest.newBuilder().setRevision(1).build());
+        ask(
+                cluster,
+                "learner",
+                3,
+                KV + "Compact",
+                CompactionRequest.newBuilder().setRevision(1).build());
         ask(cluster, "learner", 3, "/etcdserverpb.Watch/Watch", WatchRequest.getDefaultInstance());
-        ask(cluster, "learner", 3, LEASE + "LeaseGrant", LeaseGrantRequest.newBuilder().setTTL(60).build());
-        ask(cluster, "learner", 3, LEASE + "LeaseRevoke", LeaseRevokeRequest.newBuilder().setID(5).build());
-        ask(cluster, "learner", 3, LEASE + "LeaseKeepAlive", LeaseKeepAliveRequest.newBuilder().setID(5).build());
-        ask(cluster, "learner", 3, LEASE + "LeaseTimeToLive", LeaseTimeToLiveRequest.newBuilder().setID(5).build());
+        ask(
+                cluster,
+                "learner",
+                3,
+                LEASE + "LeaseGrant",
+                LeaseGrantRequest.newBuilder().setTTL(60).build());
+        ask(
+                cluster,
+                "learner",
+                3,
+                LEASE + "LeaseRevoke",
+                LeaseRevokeRequest.newBuilder().setID(5).build());
+        ask(
+                cluster,
+                "learner",
+                3,
+                LEASE + "LeaseKeepAlive",
+                LeaseKeepAliveRequest.newBuilder().setID(5).build());
+        ask(
+                cluster,
+                "learner",
+                3,
+                LEASE + "LeaseTimeToLive",
+                LeaseTimeToLiveRequest.newBuilder().setID(5).build());
         ask(cluster, "learner", 3, LEASE + "LeaseLeases", LeaseLeasesRequest.getDefaultInstance());
         ask(cluster, "learner", 3, CLUSTER + "MemberList", MemberListRequest.getDefaultInstance());
         ask(cluster, "learner", 3, CLUSTER + "MemberAdd", add(false, "http://127.0.0.1:1"));
-        ask(cluster, "learner", 3, CLUSTER + "MemberRemove", MemberRemoveRequest.newBuilder().setID(777).build());
-        ask(cluster, "learner", 3, CLUSTER + "MemberPromote", MemberPromoteRequest.newBuilder().setID(777).build());
+        ask(
+                cluster,
+                "learner",
+                3,
+                CLUSTER + "MemberRemove",
+                MemberRemoveRequest.newBuilder().setID(777).build());
+        ask(
+                cluster,
+                "learner",
+                3,
+                CLUSTER + "MemberPromote",
+                MemberPromoteRequest.newBuilder().setID(777).build());
         ask(cluster, "learner", 3, MAINTENANCE + "Status", StatusRequest.getDefaultInstance());
         ask(cluster, "learner", 3, MAINTENANCE + "Alarm", AlarmRequest.getDefaultInstance());
         ask(cluster, "learner", 3, MAINTENANCE + "Hash", HashRequest.getDefaultInstance());
@@ -181,17 +300,59 @@ public final class RefusalProof {
         ask(cluster, "leader", leader, CLUSTER + "MemberAdd", add(true, "http://127.0.0.1:1"));
         ask(cluster, "follower", follower, CLUSTER + "MemberAdd", add(true, "http://127.0.0.1:1"));
         long learner = id(cluster, leader, 3);
-        ask(cluster, "leader", leader, MAINTENANCE + "MoveLeader", MoveLeaderRequest.newBuilder().setTargetID(learner).build());
-        ask(cluster, "leader", leader, CLUSTER + "MemberRemove", MemberRemoveRequest.newBuilder().setID(learner).build());
+        ask(
+                cluster,
+                "leader",
+                leader,
+                MAINTENANCE + "MoveLeader",
+                MoveLeaderRequest.newBuilder().setTargetID(learner).build());
+        ask(
+                cluster,
+                "leader",
+                leader,
+                CLUSTER + "MemberRemove",
+                MemberRemoveRequest.newBuilder().setID(learner).build());
         cluster.awaitEnd(3);
-        ask(cluster, "leader", leader, CLUSTER + "MemberRemove", MemberRemoveRequest.newBuilder().setID(learner).build());
-        ask(cluster, "leader", leader, CLUSTER + "MemberPromote", MemberPromoteRequest.newBuilder().setID(learner).build());
+        ask(
+                cluster,
+                "leader",
+                leader,
+                CLUSTER + "MemberRemove",
+                MemberRemoveRequest.newBuilder().setID(learner).build());
+        ask(
+                cluster,
+                "leader",
+                leader,
+                CLUSTER + "MemberPromote",
+                MemberPromoteRequest.newBuilder().setID(learner).build());
         Answered unseen = added(cluster, leader, add(true, "http://127.0.0.1:1"));
-        ask(cluster, "leader", leader, CLUSTER + "MemberPromote", MemberPromoteRequest.newBuilder().setID(unseen.id()).build());
-        ask(cluster, "follower", follower, CLUSTER + "MemberPromote", MemberPromoteRequest.newBuilder().setID(unseen.id()).build());
-        ask(cluster, "follower", follower, CLUSTER + "MemberUpdate",
-                MemberUpdateRequest.newBuilder().setID(unseen.id()).addPeerURLs(cluster.peerUrl(leader)).build());
-        ask(cluster, "follower", follower, CLUSTER + "MemberRemove", MemberRemoveRequest.newBuilder().setID(unseen.id()).build());
+        ask(
+                cluster,
+                "leader",
+                leader,
+                CLUSTER + "MemberPromote",
+                MemberPromoteRequest.newBuilder().setID(unseen.id()).build());
+        ask(
+                cluster,
+                "follower",
+                follower,
+                CLUSTER + "MemberPromote",
+                MemberPromoteRequest.newBuilder().setID(unseen.id()).build());
+        ask(
+                cluster,
+                "follower",
+                follower,
+                CLUSTER + "MemberUpdate",
+                MemberUpdateRequest.newBuilder()
+                        .setID(unseen.id())
+                        .addPeerURLs(cluster.peerUrl(leader))
+                        .build());
+        ask(
+                cluster,
+                "follower",
+                follower,
+                CLUSTER + "MemberRemove",
+                MemberRemoveRequest.newBuilder().setID(unseen.id()).build());
     }
 
     private record Answered(long id) {}
@@ -213,31 +374,94 @@ public final class RefusalProof {
         ask(cluster, "leader", leader, MAINTENANCE + "MoveLeader", unknown);
         ask(cluster, "follower", follower, MAINTENANCE + "MoveLeader", unknown);
         long self = id(cluster, leader, leader);
-        ask(cluster, "leader", leader, MAINTENANCE + "MoveLeader", MoveLeaderRequest.newBuilder().setTargetID(self).build());
-        ask(cluster, "follower", follower, MAINTENANCE + "MoveLeader", MoveLeaderRequest.newBuilder().setTargetID(self).build());
+        ask(
+                cluster,
+                "leader",
+                leader,
+                MAINTENANCE + "MoveLeader",
+                MoveLeaderRequest.newBuilder().setTargetID(self).build());
+        ask(
+                cluster,
+                "follower",
+                follower,
+                MAINTENANCE + "MoveLeader",
+                MoveLeaderRequest.newBuilder().setTargetID(self).build());
     }
 
     private void versions(Cluster cluster, int follower) {
         for (DowngradeAction action : new DowngradeAction[] {DowngradeAction.VALIDATE, DowngradeAction.ENABLE}) {
             for (String version : new String[] {"", "x", "3", "3.8.0", "3.7.0", "3.5.0", "3.6.0.1", "4.0"}) {
-                ask(cluster, "follower", follower, MAINTENANCE + "Downgrade",
-                        DowngradeRequest.newBuilder().setAction(action).setVersion(version).build());
+                ask(
+                        cluster,
+                        "follower",
+                        follower,
+                        MAINTENANCE + "Downgrade",
+                        DowngradeRequest.newBuilder()
+                                .setAction(action)
+                                .setVersion(version)
+                                .build());
             }
         }
-        ask(cluster, "follower", follower, MAINTENANCE + "Downgrade", DowngradeRequest.newBuilder().setVersion("3.6.0").build());
-        Message cancel = DowngradeRequest.newBuilder().setAction(DowngradeAction.CANCEL).build();
+        ask(
+                cluster,
+                "follower",
+                follower,
+                MAINTENANCE + "Downgrade",
+                DowngradeRequest.newBuilder().setVersion("3.6.0").build());
+        Message cancel =
+                DowngradeRequest.newBuilder().setAction(DowngradeAction.CANCEL).build();
         ask(cluster, "follower", follower, MAINTENANCE + "Downgrade", cancel);
-        ask(cluster, "follower", follower, MAINTENANCE + "Downgrade", DowngradeRequest.newBuilder().setActionValue(9).build());
+        ask(
+                cluster,
+                "follower",
+                follower,
+                MAINTENANCE + "Downgrade",
+                DowngradeRequest.newBuilder().setActionValue(9).build());
     }
 
     private void leases(Cluster cluster, int follower) {
-        ask(cluster, "follower", follower, LEASE + "LeaseGrant", LeaseGrantRequest.newBuilder().setID(5).setTTL(60).build());
-        ask(cluster, "follower", follower, LEASE + "LeaseGrant", LeaseGrantRequest.newBuilder().setID(5).setTTL(60).build());
-        ask(cluster, "follower", follower, LEASE + "LeaseTimeToLive", LeaseTimeToLiveRequest.newBuilder().setID(5).setKeys(true).build());
-        ask(cluster, "follower", follower, LEASE + "LeaseTimeToLive", LeaseTimeToLiveRequest.newBuilder().setID(6).build());
-        ask(cluster, "follower", follower, LEASE + "LeaseKeepAlive", LeaseKeepAliveRequest.newBuilder().setID(5).build());
-        ask(cluster, "follower", follower, LEASE + "LeaseKeepAlive", LeaseKeepAliveRequest.newBuilder().setID(6).build());
-        ask(cluster, "follower", follower, LEASE + "LeaseRevoke", LeaseRevokeRequest.newBuilder().setID(6).build());
+        ask(
+                cluster,
+                "follower",
+                follower,
+                LEASE + "LeaseGrant",
+                LeaseGrantRequest.newBuilder().setID(5).setTTL(60).build());
+        ask(
+                cluster,
+                "follower",
+                follower,
+                LEASE + "LeaseGrant",
+                LeaseGrantRequest.newBuilder().setID(5).setTTL(60).build());
+        ask(
+                cluster,
+                "follower",
+                follower,
+                LEASE + "LeaseTimeToLive",
+                LeaseTimeToLiveRequest.newBuilder().setID(5).setKeys(true).build());
+        ask(
+                cluster,
+                "follower",
+                follower,
+                LEASE + "LeaseTimeToLive",
+                LeaseTimeToLiveRequest.newBuilder().setID(6).build());
+        ask(
+                cluster,
+                "follower",
+                follower,
+                LEASE + "LeaseKeepAlive",
+                LeaseKeepAliveRequest.newBuilder().setID(5).build());
+        ask(
+                cluster,
+                "follower",
+                follower,
+                LEASE + "LeaseKeepAlive",
+                LeaseKeepAliveRequest.newBuilder().setID(6).build());
+        ask(
+                cluster,
+                "follower",
+                follower,
+                LEASE + "LeaseRevoke",
+                LeaseRevokeRequest.newBuilder().setID(6).build());
     }
 
     /** With one of three away no change may be made that needs all of them. */
@@ -249,7 +473,12 @@ public final class RefusalProof {
         Waiting.pause(HEALTHY_AFTER);
         ask(cluster, "leader of two of three", leader, CLUSTER + "MemberAdd", add(false, "http://127.0.0.1:1"));
         ask(cluster, "leader of two of three", leader, CLUSTER + "MemberAdd", add(true, "http://127.0.0.1:1"));
-        ask(cluster, "leader of two of three", leader, CLUSTER + "MemberRemove", MemberRemoveRequest.newBuilder().setID(self).build());
+        ask(
+                cluster,
+                "leader of two of three",
+                leader,
+                CLUSTER + "MemberRemove",
+                MemberRemoveRequest.newBuilder().setID(self).build());
         if (away == self) throw new IllegalStateException("the leader was to stay");
     }
 
@@ -258,25 +487,90 @@ public final class RefusalProof {
         cluster.kill(follower);
         Map<String, String> led = Map.of("hasleader", "true");
         Message read = RangeRequest.newBuilder().setKey(KEY).build();
-        Waiting.until("the leader steps down", Duration.ofSeconds(20),
+        Waiting.until(
+                "the leader steps down",
+                Duration.ofSeconds(20),
                 () -> cluster.client(leader).status().orThrow().getLeader() == 0);
         ask(cluster, "leaderless", leader, KV + "Range", read, led);
-        ask(cluster, "leaderless", leader, KV + "Put", PutRequest.newBuilder().setKey(KEY).build(), led);
-        ask(cluster, "leaderless", leader, LEASE + "LeaseKeepAlive", LeaseKeepAliveRequest.newBuilder().setID(5).build(), led);
+        ask(
+                cluster,
+                "leaderless",
+                leader,
+                KV + "Put",
+                PutRequest.newBuilder().setKey(KEY).build(),
+                led);
+        ask(
+                cluster,
+                "leaderless",
+                leader,
+                LEASE + "LeaseKeepAlive",
+                LeaseKeepAliveRequest.newBuilder().setID(5).build(),
+                led);
         ask(cluster, "leaderless", leader, "/etcdserverpb.Watch/Watch", WatchRequest.getDefaultInstance(), led);
-        ask(cluster, "leaderless", leader, KV + "Range", RangeRequest.newBuilder().setKey(KEY).setSerializable(true).build(), led);
-        ask(cluster, "leaderless", leader, KV + "Range", RangeRequest.newBuilder().setKey(KEY).setSerializable(true).build());
+        ask(
+                cluster,
+                "leaderless",
+                leader,
+                KV + "Range",
+                RangeRequest.newBuilder().setKey(KEY).setSerializable(true).build(),
+                led);
+        ask(
+                cluster,
+                "leaderless",
+                leader,
+                KV + "Range",
+                RangeRequest.newBuilder().setKey(KEY).setSerializable(true).build());
         ask(cluster, "leaderless", leader, KV + "Range", read);
-        ask(cluster, "leaderless", leader, KV + "Put", PutRequest.newBuilder().setKey(KEY).build());
-        ask(cluster, "leaderless", leader, LEASE + "LeaseTimeToLive", LeaseTimeToLiveRequest.newBuilder().setID(5).build());
-        ask(cluster, "leaderless", leader, LEASE + "LeaseKeepAlive", LeaseKeepAliveRequest.newBuilder().setID(5).build());
-        ask(cluster, "leaderless", leader, CLUSTER + "MemberPromote", MemberPromoteRequest.newBuilder().setID(self).build());
-        ask(cluster, "leaderless", leader, CLUSTER + "MemberList", MemberListRequest.newBuilder().setLinearizable(true).build());
+        ask(
+                cluster,
+                "leaderless",
+                leader,
+                KV + "Put",
+                PutRequest.newBuilder().setKey(KEY).build());
+        ask(
+                cluster,
+                "leaderless",
+                leader,
+                LEASE + "LeaseTimeToLive",
+                LeaseTimeToLiveRequest.newBuilder().setID(5).build());
+        ask(
+                cluster,
+                "leaderless",
+                leader,
+                LEASE + "LeaseKeepAlive",
+                LeaseKeepAliveRequest.newBuilder().setID(5).build());
+        ask(
+                cluster,
+                "leaderless",
+                leader,
+                CLUSTER + "MemberPromote",
+                MemberPromoteRequest.newBuilder().setID(self).build());
+        ask(
+                cluster,
+                "leaderless",
+                leader,
+                CLUSTER + "MemberList",
+                MemberListRequest.newBuilder().setLinearizable(true).build());
         ask(cluster, "leaderless", leader, CLUSTER + "MemberAdd", add(false, "http://127.0.0.1:1"));
-        ask(cluster, "leaderless", leader, CLUSTER + "MemberRemove", MemberRemoveRequest.newBuilder().setID(self).build());
-        ask(cluster, "leaderless", leader, MAINTENANCE + "MoveLeader", MoveLeaderRequest.newBuilder().setTargetID(self).build());
+        ask(
+                cluster,
+                "leaderless",
+                leader,
+                CLUSTER + "MemberRemove",
+                MemberRemoveRequest.newBuilder().setID(self).build());
+        ask(
+                cluster,
+                "leaderless",
+                leader,
+                MAINTENANCE + "MoveLeader",
+                MoveLeaderRequest.newBuilder().setTargetID(self).build());
         ask(cluster, "leaderless", leader, MAINTENANCE + "Alarm", AlarmRequest.getDefaultInstance());
-        ask(cluster, "leaderless", leader, MAINTENANCE + "Downgrade", DowngradeRequest.newBuilder().setVersion("3.6.0").build());
+        ask(
+                cluster,
+                "leaderless",
+                leader,
+                MAINTENANCE + "Downgrade",
+                DowngradeRequest.newBuilder().setVersion("3.6.0").build());
         ask(cluster, "leaderless", leader, MAINTENANCE + "HashKV", HashKVRequest.getDefaultInstance());
     }
 }

@@ -11,9 +11,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Swaps the servers of three members one at a time, each on the directory of the one before, from one implementation to the other and
- * back, under continuous writes: nothing acknowledged is lost, no client gets a stale answer or an error that it would not try again after,
- * and each step stops the writes for less than an election timeout. On the way back to etcd 3.6 the cluster is lowered first. One thread; used once.
+ * Swaps the servers of three members one at a time, each on the directory of the one before, from one implementation to
+ * the other and back, under continuous writes: nothing acknowledged is lost, no client gets a stale answer or an error
+ * that it would not try again after, and each step stops the writes for less than an election timeout. On the way back
+ * to etcd 3.6 the cluster is lowered first. One thread; used once.
  */
 public final class RollingProof {
     private static final int MEMBERS = 3;
@@ -22,6 +23,7 @@ public final class RollingProof {
     private static final Duration TRY_MAX = Duration.ofMillis(500);
     /** An election timeout: how long a step may stop the writes on a machine with nothing else to do. */
     public static final Duration GAP_MAX = Duration.ofSeconds(1);
+
     private static final Duration PROGRESS_MAX = Duration.ofSeconds(30);
 
     private final ServerCommand first;
@@ -45,9 +47,7 @@ public final class RollingProof {
                 Witnesses witnesses = new Witnesses(cluster.addresses(), TRY_MAX)) {
             List<String> slow = new ArrayList<>();
             for (ServerCommand next : List.of(second, first)) {
-                if (next.version().startsWith("3.6.")) {
-                    lower(cluster);
-                }
+                if (next.version().startsWith("3.6.")) lower(cluster);
                 for (int member = 0; member < cluster.size(); member++) {
                     progress(writers);
                     cluster.awaitLeader();
@@ -58,9 +58,7 @@ public final class RollingProof {
                     Duration gap = writers.takeLongestGap();
                     String step = "m" + member + " to " + next.name() + ": " + gap.toMillis() + " ms";
                     gaps.add(step);
-                    if (gap.compareTo(gapMax) > 0) {
-                        slow.add(step);
-                    }
+                    if (gap.compareTo(gapMax) > 0) slow.add(step);
                 }
             }
             writers.stop();

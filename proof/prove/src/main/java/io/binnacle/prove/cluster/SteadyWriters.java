@@ -20,9 +20,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writers that never stop: each puts new keys one after the other and turns to the next member when one fails, as a client with a list of
- * endpoints does. They remember what was acknowledged, when the last acknowledgement came, and every error that such a client must not
- * see. Started and stopped by one thread.
+ * Writers that never stop: each puts new keys one after the other and turns to the next member when one fails, as a
+ * client with a list of endpoints does. They remember what was acknowledged, when the last acknowledgement came, and
+ * every error that such a client must not see. Started and stopped by one thread.
  */
 public final class SteadyWriters implements AutoCloseable {
     /** What their keys begin with. */
@@ -46,7 +46,9 @@ public final class SteadyWriters implements AutoCloseable {
     /** Starts that many writers against these members; a try that takes longer than {@code tryMax} is given up. */
     public SteadyWriters(List<String> addresses, int writers, Duration tryMax) {
         for (int i = 0; i < writers; i++) {
-            List<EtcdClient> own = addresses.stream().map(address -> EtcdClient.impatient(address, tryMax)).toList();
+            List<EtcdClient> own = addresses.stream()
+                    .map(address -> EtcdClient.impatient(address, tryMax))
+                    .toList();
             clients.add(own);
             int number = i;
             threads.add(Thread.ofVirtual().start(() -> write(number, own)));
@@ -58,7 +60,9 @@ public final class SteadyWriters implements AutoCloseable {
         for (int made = 0; !stopping; made++) {
             String key = PREFIX + number + "/" + made;
             PutRequest put = PutRequest.newBuilder()
-                    .setKey(ByteString.copyFromUtf8(key)).setValue(ByteString.copyFromUtf8("v" + made)).build();
+                    .setKey(ByteString.copyFromUtf8(key))
+                    .setValue(ByteString.copyFromUtf8("v" + made))
+                    .build();
             boolean done = false;
             while (!done && !stopping) {
                 long began = System.nanoTime();
@@ -70,7 +74,10 @@ public final class SteadyWriters implements AutoCloseable {
                     }
                     case Answer.Failed<PutResponse>(int code, String message) -> {
                         retries.incrementAndGet();
-                        if (code != UNAVAILABLE && code != DEADLINE_EXCEEDED && !stopping && wrong.size() < WRONG_ERRORS_MAX) {
+                        if (code != UNAVAILABLE
+                                && code != DEADLINE_EXCEEDED
+                                && !stopping
+                                && wrong.size() < WRONG_ERRORS_MAX) {
                             wrong.add(code + ": " + message);
                         }
                         member = (member + 1) % members.size();
@@ -84,9 +91,7 @@ public final class SteadyWriters implements AutoCloseable {
         long now = System.nanoTime();
         long before = lastNanos.getAndAccumulate(now, Math::max);
         longestGapNanos.accumulateAndGet(now - before, Math::max);
-        if (began > markNanos.get()) {
-            resumedNanos.compareAndSet(0, now);
-        }
+        if (began > markNanos.get()) resumedNanos.compareAndSet(0, now);
     }
 
     /** From now on, the first acknowledgement of a put that begins later is what {@link #resumedAfter} waits for. */
@@ -147,9 +152,7 @@ public final class SteadyWriters implements AutoCloseable {
         List<String> lost = new ArrayList<>();
         acknowledged.forEach((key, revision) -> {
             KeyValue kv = present.get(key);
-            if (kv == null || kv.getModRevision() < revision) {
-                lost.add(key + " at " + revision);
-            }
+            if (kv == null || kv.getModRevision() < revision) lost.add(key + " at " + revision);
         });
         return lost;
     }

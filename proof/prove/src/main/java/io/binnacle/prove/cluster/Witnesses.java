@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Clients that read and change a few keys through every member, whatever happens to it, and write down what they were told: at the end
- * all of it must have one order, so an answer that was stale at any time is found. Started and stopped by one thread.
+ * Clients that read and change a few keys through every member, whatever happens to it, and write down what they were
+ * told: at the end all of it must have one order, so an answer that was stale at any time is found. Started and stopped
+ * by one thread.
  */
 final class Witnesses implements AutoCloseable {
     private static final int CLIENTS_PER_MEMBER = 2;
@@ -23,9 +24,14 @@ final class Witnesses implements AutoCloseable {
     private final List<EtcdClient> members;
     private final RecordingClients clients;
 
-    /** Starts them on members whose store is empty; a request that takes longer than {@code tryMax} has an unknown outcome. */
+    /**
+     * Starts them on members whose store is empty; a request that takes longer than {@code tryMax} has an unknown
+     * outcome.
+     */
     Witnesses(List<String> addresses, Duration tryMax) {
-        members = addresses.stream().map(address -> EtcdClient.impatient(address, tryMax)).toList();
+        members = addresses.stream()
+                .map(address -> EtcdClient.impatient(address, tryMax))
+                .toList();
         clients = RecordingClients.ofCluster(members, PACE);
         clients.start(CLIENTS_PER_MEMBER * members.size(), System.nanoTime());
     }
@@ -40,12 +46,12 @@ final class Witnesses implements AutoCloseable {
         clients.stop();
     }
 
-    /** After {@link #stop}, when nobody else writes either and all members serve: empty, or what they were told wrongly. */
+    /**
+     * After {@link #stop}, when nobody else writes either and all members serve: empty, or what they were told wrongly.
+     */
     Optional<String> wrong(Cluster cluster) {
         List<Operation> history = new ArrayList<>(clients.stop());
-        if (!clients.refusals().isEmpty()) {
-            return Optional.of("refused: " + clients.refusals());
-        }
+        if (!clients.refusals().isEmpty()) return Optional.of("refused: " + clients.refusals());
         long last = 0;
         for (int member = 0; member < cluster.size(); member++) {
             long call = System.nanoTime();

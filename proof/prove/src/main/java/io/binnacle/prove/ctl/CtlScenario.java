@@ -25,11 +25,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a list of real {@code etcdctl} commands against a fresh member and gives every output, with what may differ between two right
- * servers masked: times, ports, sizes, log positions, generated lease ids. One thread.
+ * Runs a list of real {@code etcdctl} commands against a fresh member and gives every output, with what may differ
+ * between two right servers masked: times, ports, sizes, log positions, generated lease ids. One thread.
  *
- * <p>A script line is a command; {@code |} separates it from text for standard input in which {@code ;} stands for a line end.
- * {@code $1} is the first lease id granted so far, and {@code {dir}} a directory of the run's own.
+ * <p>A script line is a command; {@code |} separates it from text for standard input in which {@code ;} stands for a
+ * line end. {@code $1} is the first lease id granted so far, and {@code {dir}} a directory of the run's own.
  */
 public final class CtlScenario {
     private static final int WATCH_SECONDS = 2;
@@ -64,7 +64,10 @@ public final class CtlScenario {
         masks.put(Pattern.compile("(\"caller\":\"[^\"]*):\\d+\""), "$1\"");
         masks.put(Pattern.compile("(took|took = |took:) ?[0-9.]+(ms|s|µs)\\.?"), "took TIME");
         masks.put(Pattern.compile("\"took\":\"[^\"]*\""), "\"took\":\"T\"");
-        masks.put(Pattern.compile("\"(dbSize|dbSizeInUse|raftIndex|raftAppliedIndex|totalSize|hash|size)\":\"?[0-9.]+( [kMG]?B)?\"?"), "\"$1\":N");
+        masks.put(
+                Pattern.compile("\"(dbSize|dbSizeInUse|raftIndex|raftAppliedIndex|totalSize|hash|size)\":\"?[0-9.]+("
+                        + " [kMG]?B)?\"?"),
+                "\"$1\":N");
         masks.put(Pattern.compile("\"(DBSize|DBSizeInUse|RaftIndex|RaftAppliedIndex)\" : \\d+"), "\"$1\" : N");
         masks.put(Pattern.compile("(\"TTL\" : \\d+)\\d"), "$1_"); // a few seconds may have gone by
         masks.put(Pattern.compile("0x[0-9a-f]{6,}|%!.*"), "ADDRESS");
@@ -79,9 +82,7 @@ public final class CtlScenario {
     /** Another one. */
     public static List<String> script(String name) throws IOException {
         try (InputStream in = CtlScenario.class.getResourceAsStream(name)) {
-            if (in == null) {
-                throw new IOException(name + " is not beside its class");
-            }
+            if (in == null) throw new IOException(name + " is not beside its class");
             return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
         }
     }
@@ -89,7 +90,8 @@ public final class CtlScenario {
     /** Runs a script; the answer has one text a command, by its number and line. */
     public Map<String, String> run(List<String> script) throws StartFailure {
         Map<String, String> outputs = new TreeMap<>();
-        try (ServerProcess process = ServerProcess.start(server, ServerSetup.recorded(directory.resolve("data"), List.of()))) {
+        try (ServerProcess process =
+                ServerProcess.start(server, ServerSetup.recorded(directory.resolve("data"), List.of()))) {
             try (var client = new EtcdClient(process.setup().clientAddress(), "")) {
                 client.awaitReads();
             }
@@ -124,9 +126,7 @@ public final class CtlScenario {
             command.addAll(List.of("timeout", Integer.toString(WATCH_SECONDS))); // a watch ends by being ended
         }
         command.add(offline ? tools.utl() : tools.ctl());
-        if (!offline) {
-            command.add("--endpoints=" + endpoint);
-        }
+        if (!offline) command.add("--endpoints=" + endpoint);
         for (String word : (offline ? text.substring(4) : text).split(" ", -1)) {
             command.add(word.replace("\\s", " ").replace("\\e", ""));
         }
@@ -137,22 +137,24 @@ public final class CtlScenario {
             leases.add(decimal == null ? granted.group(1) : Long.toHexString(Long.parseLong(decimal)));
         }
         // Etcd names a lease's keys in no order.
-        String stdout = text.startsWith("lease timetolive") ? run.stdout().lines().sorted().collect(joining("\n")) : run.stdout();
-        return masked("exit " + run.exit() + "\n" + stdout + (run.stderr().isEmpty() ? "" : "--- stderr\n" + run.stderr()));
+        String stdout = text.startsWith("lease timetolive")
+                ? run.stdout().lines().sorted().collect(joining("\n"))
+                : run.stdout();
+        return masked(
+                "exit " + run.exit() + "\n" + stdout + (run.stderr().isEmpty() ? "" : "--- stderr\n" + run.stderr()));
     }
 
     private String filled(String line) {
         String text = line.replace("{dir}", directory.toString());
-        for (int i = 0; i < leases.size(); i++) {
-            text = text.replace("$" + (i + 1), leases.get(i));
-        }
+        for (int i = 0; i < leases.size(); i++) text = text.replace("$" + (i + 1), leases.get(i));
         return text;
     }
 
     private String masked(String output) {
         String text = output.replace(directory.toString(), "DIR");
         for (int i = 0; i < leases.size(); i++) {
-            text = text.replace(leases.get(i), "LEASE" + (i + 1)).replace(Long.toString(Long.parseLong(leases.get(i), 16)), "LEASE" + (i + 1));
+            text = text.replace(leases.get(i), "LEASE" + (i + 1))
+                    .replace(Long.toString(Long.parseLong(leases.get(i), 16)), "LEASE" + (i + 1));
         }
         for (Map.Entry<Pattern, String> mask : MASKS.entrySet()) {
             text = mask.getKey().matcher(text).replaceAll(mask.getValue());

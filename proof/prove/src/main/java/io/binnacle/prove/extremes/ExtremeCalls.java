@@ -16,21 +16,31 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Calls of every method. Their messages are tamed only as far as two members must be comparable and go on serving: no lease ends during
- * the run, no id is left to chance, no lock is waited for, a new member has no vote.
+ * Calls of every method. Their messages are tamed only as far as two members must be comparable and go on serving: no
+ * lease ends during the run, no id is left to chance, no lock is waited for, a new member has no vote.
  */
 final class ExtremeCalls {
     private static final List<FileDescriptor> FILES = List.of(
-            RpcProto.getDescriptor(), V3lockpbProto.getDescriptor(), V3electionpbProto.getDescriptor(), HealthProto.getDescriptor());
+            RpcProto.getDescriptor(),
+            V3lockpbProto.getDescriptor(),
+            V3electionpbProto.getDescriptor(),
+            HealthProto.getDescriptor());
     private static final long TTL_SECONDS_MIN = 100_000;
     /** Messages that clients of a stream send before they listen. */
     private static final int STREAMED_MAX = 4;
     /** Each takes longer than a hundred others. */
-    private static final Set<String> SLOW = Set.of("Defragment", "Snapshot", "UserAdd", "UserChangePassword", "Authenticate", "Downgrade");
-    private static final List<String> FIELDS = List.of("token", "authorization", "hasleader", "client-api-version", "x-forwarded-for", "user-agent-x");
+    private static final Set<String> SLOW =
+            Set.of("Defragment", "Snapshot", "UserAdd", "UserChangePassword", "Authenticate", "Downgrade");
 
-    /** No byte of these may change: members dial URLs, which are to stay on this machine; without a lease one is made by chance; odd alarms end etcd. */
-    private static final Set<String> INTACT = Set.of("MemberAdd", "MemberUpdate", "LeaseGrant", "Lock", "Campaign", "Proclaim", "Resign", "Alarm");
+    private static final List<String> FIELDS =
+            List.of("token", "authorization", "hasleader", "client-api-version", "x-forwarded-for", "user-agent-x");
+
+    /**
+     * No byte of these may change: members dial URLs, which are to stay on this machine; without a lease one is made by
+     * chance; odd alarms end etcd.
+     */
+    private static final Set<String> INTACT =
+            Set.of("MemberAdd", "MemberUpdate", "LeaseGrant", "Lock", "Campaign", "Proclaim", "Resign", "Alarm");
 
     private final ExtremeValues values;
     private final List<MethodDescriptor> methods;
@@ -56,7 +66,10 @@ final class ExtremeCalls {
 
     ExtremeCalls(ExtremeValues values) {
         this.values = values;
-        this.methods = FILES.stream().flatMap(file -> file.getServices().stream()).flatMap(service -> service.getMethods().stream()).toList();
+        this.methods = FILES.stream()
+                .flatMap(file -> file.getServices().stream())
+                .flatMap(service -> service.getMethods().stream())
+                .toList();
     }
 
     List<MethodDescriptor> methods() {
@@ -67,9 +80,13 @@ final class ExtremeCalls {
         MethodDescriptor method = values.any(methods);
         while (SLOW.contains(method.getName()) && !values.seldom(10)) method = values.any(methods);
         DynamicMessage first = message(method);
-        List<byte[]> messages = new ArrayList<>(List.of(isIntact(method) ? first.toByteArray() : values.encoded(first)));
-        while (method.isClientStreaming() && messages.size() < STREAMED_MAX && !values.seldom(2)) messages.add(values.encoded(message(method)));
-        Map<String, String> metadata = values.seldom(10) ? Map.of(values.any(FIELDS), printable(values.text())) : Map.of();
+        List<byte[]> messages =
+                new ArrayList<>(List.of(isIntact(method) ? first.toByteArray() : values.encoded(first)));
+        while (method.isClientStreaming() && messages.size() < STREAMED_MAX && !values.seldom(2)) {
+            messages.add(values.encoded(message(method)));
+        }
+        Map<String, String> metadata =
+                values.seldom(10) ? Map.of(values.any(FIELDS), printable(values.text())) : Map.of();
         return new Request(method, messages, first.toString(), metadata);
     }
 
@@ -97,17 +114,22 @@ final class ExtremeCalls {
                 yield notZero(lasting, "ID");
             }
             case "MemberAdd" -> with(message, "isLearner", true);
-            case "Lock", "Campaign" -> with(notZero(message, "lease"), "name", ByteString.copyFromUtf8("name" + names++));
+            case "Lock", "Campaign" ->
+                with(notZero(message, "lease"), "name", ByteString.copyFromUtf8("name" + names++));
             case "Proclaim", "Resign" -> {
                 FieldDescriptor leader = type.findFieldByName("leader");
-                yield message.hasField(leader) ? with(message, "leader", notZero((DynamicMessage) message.getField(leader), "lease")) : message;
+                yield message.hasField(leader)
+                        ? with(message, "leader", notZero((DynamicMessage) message.getField(leader), "lease"))
+                        : message;
             }
             default -> message;
         };
     }
 
     private static DynamicMessage notZero(DynamicMessage message, String field) {
-        return (long) message.getField(message.getDescriptorForType().findFieldByName(field)) == 0 ? with(message, field, 1L) : message;
+        return (long) message.getField(message.getDescriptorForType().findFieldByName(field)) == 0
+                ? with(message, field, 1L)
+                : message;
     }
 
     private static DynamicMessage with(DynamicMessage message, String name, Object value) {

@@ -10,26 +10,107 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Bytes of one HTTP/1 request each: to the paths of the client port, JSON among them, and to those of the peer port. */
+/**
+ * Bytes of one HTTP/1 request each: to the paths of the client port, JSON among them, and to those of the peer port.
+ */
 final class ExtremeHttp {
-    private static final List<String> CLIENT_PATHS = List.of("/", "/version", "/health", "/livez", "/readyz", "/livez/serializable_read", "/readyz/linearizable_read",
-            "/metrics", "/debug/vars", "/debug/pprof/", "/debug/pprof/heap", "/config/local/log", "/v2/keys", "/v3/", "*", "//", "/%zz", "/v3/kv/range/");
-    private static final List<String> PEER_PATHS = List.of("/raft", "/raft/probing", "/raft/snapshot", "/raft/stream/message/", "/raft/stream/msgappv2/",
-            "/members", "/members/promote/", "/members/hashkv", "/leases", "/leases/internal", "/downgrade/enabled", "/version", "/");
-    private static final List<String> METHODS = List.of("GET", "POST", "PUT", "HEAD", "OPTIONS", "DELETE", "get", "CONNECT", "PRI", "\u007f", "G\0T", "");
-    private static final List<String> VERSIONS = List.of("HTTP/1.1", "HTTP/1.1", "HTTP/1.1", "HTTP/1.0", "HTTP/2.0", "HTTP/9.9", "HTTP/1.10", "http/1.1", "");
-    private static final List<String> FIELDS = List.of("Host", "Origin", "Accept", "Accept-Encoding", "Authorization", "Content-Type", "Content-Length",
-            "Transfer-Encoding", "Connection", "Upgrade", "Sec-WebSocket-Key", "Sec-WebSocket-Version", "Sec-WebSocket-Protocol", "Expect", "Cookie",
-            "Grpc-Timeout", "Grpc-Metadata-Token", "Grpc-Metadata-X-Bin", "X-HTTP-Method-Override", "X-Etcd-Cluster-ID", "X-Raft-To", "X-Server-From",
-            "X-Server-Version", "X-Min-Cluster-Version", "X-PeerURLs", "token", "Content-Encoding", "TE", "Trailer", "", " x", "\u007f");
-    private static final List<String> CONTENTS = List.of("chunked", "chunked, xchunked", "identity", "gzip", "close", "keep-alive", "websocket", "100-continue",
-            "application/grpc", "application/json", "text/plain;charset=\u00ff", "Bearer x", "*", "1n", "99999999999999999999H", "-5S", "0", "8e9e05c52164694d", "13");
+    private static final List<String> CLIENT_PATHS = List.of(
+            "/",
+            "/version",
+            "/health",
+            "/livez",
+            "/readyz",
+            "/livez/serializable_read",
+            "/readyz/linearizable_read",
+            "/metrics",
+            "/debug/vars",
+            "/debug/pprof/",
+            "/debug/pprof/heap",
+            "/config/local/log",
+            "/v2/keys",
+            "/v3/",
+            "*",
+            "//",
+            "/%zz",
+            "/v3/kv/range/");
+    private static final List<String> PEER_PATHS = List.of(
+            "/raft",
+            "/raft/probing",
+            "/raft/snapshot",
+            "/raft/stream/message/",
+            "/raft/stream/msgappv2/",
+            "/members",
+            "/members/promote/",
+            "/members/hashkv",
+            "/leases",
+            "/leases/internal",
+            "/downgrade/enabled",
+            "/version",
+            "/");
+    private static final List<String> METHODS =
+            List.of("GET", "POST", "PUT", "HEAD", "OPTIONS", "DELETE", "get", "CONNECT", "PRI", "\u007f", "G\0T", "");
+    private static final List<String> VERSIONS = List.of(
+            "HTTP/1.1", "HTTP/1.1", "HTTP/1.1", "HTTP/1.0", "HTTP/2.0", "HTTP/9.9", "HTTP/1.10", "http/1.1", "");
+    private static final List<String> FIELDS = List.of(
+            "Host",
+            "Origin",
+            "Accept",
+            "Accept-Encoding",
+            "Authorization",
+            "Content-Type",
+            "Content-Length",
+            "Transfer-Encoding",
+            "Connection",
+            "Upgrade",
+            "Sec-WebSocket-Key",
+            "Sec-WebSocket-Version",
+            "Sec-WebSocket-Protocol",
+            "Expect",
+            "Cookie",
+            "Grpc-Timeout",
+            "Grpc-Metadata-Token",
+            "Grpc-Metadata-X-Bin",
+            "X-HTTP-Method-Override",
+            "X-Etcd-Cluster-ID",
+            "X-Raft-To",
+            "X-Server-From",
+            "X-Server-Version",
+            "X-Min-Cluster-Version",
+            "X-PeerURLs",
+            "token",
+            "Content-Encoding",
+            "TE",
+            "Trailer",
+            "",
+            " x",
+            "\u007f");
+    private static final List<String> CONTENTS = List.of(
+            "chunked",
+            "chunked, xchunked",
+            "identity",
+            "gzip",
+            "close",
+            "keep-alive",
+            "websocket",
+            "100-continue",
+            "application/grpc",
+            "application/json",
+            "text/plain;charset=\u00ff",
+            "Bearer x",
+            "*",
+            "1n",
+            "99999999999999999999H",
+            "-5S",
+            "0",
+            "8e9e05c52164694d",
+            "13");
     private static final int PLAIN_TIMES = 4;
 
     private final ExtremeValues values;
     private final ExtremeCalls calls;
     private final Map<String, MethodDescriptor> methods = new HashMap<>();
-    private final List<Map.Entry<String, String>> routes = List.copyOf(JsonApi.methodsByPath().entrySet());
+    private final List<Map.Entry<String, String>> routes =
+            List.copyOf(JsonApi.methodsByPath().entrySet());
 
     ExtremeHttp(ExtremeValues values, ExtremeCalls calls) {
         this.values = values;
@@ -53,10 +134,17 @@ final class ExtremeHttp {
         if (method == null) throw new IllegalStateException("no descriptor of " + route);
         DynamicMessage message = calls.message(method);
         byte[] json = JsonMessages.text(message).getBytes(StandardCharsets.UTF_8);
-        if (json.length > 0 && !ExtremeCalls.isIntact(method) && values.seldom(10)) json[(values.noise(1)[0] & 0x7f) % json.length] = values.noise(1)[0];
+        if (json.length > 0 && !ExtremeCalls.isIntact(method) && values.seldom(10)) {
+            json[(values.noise(1)[0] & 0x7f) % json.length] = values.noise(1)[0];
+        }
         if (!ExtremeCalls.isIntact(method) && values.seldom(50)) json = nested(method);
-        if (!plain) return new Json(request("POST", values.seldom(20) ? odd(route.getKey()) : route.getKey(), json), true);
-        byte[] whole = joined("POST " + route.getKey() + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: " + json.length + "\r\n\r\n", json);
+        if (!plain) {
+            return new Json(request("POST", values.seldom(20) ? odd(route.getKey()) : route.getKey(), json), true);
+        }
+        byte[] whole = joined(
+                "POST " + route.getKey() + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: " + json.length
+                        + "\r\n\r\n",
+                json);
         return new Json(whole, method.isServerStreaming() || method.isClientStreaming());
     }
 
@@ -67,7 +155,9 @@ final class ExtremeHttp {
 
     /** Documents of a field that cannot be there, each in the one before. */
     private byte[] nested(MethodDescriptor method) {
-        FieldDescriptor field = method.getInputType().getFields().isEmpty() ? null : method.getInputType().getFields().getFirst();
+        FieldDescriptor field = method.getInputType().getFields().isEmpty()
+                ? null
+                : method.getInputType().getFields().getFirst();
         String open = "{\"" + (field == null || values.seldom(2) ? "x" : field.getName()) + "\":";
         int levels = 1 + (values.noise(1)[0] & 0xff) * 100;
         return (open.repeat(levels) + "1" + "}".repeat(levels)).getBytes(StandardCharsets.UTF_8);
@@ -88,10 +178,17 @@ final class ExtremeHttp {
     }
 
     private byte[] request(String method, String path, byte[] body) {
-        StringBuilder head = new StringBuilder(method).append(' ').append(path).append(' ').append(values.any(VERSIONS)).append("\r\n");
+        StringBuilder head = new StringBuilder(method)
+                .append(' ')
+                .append(path)
+                .append(' ')
+                .append(values.any(VERSIONS))
+                .append("\r\n");
         if (!values.seldom(20)) head.append("Host: 127.0.0.1\r\n");
         if (!values.seldom(20)) head.append("Connection: close\r\n");
-        if (!values.seldom(20)) head.append("Content-Length: ").append(body.length).append("\r\n");
+        if (!values.seldom(20)) {
+            head.append("Content-Length: ").append(body.length).append("\r\n");
+        }
         while (values.seldom(PLAIN_TIMES)) {
             String value = values.seldom(3) ? values.text() : values.any(CONTENTS);
             head.append(values.any(FIELDS)).append(": ").append(value).append("\r\n");

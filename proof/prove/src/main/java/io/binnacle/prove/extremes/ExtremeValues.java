@@ -16,8 +16,8 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values at the ends of what a field can hold, mixed with a few ordinary ones, so that requests meet state. Draws from one source of
- * chance; not for two threads.
+ * Values at the ends of what a field can hold, mixed with a few ordinary ones, so that requests meet state. Draws from
+ * one source of chance; not for two threads.
  */
 final class ExtremeValues {
     private static final int DEPTH_MAX = 5;
@@ -26,6 +26,7 @@ final class ExtremeValues {
     private static final int TEXT_MAX = 40_000;
     /** As long as etcd survives it where a name becomes a key of its database. */
     private static final int TEXT_MAX_OF_ETCD = 30_000;
+
     private static final int LONG_BYTES = 1_000_000;
     private static final int MANY = 300;
     private static final int DEEP = 12_000;
@@ -36,13 +37,70 @@ final class ExtremeValues {
 
     /** Members dial URLs that they are given: each of these is on this machine, or nothing that can be dialled. */
     private static final List<String> TEXTS = List.of(
-            "", " ", "a", "b", "c", "user", "role", "3.6.0", "3.7", "99999999999999999999.0", "\u0000", "\u007f", "\r\n", "\ud83d\ude00", "%zz", "%s%n{}", "../..",
-            "http://127.0.0.1:1", "http://127.0.0.1:66000", "http://:1/%zz", "http://[::1", "http://[::1]:x", "http://fd00:20::2:2380", "unix://", "unix:///tmp",
-            "http://127.0.0.1:1/path?x#y", "http://a b:1", "http://u:p@127.0.0.1:1", "HTTP://127.0.0.1:1", "://", "//", "http:", "http://\u007f:1",
-            "http://127.0.0.1:99999999999", "http://" + "x".repeat(300), "\"\\", "<&>", "true", "-1", "root\u0000");
+            "",
+            " ",
+            "a",
+            "b",
+            "c",
+            "user",
+            "role",
+            "3.6.0",
+            "3.7",
+            "99999999999999999999.0",
+            "\u0000",
+            "\u007f",
+            "\r\n",
+            "\ud83d\ude00",
+            "%zz",
+            "%s%n{}",
+            "../..",
+            "http://127.0.0.1:1",
+            "http://127.0.0.1:66000",
+            "http://:1/%zz",
+            "http://[::1",
+            "http://[::1]:x",
+            "http://fd00:20::2:2380",
+            "unix://",
+            "unix:///tmp",
+            "http://127.0.0.1:1/path?x#y",
+            "http://a b:1",
+            "http://u:p@127.0.0.1:1",
+            "HTTP://127.0.0.1:1",
+            "://",
+            "//",
+            "http:",
+            "http://\u007f:1",
+            "http://127.0.0.1:99999999999",
+            "http://" + "x".repeat(300),
+            "\"\\",
+            "<&>",
+            "true",
+            "-1",
+            "root\u0000");
+
     private static final long[] NUMBERS = {
-        0, 1, -1, 2, 3, 7, 100, 127, 128, 1_000, 65_536, Integer.MAX_VALUE, Integer.MIN_VALUE, 1L << 31, 1L << 32, 9_000_000_000L, 9_000_000_001L, 1L << 53,
-        Long.MAX_VALUE, Long.MIN_VALUE, Long.MAX_VALUE - 1, OWN_ID,
+        0,
+        1,
+        -1,
+        2,
+        3,
+        7,
+        100,
+        127,
+        128,
+        1_000,
+        65_536,
+        Integer.MAX_VALUE,
+        Integer.MIN_VALUE,
+        1L << 31,
+        1L << 32,
+        9_000_000_000L,
+        9_000_000_001L,
+        1L << 53,
+        Long.MAX_VALUE,
+        Long.MIN_VALUE,
+        Long.MAX_VALUE - 1,
+        OWN_ID,
     };
 
     private final Random random;
@@ -50,7 +108,10 @@ final class ExtremeValues {
     private final int textMax;
     private final Map<Descriptor, List<Integer>> loops = new HashMap<>();
 
-    /** {@code alone}: whether real etcd does not get them too, which some of them end, and which reads unknown groups at any depth. */
+    /**
+     * {@code alone}: whether real etcd does not get them too, which some of them end, and which reads unknown groups at
+     * any depth.
+     */
     ExtremeValues(Random random, boolean alone) {
         this.random = random;
         this.alone = alone;
@@ -98,7 +159,9 @@ final class ExtremeValues {
 
     private EnumValueDescriptor element(FieldDescriptor field) {
         List<EnumValueDescriptor> known = field.getEnumType().getValues();
-        if (alone && random.nextInt(8) == 0) return field.getEnumType().findValueByNumberCreatingIfUnknown((int) number());
+        if (alone && random.nextInt(8) == 0) {
+            return field.getEnumType().findValueByNumberCreatingIfUnknown((int) number());
+        }
         return known.get(random.nextInt(known.size()));
     }
 
@@ -145,7 +208,10 @@ final class ExtremeValues {
         return random.nextInt(times) == 0;
     }
 
-    /** Encoded, now and then with what no sender of this type would write: unknown groups, the type nested in itself, changed bytes. */
+    /**
+     * Encoded, now and then with what no sender of this type would write: unknown groups, the type nested in itself,
+     * changed bytes.
+     */
     byte[] encoded(DynamicMessage message) {
         byte[] plain = message.toByteArray();
         return switch (random.nextInt(100)) {
@@ -219,7 +285,9 @@ final class ExtremeValues {
                 Step next = new Step(field.getMessageType(), field.getNumber(), step);
                 if (next.at.equals(type)) {
                     List<Integer> way = new ArrayList<>();
-                    for (@Nullable Step back = next; back != null && back.from != null; back = back.from) way.addFirst(back.field);
+                    for (@Nullable Step back = next; back != null && back.from != null; back = back.from) {
+                        way.addFirst(back.field);
+                    }
                     return way;
                 }
                 if (seen.putIfAbsent(next.at, true) == null) open.add(next);

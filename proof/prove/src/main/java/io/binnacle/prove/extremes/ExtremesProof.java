@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends odd requests to a member, and the same ones to real etcd where it is given: each is answered in time and none is an internal error,
- * the member goes on, both take the same ones and hold the same data, and the member starts again on what it has stored. One thread; used
- * once.
+ * Sends odd requests to a member, and the same ones to real etcd where it is given: each is answered in time and none
+ * is an internal error, the member goes on, both take the same ones and hold the same data, and the member starts again
+ * on what it has stored. One thread; used once.
  */
 public final class ExtremesProof {
     /** Both start afresh after this number, so that state does not grow without end. */
@@ -37,7 +37,8 @@ public final class ExtremesProof {
     /** Sends that many; the answer is empty, or the first thing that is wrong. */
     public Optional<String> run(int requests) throws StartFailure {
         for (int done = 0, round = 0; done < requests; done += REQUESTS_PER_MEMBER, round++) {
-            Optional<String> wrong = round(directory.resolve("round" + round), seed + round, Math.min(REQUESTS_PER_MEMBER, requests - done));
+            Optional<String> wrong = round(
+                    directory.resolve("round" + round), seed + round, Math.min(REQUESTS_PER_MEMBER, requests - done));
             if (wrong.isPresent()) return Optional.of("seed " + seed + ", round " + round + ": " + wrong.get());
         }
         return Optional.empty();
@@ -53,7 +54,9 @@ public final class ExtremesProof {
             ExtremeHttp http = new ExtremeHttp(values, calls);
             for (int number = 0; number < requests; number++) {
                 Optional<String> wrong = one(targets, values, calls, http);
-                if (wrong.isPresent()) return Optional.of("request " + number + ": " + wrong.get() + lastWords(targets));
+                if (wrong.isPresent()) {
+                    return Optional.of("request " + number + ": " + wrong.get() + lastWords(targets));
+                }
             }
             return end(targets);
         } catch (IllegalStateException broken) {
@@ -72,7 +75,8 @@ public final class ExtremesProof {
         Target ours = targets.getFirst();
         if (values.seldom(8)) {
             byte[] request = http.toPeers();
-            return Optional.ofNullable(ours.peer(request).wrong()).map(why -> why + " to the peer port: " + shown(request));
+            return Optional.ofNullable(ours.peer(request).wrong())
+                    .map(why -> why + " to the peer port: " + shown(request));
         }
         if (values.seldom(8)) {
             byte[] request = http.toClients();
@@ -80,11 +84,18 @@ public final class ExtremesProof {
         }
         if (values.seldom(4)) {
             ExtremeHttp.Json request = http.json(targets.size() > 1);
-            return compared(targets.stream().map(target -> target.http(request.bytes(), !request.streams())).toList(), request.streams(), shown(request.bytes()));
+            return compared(
+                    targets.stream()
+                            .map(target -> target.http(request.bytes(), !request.streams()))
+                            .toList(),
+                    request.streams(),
+                    shown(request.bytes()));
         }
         ExtremeCalls.Request request = calls.next();
-        List<Target.Heard> heard = targets.stream().map(target -> target.call(request)).toList();
-        return compared(heard, request.streams(), request.path() + " " + brief(request.shown()) + " " + request.metadata());
+        List<Target.Heard> heard =
+                targets.stream().map(target -> target.call(request)).toList();
+        return compared(
+                heard, request.streams(), request.path() + " " + brief(request.shown()) + " " + request.metadata());
     }
 
     /** Of a stream only its end is looked at: what comes within a moment is left to chance. */
@@ -92,7 +103,8 @@ public final class ExtremesProof {
         Target.Heard ours = heard.getFirst();
         if (ours.wrong() != null) return Optional.of(ours.wrong() + " to " + request);
         if (heard.size() > 1 && !stream && heard.get(1).taken() != ours.taken()) {
-            return Optional.of("answered " + ours.text() + ", etcd " + heard.get(1).text() + ", to " + request);
+            return Optional.of(
+                    "answered " + ours.text() + ", etcd " + heard.get(1).text() + ", to " + request);
         }
         return Optional.empty();
     }
@@ -104,7 +116,9 @@ public final class ExtremesProof {
         Facts before = ours.facts();
         if (targets.size() > 1) {
             List<String> differences = targets.get(1).facts().differences(before);
-            if (!differences.isEmpty()) return Optional.of("etcd's data became another here: " + brief(differences.toString()));
+            if (!differences.isEmpty()) {
+                return Optional.of("etcd's data became another here: " + brief(differences.toString()));
+            }
         }
         ours.restart();
         List<String> lost = before.differences(ours.facts());

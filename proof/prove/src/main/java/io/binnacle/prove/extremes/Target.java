@@ -37,6 +37,7 @@ final class Target implements AutoCloseable {
     private static final Duration ANSWER_MAX = Duration.ofSeconds(20);
     /** Streams may have nothing to say. */
     private static final Duration STREAM_MAX = Duration.ofMillis(50);
+
     private static final int STREAMED_MAX = 20;
     private static final int DEADLINE_EXCEEDED = 4;
     private static final int INTERNAL = 13;
@@ -44,7 +45,8 @@ final class Target implements AutoCloseable {
     private static final int LAST_LINES = 40;
     private static final Duration SILENCE = Duration.ofMillis(100);
     private static final int ANSWER_BYTES_MAX = 1 << 20;
-    private static final List<String> FLAGS = List.of("--warning-apply-duration=1ns", "--warning-unary-request-duration=1ns");
+    private static final List<String> FLAGS =
+            List.of("--warning-apply-duration=1ns", "--warning-unary-request-duration=1ns");
 
     private final ServerSetup setup;
     private final ServerCommand command;
@@ -77,9 +79,13 @@ final class Target implements AutoCloseable {
         Outcome outcome = request.streams() ? streamed(call) : RawCalls.answer(call, ANSWER_MAX);
         Heard heard = switch (outcome) {
             case Outcome.Message _ -> new Heard(true, "a message", null);
-            case Outcome.End(int code, String message) -> new Heard(code == 0, code + " " + message,
-                    isFault(code, message) ? "answered " + code + " " + message : null);
-            case Outcome.Silence _ -> new Heard(request.streams(), "nothing", request.streams() ? null : "answered nothing");
+            case Outcome.End(int code, String message) ->
+                new Heard(
+                        code == 0,
+                        code + " " + message,
+                        isFault(code, message) ? "answered " + code + " " + message : null);
+            case Outcome.Silence _ ->
+                new Heard(request.streams(), "nothing", request.streams() ? null : "answered nothing");
         };
         if (heard.taken()) undo(request.method().getName());
         return heard;
@@ -106,19 +112,45 @@ final class Target implements AutoCloseable {
     private void undo(String method) {
         switch (method) {
             case "MemberAdd" -> {
-                MemberListResponse all = client.call("/etcdserverpb.Cluster/MemberList", MemberListRequest.getDefaultInstance(), MemberListResponse.parser()).orThrow();
-                all.getMembersList().stream().filter(member -> member.getID() != all.getHeader().getMemberId()).forEach(member ->
-                        client.call("/etcdserverpb.Cluster/MemberRemove", MemberRemoveRequest.newBuilder().setID(member.getID()).build(), MemberRemoveResponse.parser()).orThrow());
+                MemberListResponse all = client.call(
+                                "/etcdserverpb.Cluster/MemberList",
+                                MemberListRequest.getDefaultInstance(),
+                                MemberListResponse.parser())
+                        .orThrow();
+                all.getMembersList().stream()
+                        .filter(member -> member.getID() != all.getHeader().getMemberId())
+                        .forEach(member -> client.call(
+                                        "/etcdserverpb.Cluster/MemberRemove",
+                                        MemberRemoveRequest.newBuilder()
+                                                .setID(member.getID())
+                                                .build(),
+                                        MemberRemoveResponse.parser())
+                                .orThrow());
             }
             case "Alarm" -> {
-                AlarmResponse raised = client.call("/etcdserverpb.Maintenance/Alarm", AlarmRequest.getDefaultInstance(), AlarmResponse.parser()).orThrow();
-                raised.getAlarmsList().forEach(alarm -> client.call("/etcdserverpb.Maintenance/Alarm", AlarmRequest.newBuilder()
-                        .setAction(AlarmRequest.AlarmAction.DEACTIVATE).setAlarmValue(alarm.getAlarmValue()).setMemberID(alarm.getMemberID()).build(),
-                        AlarmResponse.parser()).orThrow());
+                AlarmResponse raised = client.call(
+                                "/etcdserverpb.Maintenance/Alarm",
+                                AlarmRequest.getDefaultInstance(),
+                                AlarmResponse.parser())
+                        .orThrow();
+                raised.getAlarmsList()
+                        .forEach(alarm -> client.call(
+                                        "/etcdserverpb.Maintenance/Alarm",
+                                        AlarmRequest.newBuilder()
+                                                .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
+                                                .setAlarmValue(alarm.getAlarmValue())
+                                                .setMemberID(alarm.getMemberID())
+                                                .build(),
+                                        AlarmResponse.parser())
+                                .orThrow());
             }
             case "Downgrade" -> {
-                Answer<DowngradeResponse> _ = client.call("/etcdserverpb.Maintenance/Downgrade",
-                        DowngradeRequest.newBuilder().setAction(DowngradeRequest.DowngradeAction.CANCEL).build(), DowngradeResponse.parser());
+                Answer<DowngradeResponse> _ = client.call(
+                        "/etcdserverpb.Maintenance/Downgrade",
+                        DowngradeRequest.newBuilder()
+                                .setAction(DowngradeRequest.DowngradeAction.CANCEL)
+                                .build(),
+                        DowngradeResponse.parser());
             }
             default -> {}
         }
@@ -138,7 +170,10 @@ final class Target implements AutoCloseable {
         return raw(setup.peerPort(), request, SILENCE);
     }
 
-    /** Sends a request on a connection of its own, waits for an answer a moment, then says that no more will come; the server must close. */
+    /**
+     * Sends a request on a connection of its own, waits for an answer a moment, then says that no more will come; the
+     * server must close.
+     */
     private Heard raw(int port, byte[] request, Duration silence) {
         ByteArrayOutputStream answer = new ByteArrayOutputStream();
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
@@ -151,14 +186,24 @@ final class Target implements AutoCloseable {
             if (!read(socket, answer)) {
                 socket.shutdownOutput();
                 socket.setSoTimeout((int) ANSWER_MAX.toMillis());
-                if (!read(socket, answer)) return new Heard(false, "nothing", "left the connection open after an answer of " + answer.size() + " bytes");
+                if (!read(socket, answer)) {
+                    return new Heard(
+                            false,
+                            "nothing",
+                            "left the connection open after an answer of " + answer.size() + " bytes");
+                }
             }
         } catch (IOException reset) {
-            if (answer.size() == 0) return new Heard(false, "a closed connection", process.exit() == null ? null : "the process ended");
+            if (answer.size() == 0) {
+                return new Heard(false, "a closed connection", process.exit() == null ? null : "the process ended");
+            }
         }
         String text = answer.toString(StandardCharsets.UTF_8);
         String status = text.length() > 12 ? text.substring(9, 12) : text;
-        return new Heard(status.startsWith("2"), ExtremesProof.brief(text), status.equals("500") && text.contains("internal") ? "answered " + ExtremesProof.brief(text) : null);
+        return new Heard(
+                status.startsWith("2"),
+                ExtremesProof.brief(text),
+                status.equals("500") && text.contains("internal") ? "answered " + ExtremesProof.brief(text) : null);
     }
 
     /** Whether the connection has ended. */
@@ -177,12 +222,20 @@ final class Target implements AutoCloseable {
 
     /** What it said last if it has ended; else empty. */
     String lastWords() {
-        return process.exit() == null ? "" : " – the process has ended: " + process.log().tail(LAST_LINES);
+        return process.exit() == null
+                ? ""
+                : " – the process has ended: " + process.log().tail(LAST_LINES);
     }
 
-    /** Makes a revision that was never compacted: of another one it may remember the hash, as it does not after a restart. */
+    /**
+     * Makes a revision that was never compacted: of another one it may remember the hash, as it does not after a
+     * restart.
+     */
     void write() {
-        client.put(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("last")).build()).orThrow();
+        client.put(PutRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("last"))
+                        .build())
+                .orThrow();
     }
 
     Facts facts() {

@@ -17,8 +17,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Random;
 
 /**
- * The bytes of one connection, from a seed: the preface of HTTP/2, then frames of gRPC calls in any order, then a few bytes replaced
- * (RFC 9113 §4.1 for frames, §6 for their types; RFC 7541 §6.2.2 for headers without indexing). One thread; used once.
+ * The bytes of one connection, from a seed: the preface of HTTP/2, then frames of gRPC calls in any order, then a few
+ * bytes replaced (RFC 9113 §4.1 for frames, §6 for their types; RFC 7541 §6.2.2 for headers without indexing). One
+ * thread; used once.
  */
 final class FrameWriter {
     private static final String PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
@@ -32,9 +33,19 @@ final class FrameWriter {
     private static final int END_HEADERS = 4;
     private static final int DAMAGED_BYTES_MAX = 4;
     private static final String[] PATHS = {
-        "/etcdserverpb.KV/Range", "/etcdserverpb.KV/Put", "/etcdserverpb.KV/DeleteRange", "/etcdserverpb.KV/Txn",
-        "/etcdserverpb.KV/RangeStream", "/etcdserverpb.KV/Compact", "/etcdserverpb.Watch/Watch", "/etcdserverpb.Lease/LeaseKeepAlive",
-        "/etcdserverpb.Maintenance/Status", "/etcdserverpb.Maintenance/Snapshot", "/etcdserverpb.KV/Nope", "/version", "nope",
+        "/etcdserverpb.KV/Range",
+        "/etcdserverpb.KV/Put",
+        "/etcdserverpb.KV/DeleteRange",
+        "/etcdserverpb.KV/Txn",
+        "/etcdserverpb.KV/RangeStream",
+        "/etcdserverpb.KV/Compact",
+        "/etcdserverpb.Watch/Watch",
+        "/etcdserverpb.Lease/LeaseKeepAlive",
+        "/etcdserverpb.Maintenance/Status",
+        "/etcdserverpb.Maintenance/Snapshot",
+        "/etcdserverpb.KV/Nope",
+        "/version",
+        "nope",
     };
 
     private final Random random;
@@ -49,9 +60,7 @@ final class FrameWriter {
     byte[] connection(int frames) {
         out.writeBytes(PREFACE.getBytes(StandardCharsets.US_ASCII));
         frame(SETTINGS, 0, 0);
-        for (int i = 0; i < frames; i++) {
-            one();
-        }
+        for (int i = 0; i < frames; i++) one();
         byte[] sent = out.toByteArray();
         for (int damage = random.nextInt(DAMAGED_BYTES_MAX); damage > 0; damage--) {
             sent[PREFACE.length() + random.nextInt(sent.length - PREFACE.length())] = (byte) random.nextInt(256);
@@ -63,17 +72,17 @@ final class FrameWriter {
         int any = lastStream < 1 ? 1 : 1 + 2 * random.nextInt((lastStream + 1) / 2);
         switch (random.nextInt(14)) {
             case 0, 1, 2, 3 -> headers();
-            case 4, 5, 6 -> frame(DATA, random.nextInt(2), random.nextInt(3) == 0 ? any : Math.max(1, lastStream), message());
+            case 4, 5, 6 ->
+                frame(DATA, random.nextInt(2), random.nextInt(3) == 0 ? any : Math.max(1, lastStream), message());
             case 7 -> frame(DATA, random.nextInt(2), any, junk(40));
             case 8 -> frame(RST_STREAM, 0, any, number(8));
             case 9 -> frame(WINDOW_UPDATE, 0, random.nextBoolean() ? 0 : any, number(1 + random.nextInt(100_000)));
-            case 10 -> frame(SETTINGS, 0, 0, new byte[] {0, 4, 0, 0, (byte) random.nextInt(256), 0}); // a window of up to 64 KiB
+            // a window of up to 64 KiB
+            case 10 -> frame(SETTINGS, 0, 0, new byte[] {0, 4, 0, 0, (byte) random.nextInt(256), 0});
             case 12 -> trailers(any);
             case 11 -> frame(PING, 0, 0, new byte[8]);
             default -> {
-                if (random.nextInt(20) == 0) {
-                    frame(random.nextInt(12), random.nextInt(256), any, junk(20));
-                }
+                if (random.nextInt(20) == 0) frame(random.nextInt(12), random.nextInt(256), any, junk(20));
             }
         }
     }
@@ -96,8 +105,18 @@ final class FrameWriter {
         byte[] bytes = block.toByteArray();
         if (random.nextInt(10) == 0) {
             int cut = random.nextInt(bytes.length);
-            frame(HEADERS, 0, lastStream, ByteBuffer.allocate(cut).put(bytes, 0, cut).array());
-            frame(CONTINUATION, END_HEADERS, lastStream, ByteBuffer.allocate(bytes.length - cut).put(bytes, cut, bytes.length - cut).array());
+            frame(
+                    HEADERS,
+                    0,
+                    lastStream,
+                    ByteBuffer.allocate(cut).put(bytes, 0, cut).array());
+            frame(
+                    CONTINUATION,
+                    END_HEADERS,
+                    lastStream,
+                    ByteBuffer.allocate(bytes.length - cut)
+                            .put(bytes, cut, bytes.length - cut)
+                            .array());
         } else {
             frame(HEADERS, END_HEADERS, lastStream, bytes);
         }
@@ -106,9 +125,7 @@ final class FrameWriter {
     /** Right ones end the stream and hold no pseudo headers. */
     private void trailers(int stream) {
         ByteArrayOutputStream block = new ByteArrayOutputStream();
-        if (random.nextInt(4) == 0) {
-            field(block, ":path", "/version");
-        }
+        if (random.nextInt(4) == 0) field(block, ":path", "/version");
         field(block, "x", "y");
         frame(HEADERS, END_HEADERS | (random.nextInt(4) == 0 ? 0 : 1), stream, block.toByteArray());
     }
@@ -120,22 +137,37 @@ final class FrameWriter {
         }
         byte[] framed = new byte[5 + bytes.length];
         int length = random.nextInt(30) == 0 ? random.nextInt() : bytes.length;
-        return ByteBuffer.wrap(framed).put((byte) (random.nextInt(20) == 0 ? 1 : 0)).putInt(length).put(bytes).array();
+        return ByteBuffer.wrap(framed)
+                .put((byte) (random.nextInt(20) == 0 ? 1 : 0))
+                .putInt(length)
+                .put(bytes)
+                .array();
     }
 
     private MessageLite request() {
         ByteString key = ByteString.copyFromUtf8("k" + random.nextInt(50));
         return switch (random.nextInt(8)) {
-            case 0, 1 -> RangeRequest.newBuilder().setKey(key).setRangeEnd(random.nextBoolean() ? ByteString.copyFromUtf8("l") : ByteString.EMPTY)
-                    .build();
+            case 0, 1 ->
+                RangeRequest.newBuilder()
+                        .setKey(key)
+                        .setRangeEnd(random.nextBoolean() ? ByteString.copyFromUtf8("l") : ByteString.EMPTY)
+                        .build();
             case 2 -> DeleteRangeRequest.newBuilder().setKey(key).build();
-            case 3 -> WatchRequest.newBuilder()
-                    .setCreateRequest(WatchCreateRequest.newBuilder().setKey(key).setStartRevision(random.nextInt(5)))
-                    .build();
-            case 4 -> LeaseKeepAliveRequest.newBuilder().setID(random.nextInt(3)).build();
+            case 3 ->
+                WatchRequest.newBuilder()
+                        .setCreateRequest(
+                                WatchCreateRequest.newBuilder().setKey(key).setStartRevision(random.nextInt(5)))
+                        .build();
+            case 4 ->
+                LeaseKeepAliveRequest.newBuilder().setID(random.nextInt(3)).build();
             case 5 -> random.nextBoolean() ? SnapshotRequest.getDefaultInstance() : StatusRequest.getDefaultInstance();
-            case 6 -> CompactionRequest.newBuilder().setRevision(random.nextInt(10)).build();
-            default -> PutRequest.newBuilder().setKey(key).setValue(ByteString.copyFrom(junk(300))).build();
+            case 6 ->
+                CompactionRequest.newBuilder().setRevision(random.nextInt(10)).build();
+            default ->
+                PutRequest.newBuilder()
+                        .setKey(key)
+                        .setValue(ByteString.copyFrom(junk(300)))
+                        .build();
         };
     }
 

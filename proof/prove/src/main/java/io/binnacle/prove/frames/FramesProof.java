@@ -20,9 +20,10 @@ import java.util.Optional;
 import java.util.Random;
 
 /**
- * Connections full of damaged frames, one after the other, against one server. Each must be closed by the server once the client has
- * said its last word; a healthy client must be served all along; no error may be logged; at the end the server must come to rest, and,
- * where it is a JVM, have leaked no buffer (Netty's detector at PARANOID, after a garbage collection). One thread; used once.
+ * Connections full of damaged frames, one after the other, against one server. Each must be closed by the server once
+ * the client has said its last word; a healthy client must be served all along; no error may be logged; at the end the
+ * server must come to rest, and, where it is a JVM, have leaked no buffer (Netty's detector at PARANOID, after a
+ * garbage collection). One thread; used once.
  */
 public final class FramesProof {
     private static final int FRAMES_PER_CONNECTION = 200;
@@ -61,16 +62,15 @@ public final class FramesProof {
             healthy.awaitReads();
             for (int done = 0, connections = 0; done < frames; done += FRAMES_PER_CONNECTION) {
                 connection(new FrameWriter(random).connection(FRAMES_PER_CONNECTION), done);
-                if (++connections % CONNECTIONS_BETWEEN_PROBES == 0) {
-                    probe(healthy);
-                }
+                if (++connections % CONNECTIONS_BETWEEN_PROBES == 0) probe(healthy);
             }
             atRest(server);
-            if (jvm) {
-                noLeak(server, healthy);
-            }
+            if (jvm) noLeak(server, healthy);
             Optional<String> error = server.log().lines().stream()
-                    .filter(line -> jvm && (line.contains("LEAK") || line.contains("\"level\":\"error\"") || line.contains("xception")))
+                    .filter(line -> jvm
+                            && (line.contains("LEAK")
+                                    || line.contains("\"level\":\"error\"")
+                                    || line.contains("xception")))
                     .findFirst();
             server.stop();
             return error.map(line -> "it logged " + line);
@@ -90,7 +90,8 @@ public final class FramesProof {
                 // what damage earns; the reader sees the end
             }
             if (!reader.join(CLOSE_MAX)) {
-                throw new IllegalStateException("the connection from frame " + number + " on is still open after " + CLOSE_MAX);
+                throw new IllegalStateException(
+                        "the connection from frame " + number + " on is still open after " + CLOSE_MAX);
             }
         } catch (IOException e) {
             throw new IllegalStateException("no connection at frame " + number, e);
@@ -104,9 +105,7 @@ public final class FramesProof {
         byte[] buffer = new byte[65_536];
         try {
             int got = 0;
-            while (got >= 0) {
-                got = socket.getInputStream().read(buffer);
-            }
+            while (got >= 0) got = socket.getInputStream().read(buffer);
         } catch (IOException closed) {
             // a reset is an end too
         }
@@ -128,14 +127,14 @@ public final class FramesProof {
     }
 
     private static Duration cpu(ServerProcess server) {
-        return ProcessHandle.of(server.pid()).flatMap(handle -> handle.info().totalCpuDuration()).orElseThrow();
+        return ProcessHandle.of(server.pid())
+                .flatMap(handle -> handle.info().totalCpuDuration())
+                .orElseThrow();
     }
 
     private static void noLeak(ServerProcess server, EtcdClient healthy) {
         String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
         ToolRun.of(List.of(jcmd, Long.toString(server.pid()), "GC.run")).output();
-        for (int i = 0; i < PROBES_AFTER_COLLECTION; i++) {
-            probe(healthy);
-        }
+        for (int i = 0; i < PROBES_AFTER_COLLECTION; i++) probe(healthy);
     }
 }

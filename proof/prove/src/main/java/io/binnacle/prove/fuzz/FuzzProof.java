@@ -25,12 +25,13 @@ import java.util.Optional;
 import java.util.Random;
 
 /**
- * Sends the same mutated requests in the same order to two fresh servers of the same identity: every answer must be equal byte for
- * byte, every refusal in code and, but for the decoder's own words, in message. One thread; used once.
+ * Sends the same mutated requests in the same order to two fresh servers of the same identity: every answer must be
+ * equal byte for byte, every refusal in code and, but for the decoder's own words, in message. One thread; used once.
  */
 public final class FuzzProof {
     private static final Duration CALL_MAX = Duration.ofSeconds(20);
-    private static final String UNDECODABLE = "grpc: error unmarshalling request: "; // what follows is the decoder's own wording
+    // what follows is the decoder's own wording
+    private static final String UNDECODABLE = "grpc: error unmarshalling request: ";
     private static final int MUTATIONS_MAX = 3;
 
     private final ServerCommand reference;
@@ -56,15 +57,17 @@ public final class FuzzProof {
                 RawCalls right = new RawCalls(two.clientAddress())) {
             for (int i = 0; i < requests; i++) {
                 int kind = random.nextInt(4);
-                String path = "/etcdserverpb.KV/" + List.of("Range", "Put", "DeleteRange", "Txn").get(kind);
+                String path = "/etcdserverpb.KV/"
+                        + List.of("Range", "Put", "DeleteRange", "Txn").get(kind);
                 byte[] request = mutated(request(kind).toByteArray());
                 OpenCall first = left.start(path, request, Map.of(), CALL_MAX); // both servers work at the same time
                 OpenCall second = right.start(path, request, Map.of(), CALL_MAX);
                 String expected = shown(RawCalls.answer(first, CALL_MAX));
                 String actual = shown(RawCalls.answer(second, CALL_MAX));
                 if (!expected.equals(actual)) {
-                    return Optional.of("request " + i + " " + path + " " + HexFormat.of().formatHex(request) + ": " + reference.name() + " "
-                            + expected + ", " + tested.name() + " " + actual);
+                    return Optional.of(
+                            "request " + i + " " + path + " " + HexFormat.of().formatHex(request) + ": "
+                                    + reference.name() + " " + expected + ", " + tested.name() + " " + actual);
                 }
             }
             return Optional.empty();
@@ -87,24 +90,44 @@ public final class FuzzProof {
 
     private MessageLite request(int kind) {
         return switch (kind) {
-            case 0 -> RangeRequest.newBuilder().setKey(key()).setRangeEnd(random.nextBoolean() ? key() : ByteString.EMPTY)
-                    .setLimit(random.nextInt(4)).setRevision(random.nextInt(30) == 0 ? random.nextInt(100) : 0)
-                    .setSortOrderValue(random.nextInt(3)).setSortTarget(RangeRequest.SortTarget.KEY).setKeysOnly(random.nextInt(5) == 0).build();
+            case 0 ->
+                RangeRequest.newBuilder()
+                        .setKey(key())
+                        .setRangeEnd(random.nextBoolean() ? key() : ByteString.EMPTY)
+                        .setLimit(random.nextInt(4))
+                        .setRevision(random.nextInt(30) == 0 ? random.nextInt(100) : 0)
+                        .setSortOrderValue(random.nextInt(3))
+                        .setSortTarget(RangeRequest.SortTarget.KEY)
+                        .setKeysOnly(random.nextInt(5) == 0)
+                        .build();
             case 1 -> put();
-            case 2 -> DeleteRangeRequest.newBuilder().setKey(key()).setPrevKv(random.nextBoolean()).build();
-            default -> TxnRequest.newBuilder()
-                    .addCompare(Compare.newBuilder().setKey(key()).setTargetValue(random.nextInt(3))
-                            .setResultValue(random.nextInt(4)).setVersion(random.nextInt(3)))
-                    .addSuccess(RequestOp.newBuilder().setRequestPut(put()))
-                    .addFailure(RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(key())))
-                    .build();
+            case 2 ->
+                DeleteRangeRequest.newBuilder()
+                        .setKey(key())
+                        .setPrevKv(random.nextBoolean())
+                        .build();
+            default ->
+                TxnRequest.newBuilder()
+                        .addCompare(Compare.newBuilder()
+                                .setKey(key())
+                                .setTargetValue(random.nextInt(3))
+                                .setResultValue(random.nextInt(4))
+                                .setVersion(random.nextInt(3)))
+                        .addSuccess(RequestOp.newBuilder().setRequestPut(put()))
+                        .addFailure(RequestOp.newBuilder()
+                                .setRequestRange(RangeRequest.newBuilder().setKey(key())))
+                        .build();
         };
     }
 
     private PutRequest put() {
         byte[] value = new byte[random.nextInt(30)];
         random.nextBytes(value);
-        return PutRequest.newBuilder().setKey(key()).setValue(ByteString.copyFrom(value)).setPrevKv(random.nextBoolean()).build();
+        return PutRequest.newBuilder()
+                .setKey(key())
+                .setValue(ByteString.copyFrom(value))
+                .setPrevKv(random.nextBoolean())
+                .build();
     }
 
     /** Half of the requests stay whole, so that there is state to differ in. */

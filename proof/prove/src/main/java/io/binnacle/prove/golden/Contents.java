@@ -17,8 +17,14 @@ record Contents(List<KeyValue> keys, long hash) {
     private static final ByteString ANY = ByteString.copyFrom(new byte[1]); // as key and as end of a range: all keys
 
     static Contents at(long revision, EtcdClient client) {
-        RangeRequest all = RangeRequest.newBuilder().setKey(ANY).setRangeEnd(ANY).setRevision(revision).build();
-        return new Contents(client.range(all).orThrow().getKvsList(), Integer.toUnsignedLong(client.hashKv(revision).orThrow().getHash()));
+        RangeRequest all = RangeRequest.newBuilder()
+                .setKey(ANY)
+                .setRangeEnd(ANY)
+                .setRevision(revision)
+                .build();
+        return new Contents(
+                client.range(all).orThrow().getKvsList(),
+                Integer.toUnsignedLong(client.hashKv(revision).orThrow().getHash()));
     }
 
     /** What these have otherwise, or nothing. */
@@ -26,9 +32,7 @@ record Contents(List<KeyValue> keys, long hash) {
         List<String> found = new ArrayList<>();
         keys.stream().filter(kv -> !others.keys.contains(kv)).forEach(kv -> found.add("lacks " + line(kv)));
         others.keys.stream().filter(kv -> !keys.contains(kv)).forEach(kv -> found.add("has " + line(kv)));
-        if (hash != others.hash) {
-            found.add("hash expected " + hash + ", got " + others.hash);
-        }
+        if (hash != others.hash) found.add("hash expected " + hash + ", got " + others.hash);
         return found;
     }
 

@@ -58,7 +58,8 @@ public record DamageCase(String name, String base, JsonNode edits, Outcome expec
                 case "exited" -> new Exited(etcd.path("exit").asInt(), words(etcd));
                 default -> new Stuck();
             };
-            cases.add(new DamageCase(one.path("name").asText(), one.path("base").asText(), one.path("edits"), expected));
+            cases.add(
+                    new DamageCase(one.path("name").asText(), one.path("base").asText(), one.path("edits"), expected));
         }
         return cases;
     }
@@ -66,9 +67,7 @@ public record DamageCase(String name, String base, JsonNode edits, Outcome expec
     /** The reason that etcd gave: the error of its last line, or its panic. */
     private static String words(JsonNode etcd) {
         String words = "";
-        for (JsonNode line : etcd.path("log")) {
-            words = line.path("error").asText(words);
-        }
+        for (JsonNode line : etcd.path("log")) words = line.path("error").asText(words);
         String said = words.isEmpty() ? etcd.path("stderr").path(0).asText().replaceFirst("^panic: ", "") : words;
         return plain(said.replaceFirst(" (0x\\.\\.|\\d{9,})$", "")); // addresses in its memory
     }
@@ -85,20 +84,21 @@ public record DamageCase(String name, String base, JsonNode edits, Outcome expec
             "db-root-page-wrong-flags", "page 10: has unexpected type/flags: 8");
 
     /**
-     * Whether an outcome is right. Etcd's own exit codes count for etcd alone (a panic is 2, a fatal log line 1); another server may end
-     * with any code but 0, and must name etcd's reason or the one listed for it.
+     * Whether an outcome is right. Etcd's own exit codes count for etcd alone (a panic is 2, a fatal log line 1);
+     * another server may end with any code but 0, and must name etcd's reason or the one listed for it.
      */
     public boolean accepts(Outcome outcome, boolean etcd) {
         return switch (outcome) {
             case Healthy _ -> outcome.equals(expected);
             case Altered _ -> false;
             case Stuck _ -> expected instanceof Stuck;
-            case Exited(int code, String said) -> switch (expected) {
-                case Healthy _, Altered _ -> false;
-                case Stuck _ -> !etcd && code != 0 && named(said, "");
-                case Exited(int wanted, String words) ->
-                    etcd ? code == wanted && said.contains(words) : code != 0 && named(said, words);
-            };
+            case Exited(int code, String said) ->
+                switch (expected) {
+                    case Healthy _, Altered _ -> false;
+                    case Stuck _ -> !etcd && code != 0 && named(said, "");
+                    case Exited(int wanted, String words) ->
+                        etcd ? code == wanted && said.contains(words) : code != 0 && named(said, words);
+                };
         };
     }
 
@@ -111,9 +111,7 @@ public record DamageCase(String name, String base, JsonNode edits, Outcome expec
     public Outcome play(Path goldenData, ServerCommand command, Path target, Undamaged undamaged) throws IOException {
         GoldenDirectory golden = GoldenDirectory.read(goldenData, base);
         golden.restore(target);
-        for (JsonNode edit : edits) {
-            apply(edit, target);
-        }
+        for (JsonNode edit : edits) apply(edit, target);
         ServerSetup setup = ServerSetup.continuing(target, golden.memberName(), golden.peerUrl(), List.of());
         try (ServerProcess server = ServerProcess.launch(command, setup)) {
             if (server.awaitReady(expected instanceof Stuck ? STUCK : READY_MAX)) {
@@ -129,26 +127,24 @@ public record DamageCase(String name, String base, JsonNode edits, Outcome expec
         return plain(server.log().tail(LINES_KEPT));
     }
 
-    /** Without the escapes of JSON, and without the hard space that Go's protobuf puts into its errors in some builds. */
+    /**
+     * Without the escapes of JSON, and without the hard space that Go's protobuf puts into its errors in some builds.
+     */
     private static String plain(String text) {
         return text.replace("\\\"", "\"").replace('\u00a0', ' ');
     }
 
     private Outcome healthy(ServerSetup setup, ServerProcess server, Undamaged undamaged) throws IOException {
-        try (EtcdClient client = new EtcdClient(setup.clientAddress(), GoldenCheck.authenticate(setup).token())) {
+        try (EtcdClient client = new EtcdClient(
+                setup.clientAddress(), GoldenCheck.authenticate(setup).token())) {
             Answer<StatusResponse> status = client.status();
             Integer exit = server.exit();
-            if (exit != null) {
-                return new Exited(exit, said(server));
-            }
-            if (!(status instanceof Answer.Done<StatusResponse>(StatusResponse s))) {
-                return new Stuck();
-            }
+            if (exit != null) return new Exited(exit, said(server));
+            if (!(status instanceof Answer.Done<StatusResponse>(StatusResponse s))) return new Stuck();
             Healthy healthy = new Healthy(s.getHeader().getRevision());
-            if (!healthy.equals(expected)) {
-                return healthy;
-            }
-            List<String> differences = undamaged.at(base, healthy.revision()).differences(Contents.at(healthy.revision(), client));
+            if (!healthy.equals(expected)) return healthy;
+            List<String> differences =
+                    undamaged.at(base, healthy.revision()).differences(Contents.at(healthy.revision(), client));
             return differences.isEmpty() ? healthy : new Altered(healthy.revision(), differences);
         }
     }

@@ -29,16 +29,17 @@ public final class GoldenCheck {
     private static final int UNIMPLEMENTED = 12;
 
     /**
-     * What differs, or nothing: first what the server serves, then what {@code successor} serves on the directory that the server leaves.
-     * {@code target} must not exist.
+     * What differs, or nothing: first what the server serves, then what {@code successor} serves on the directory that
+     * the server leaves. {@code target} must not exist.
      */
-    public static List<String> differences(GoldenDirectory golden, ServerCommand command, ServerCommand successor, Path target)
-            throws IOException {
+    public static List<String> differences(
+            GoldenDirectory golden, ServerCommand command, ServerCommand successor, Path target) throws IOException {
         golden.restore(target);
         ServerSetup setup = ServerSetup.continuing(target, golden.memberName(), golden.peerUrl(), List.of());
         List<String> differences = new ArrayList<>(served(golden, command, setup));
         if (differences.isEmpty()) {
-            served(golden, successor, setup).forEach(found -> differences.add(successor.name() + " after it: " + found));
+            served(golden, successor, setup)
+                    .forEach(found -> differences.add(successor.name() + " after it: " + found));
         }
         return differences;
     }
@@ -59,8 +60,10 @@ public final class GoldenCheck {
             client.awaitReads();
             List<String> differences = new ArrayList<>();
             RangeResponse all = client.everything();
-            if (all.getHeader().getRevision() != golden.manifest().path("revision").asLong()) {
-                differences.add("revision expected " + golden.manifest().path("revision") + ", got " + all.getHeader().getRevision());
+            if (all.getHeader().getRevision()
+                    != golden.manifest().path("revision").asLong()) {
+                differences.add("revision expected " + golden.manifest().path("revision") + ", got "
+                        + all.getHeader().getRevision());
             }
             keys(golden, all, differences);
             hashes(golden, client, differences);
@@ -68,14 +71,20 @@ public final class GoldenCheck {
         }
     }
 
-    /** A server that authenticates nobody must not serve a directory with auth to everybody: what it says instead is etcd's. */
+    /**
+     * A server that authenticates nobody must not serve a directory with auth to everybody: what it says instead is
+     * etcd's.
+     */
     private static List<String> refused(ServerSetup setup) {
-        RangeRequest one = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("a")).build();
-        PutRequest put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("a")).build();
+        RangeRequest one =
+                RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("a")).build();
+        PutRequest put =
+                PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("a")).build();
         try (EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
             List<String> differences = new ArrayList<>();
             for (Answer<?> answer : List.<Answer<?>>of(client.range(one), client.put(put))) {
-                if (!(answer instanceof Answer.Failed<?>(int _, String message)) || !message.equals("etcdserver: user name is empty")) {
+                if (!(answer instanceof Answer.Failed<?>(int _, String message))
+                        || !message.equals("etcdserver: user name is empty")) {
                     differences.add("auth is on, a request without identity got " + answer);
                 }
             }
@@ -87,13 +96,21 @@ public final class GoldenCheck {
     record Identity(boolean possible, String token) {}
 
     static Identity authenticate(ServerSetup setup) {
-        AuthenticateRequest root = AuthenticateRequest.newBuilder().setName("root").setPassword("rootpw").build(); // recorded test data
+        // recorded test data
+        AuthenticateRequest root = AuthenticateRequest.newBuilder()
+                .setName("root")
+                .setPassword("rootpw")
+                .build();
         try (EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
-            boolean open = client.range(RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("-")).build())
+            boolean open = client.range(RangeRequest.newBuilder()
+                            .setKey(ByteString.copyFromUtf8("-"))
+                            .build())
                     instanceof Answer.Done<RangeResponse>;
             return switch (client.call("/etcdserverpb.Auth/Authenticate", root, AuthenticateResponse.parser())) {
-                case Answer.Done<AuthenticateResponse>(AuthenticateResponse response) -> new Identity(true, response.getToken());
-                case Answer.Failed<AuthenticateResponse>(int code, String _) -> new Identity(open || code != UNIMPLEMENTED, "");
+                case Answer.Done<AuthenticateResponse>(AuthenticateResponse response) ->
+                    new Identity(true, response.getToken());
+                case Answer.Failed<AuthenticateResponse>(int code, String _) ->
+                    new Identity(open || code != UNIMPLEMENTED, "");
             };
         }
     }
@@ -107,14 +124,19 @@ public final class GoldenCheck {
             differences.add(live.size() + " keys expected, got " + served.size());
         }
         for (JsonNode expected : live) {
-            KeyValue kv = served.get(ByteString.copyFrom(HexFormat.of().parseHex(expected.path("key").asText())));
+            KeyValue kv = served.get(ByteString.copyFrom(
+                    HexFormat.of().parseHex(expected.path("key").asText())));
             if (kv == null
                     || kv.getCreateRevision() != expected.path("create").asLong()
                     || kv.getModRevision() != expected.path("mod").asLong()
                     || kv.getVersion() != expected.path("version").asLong()
                     || !valueFits(expected, kv)
-                    || (expected.has("lease") && kv.getLease() != Long.parseUnsignedLong(expected.path("lease").asText(), 16))) {
-                differences.add("key " + expected + ", got " + (kv == null ? "nothing" : kv.toString().replace('\n', ' ')));
+                    || (expected.has("lease")
+                            && kv.getLease()
+                                    != Long.parseUnsignedLong(
+                                            expected.path("lease").asText(), 16))) {
+                differences.add("key " + expected + ", got "
+                        + (kv == null ? "nothing" : kv.toString().replace('\n', ' ')));
             }
         }
     }
@@ -122,7 +144,9 @@ public final class GoldenCheck {
     private static boolean valueFits(JsonNode expected, KeyValue kv) {
         return expected.has("valueLength")
                 ? expected.path("valueLength").asInt() == kv.getValue().size()
-                : expected.path("value").asText("").equals(HexFormat.of().formatHex(kv.getValue().toByteArray()));
+                : expected.path("value")
+                        .asText("")
+                        .equals(HexFormat.of().formatHex(kv.getValue().toByteArray()));
     }
 
     /** The hash at the compacted revision itself may be the one that the compaction stored, so it is left out. */
@@ -130,7 +154,8 @@ public final class GoldenCheck {
         for (JsonNode hash : golden.manifest().path("hashKV")) {
             long revision = hash.path("rev").asLong();
             if (revision > hash.path("compactRevision").asLong()) {
-                long got = Integer.toUnsignedLong(client.hashKv(revision).orThrow().getHash());
+                long got =
+                        Integer.toUnsignedLong(client.hashKv(revision).orThrow().getHash());
                 if (got != hash.path("hash").asLong()) {
                     differences.add("HashKV at " + revision + " expected " + hash.path("hash") + ", got " + got);
                 }

@@ -36,7 +36,9 @@ public record GoldenDirectory(String name, Path source, JsonNode manifest) {
             for (Path path : names) {
                 GoldenDirectory directory = read(all, String.valueOf(path.getFileName()));
                 JsonNode facts = directory.manifest;
-                if (facts.path("members").size() == 1 && facts.path("confState").path("voters").size() == 1 && facts.has("live")) {
+                if (facts.path("members").size() == 1
+                        && facts.path("confState").path("voters").size() == 1
+                        && facts.has("live")) {
                     found.add(directory);
                 }
             }
@@ -66,9 +68,7 @@ public record GoldenDirectory(String name, Path source, JsonNode manifest) {
                 continue;
             }
             Path parent = to.getParent();
-            if (parent != null) {
-                Files.createDirectories(parent);
-            }
+            if (parent != null) Files.createDirectories(parent);
             String stored = file.path("stored").asText(path);
             try (InputStream in = open(source.resolve("files").resolve(stored))) {
                 Files.copy(in, to);

@@ -12,7 +12,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What real etcd serves on recorded directories that nobody damaged, at any revision; asked once for each. One thread. */
+/**
+ * What real etcd serves on recorded directories that nobody damaged, at any revision; asked once for each. One thread.
+ */
 public final class Undamaged {
     private final Path goldenData;
     private final ServerCommand etcd;
@@ -40,7 +42,8 @@ public final class Undamaged {
         golden.restore(target);
         ServerSetup setup = ServerSetup.continuing(target, golden.memberName(), golden.peerUrl(), List.of());
         try (ServerProcess _ = ServerProcess.start(etcd, setup);
-                EtcdClient client = new EtcdClient(setup.clientAddress(), GoldenCheck.authenticate(setup).token())) {
+                EtcdClient client = new EtcdClient(
+                        setup.clientAddress(), GoldenCheck.authenticate(setup).token())) {
             return Contents.at(revision, client);
         } catch (StartFailure e) {
             throw new IllegalStateException("etcd does not serve " + golden.name(), e);

@@ -13,8 +13,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Searches a sequential order of a concurrent history that respects real time and explains every answer: Wing and Gong's search
- * (JPDC 1993) with Lowe's memory of states already refuted (CCPE 2017). One thread.
+ * Searches a sequential order of a concurrent history that respects real time and explains every answer: Wing and
+ * Gong's search (JPDC 1993) with Lowe's memory of states already refuted (CCPE 2017). One thread.
  */
 public final class LinearizabilityChecker {
     /** What the search found. */
@@ -23,13 +23,19 @@ public final class LinearizabilityChecker {
     /** There is such an order. */
     public record Linearizable() implements Verdict {}
 
-    /** There is none; {@code stuckAt} is the answered operation that no order got past, {@code explained} the longest order's length. */
+    /**
+     * There is none; {@code stuckAt} is the answered operation that no order got past, {@code explained} the longest
+     * order's length.
+     */
     public record NotLinearizable(Operation stuckAt, int explained) implements Verdict {}
 
     /** The search was given up after its bound of steps. */
     public record Undecided(long steps) implements Verdict {}
 
-    /** A set of operations in this state of the store; all of the first {@code before} are in it, so a long history takes little memory. */
+    /**
+     * A set of operations in this state of the store; all of the first {@code before} are in it, so a long history
+     * takes little memory.
+     */
     private record Seen(int before, BitSet beyond, Store state) {
         static Seen of(BitSet done, Store state) {
             int before = done.nextClearBit(0);
@@ -43,9 +49,15 @@ public final class LinearizabilityChecker {
     private static final class Event {
         final int operation;
         final boolean call;
-        @Nullable Event match; // of a call: its return
-        @Nullable Event previous;
-        @Nullable Event next;
+
+        @Nullable
+        Event match; // of a call: its return
+
+        @Nullable
+        Event previous;
+
+        @Nullable
+        Event next;
 
         Event(int operation, boolean call) {
             this.operation = operation;
@@ -64,7 +76,9 @@ public final class LinearizabilityChecker {
 
     /** Checks a history that begins with a given state of the store. */
     public static Verdict check(List<Operation> history, Store start, long stepsMax) {
-        List<Operation> inTime = history.stream().sorted(Comparator.comparingLong(Operation::callNanos)).toList();
+        List<Operation> inTime = history.stream()
+                .sorted(Comparator.comparingLong(Operation::callNanos))
+                .toList();
         LinearizabilityChecker checker = new LinearizabilityChecker(inTime, stepsMax);
         checker.link();
         return checker.search(start);
@@ -82,7 +96,8 @@ public final class LinearizabilityChecker {
             times.add(new Timed(operation.callNanos(), 0, call));
             times.add(new Timed(operation.output() == null ? Long.MAX_VALUE : operation.returnNanos(), 1, end));
         }
-        times.sort(Comparator.comparingLong(Timed::nanos).thenComparingInt(Timed::order)); // equal times overlap: calls first
+        // equal times overlap: calls first
+        times.sort(Comparator.comparingLong(Timed::nanos).thenComparingInt(Timed::order));
         Event last = head;
         for (Timed timed : times) {
             last.next = timed.event();
@@ -100,9 +115,7 @@ public final class LinearizabilityChecker {
         Operation stuckAt = operations.isEmpty() ? null : operations.getFirst();
         Event at = head.next;
         for (long steps = 0; head.next != null; steps++) {
-            if (steps > stepsMax) {
-                return new Undecided(steps);
-            }
+            if (steps > stepsMax) return new Undecided(steps);
             if (at != null && at.call) {
                 Optional<Store> after = state.step(operations.get(at.operation));
                 done.set(at.operation);
@@ -125,9 +138,7 @@ public final class LinearizabilityChecker {
                 deepest = chosen.size();
                 stuckAt = operations.get(at.operation);
             }
-            if (chosen.isEmpty()) {
-                return new NotLinearizable(Objects.requireNonNull(stuckAt), deepest);
-            }
+            if (chosen.isEmpty()) return new NotLinearizable(Objects.requireNonNull(stuckAt), deepest);
             Choice undone = chosen.pop();
             state = undone.before();
             done.clear(undone.call().operation);
@@ -139,33 +150,21 @@ public final class LinearizabilityChecker {
 
     private static void lift(Event call) {
         unlink(call);
-        if (call.match != null) {
-            unlink(call.match);
-        }
+        if (call.match != null) unlink(call.match);
     }
 
     private static void unlink(Event event) {
-        if (event.previous != null) {
-            event.previous.next = event.next;
-        }
-        if (event.next != null) {
-            event.next.previous = event.previous;
-        }
+        if (event.previous != null) event.previous.next = event.next;
+        if (event.next != null) event.next.previous = event.previous;
     }
 
     private static void restore(Event call) {
-        if (call.match != null) {
-            relink(call.match);
-        }
+        if (call.match != null) relink(call.match);
         relink(call);
     }
 
     private static void relink(Event event) {
-        if (event.previous != null) {
-            event.previous.next = event;
-        }
-        if (event.next != null) {
-            event.next.previous = event;
-        }
+        if (event.previous != null) event.previous.next = event;
+        if (event.next != null) event.next.previous = event;
     }
 }

@@ -27,8 +27,9 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * Concurrent clients that write down all they do. Started and stopped by one thread; each client has a virtual thread of its own. Those of
- * one server end by themselves when its calls begin to fail; those of a cluster go on, each with the member it began with.
+ * Concurrent clients that write down all they do. Started and stopped by one thread; each client has a virtual thread
+ * of its own. Those of one server end by themselves when its calls begin to fail; those of a cluster go on, each with
+ * the member it began with.
  */
 public final class RecordingClients {
     private static final int KEYS = 8;
@@ -49,7 +50,9 @@ public final class RecordingClients {
         this(List.of(client), Duration.ZERO, false);
     }
 
-    /** Clients of a cluster, of each member as many as of the next; each pauses for {@code pace} between its requests. */
+    /**
+     * Clients of a cluster, of each member as many as of the next; each pauses for {@code pace} between its requests.
+     */
     public static RecordingClients ofCluster(List<EtcdClient> members, Duration pace) {
         return new RecordingClients(members, pace, true);
     }
@@ -64,7 +67,8 @@ public final class RecordingClients {
     public void start(int clients, long seed) {
         for (int i = 0; i < clients; i++) {
             int number = i;
-            threads.add(Thread.ofVirtual().start(() -> work(number, members.get(number % members.size()), new Random(seed * 1000 + number))));
+            threads.add(Thread.ofVirtual()
+                    .start(() -> work(number, members.get(number % members.size()), new Random(seed * 1000 + number))));
         }
     }
 
@@ -83,7 +87,10 @@ public final class RecordingClients {
         return EVENT.matcher(event).matches();
     }
 
-    /** Waits for the clients to end, within a second or so of the server's death or of this call, and gives what they wrote down. */
+    /**
+     * Waits for the clients to end, within a second or so of the server's death or of this call, and gives what they
+     * wrote down.
+     */
     public List<Operation> stop() {
         stopping = true;
         for (Thread thread : threads) {
@@ -101,8 +108,10 @@ public final class RecordingClients {
     public static Store store(EtcdClient client) {
         RangeResponse all = client.everything();
         Map<String, Store.Entry> entries = new HashMap<>();
-        all.getKvsList().forEach(kv ->
-                entries.put(kv.getKey().toStringUtf8(), new Store.Entry(kv.getValue().toStringUtf8(), kv.getModRevision())));
+        all.getKvsList()
+                .forEach(kv -> entries.put(
+                        kv.getKey().toStringUtf8(),
+                        new Store.Entry(kv.getValue().toStringUtf8(), kv.getModRevision())));
         return new Store(all.getHeader().getRevision(), entries);
     }
 
@@ -125,10 +134,11 @@ public final class RecordingClients {
             String key = "k" + random.nextInt(KEYS);
             String value = number + "-" + made + "-" + random.nextInt();
             int dice = random.nextInt(10);
-            Input input = dice < 4 ? new Operation.Put(key, value)
-                    : dice < 7 ? new Operation.Get(key)
-                    : dice < 8 ? new Operation.Delete(key)
-                    : new Operation.Swap(key, lastModRevision, value);
+            Input input = dice < 4
+                    ? new Operation.Put(key, value)
+                    : dice < 7
+                            ? new Operation.Get(key)
+                            : dice < 8 ? new Operation.Delete(key) : new Operation.Swap(key, lastModRevision, value);
             long call = System.nanoTime();
             Answer<Output> answer = make(client, input);
             long end = System.nanoTime();
@@ -156,28 +166,39 @@ public final class RecordingClients {
         return switch (input) {
             case Operation.Put(String key, String value) ->
                 map(client.put(put(key, value)), r -> new Output(r.getHeader().getRevision(), null, 0, true));
-            case Operation.Delete(String key) -> map(
-                    client.delete(DeleteRangeRequest.newBuilder().setKey(bytes(key)).build()),
-                    r -> new Output(r.getHeader().getRevision(), null, 0, r.getDeleted() > 0));
-            case Operation.Get(String key) -> map(client.range(RangeRequest.newBuilder().setKey(bytes(key)).build()), r -> {
-                if (r.getKvsCount() == 0) {
-                    return new Output(r.getHeader().getRevision(), null, 0, false);
-                }
-                KeyValue kv = r.getKvs(0);
-                return new Output(r.getHeader().getRevision(), kv.getValue().toStringUtf8(), kv.getModRevision(), false);
-            });
+            case Operation.Delete(String key) ->
+                map(
+                        client.delete(DeleteRangeRequest.newBuilder()
+                                .setKey(bytes(key))
+                                .build()),
+                        r -> new Output(r.getHeader().getRevision(), null, 0, r.getDeleted() > 0));
+            case Operation.Get(String key) ->
+                map(client.range(RangeRequest.newBuilder().setKey(bytes(key)).build()), r -> {
+                    if (r.getKvsCount() == 0) return new Output(r.getHeader().getRevision(), null, 0, false);
+                    KeyValue kv = r.getKvs(0);
+                    return new Output(
+                            r.getHeader().getRevision(), kv.getValue().toStringUtf8(), kv.getModRevision(), false);
+                });
             case Operation.Swap(String key, long expected, String value) ->
-                map(client.txn(swap(key, expected, value)), r -> new Output(r.getHeader().getRevision(), null, 0, r.getSucceeded()));
+                map(
+                        client.txn(swap(key, expected, value)),
+                        r -> new Output(r.getHeader().getRevision(), null, 0, r.getSucceeded()));
         };
     }
 
     private static PutRequest put(String key, String value) {
-        return PutRequest.newBuilder().setKey(bytes(key)).setValue(ByteString.copyFromUtf8(value)).build();
+        return PutRequest.newBuilder()
+                .setKey(bytes(key))
+                .setValue(ByteString.copyFromUtf8(value))
+                .build();
     }
 
     private static TxnRequest swap(String key, long expected, String value) {
         return TxnRequest.newBuilder()
-                .addCompare(Compare.newBuilder().setKey(bytes(key)).setTarget(Compare.CompareTarget.MOD).setModRevision(expected))
+                .addCompare(Compare.newBuilder()
+                        .setKey(bytes(key))
+                        .setTarget(Compare.CompareTarget.MOD)
+                        .setModRevision(expected))
                 .addSuccess(RequestOp.newBuilder().setRequestPut(put(key, value)))
                 .build();
     }

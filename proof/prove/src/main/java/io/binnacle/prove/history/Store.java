@@ -7,9 +7,11 @@ import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sequential store that histories are explained by: keys and one revision, which grows with every change. Immutable.
+ * The sequential store that histories are explained by: keys and one revision, which grows with every change.
+ * Immutable.
  *
- * <p>As every answer carries the revision, an answered operation fits at few places only; that is what keeps the search short.
+ * <p>As every answer carries the revision, an answered operation fits at few places only; that is what keeps the search
+ * short.
  *
  * @param revision the newest that an answer has named
  * @param entries the keys of the history that are there
@@ -37,7 +39,10 @@ public record Store(long revision, Map<String, Entry> entries, LongUnaryOperator
         return new Store(revision, Map.of());
     }
 
-    /** The store after an operation, or nothing where the answer cannot come from this state. An unknown outcome fits everywhere. */
+    /**
+     * The store after an operation, or nothing where the answer cannot come from this state. An unknown outcome fits
+     * everywhere.
+     */
     Optional<Store> step(Operation operation) {
         Operation.Output output = operation.output();
         Entry present = entries.get(operation.input().key());
@@ -50,18 +55,15 @@ public record Store(long revision, Map<String, Entry> entries, LongUnaryOperator
         };
     }
 
-    private Optional<Store> changedIf(boolean changes, String key, @Nullable String value, Operation.@Nullable Output output) {
-        if (output != null && output.changed() != changes) {
-            return Optional.empty();
-        }
+    private Optional<Store> changedIf(
+            boolean changes, String key, @Nullable String value, Operation.@Nullable Output output) {
+        if (output != null && output.changed() != changes) return Optional.empty();
         return changes ? changed(key, value, output) : unchanged(output);
     }
 
     /** An answer may name this revision, or one that others made since. */
     private Optional<Store> unchanged(Operation.@Nullable Output output) {
-        if (output == null || output.revision() == revision) {
-            return Optional.of(this);
-        }
+        if (output == null || output.revision() == revision) return Optional.of(this);
         boolean fits = output.revision() > revision && output.revision() < nextChange.applyAsLong(revision);
         return fits ? Optional.of(new Store(output.revision(), entries, nextChange)) : Optional.empty();
     }
@@ -75,9 +77,7 @@ public record Store(long revision, Map<String, Entry> entries, LongUnaryOperator
     /** An answer must name the revision of the change. */
     private Optional<Store> changed(String key, @Nullable String value, Operation.@Nullable Output output) {
         long next = nextChange.applyAsLong(revision);
-        if (output != null && output.revision() != next) {
-            return Optional.empty();
-        }
+        if (output != null && output.revision() != next) return Optional.empty();
         Map<String, Entry> after = new HashMap<>(entries);
         if (value == null) {
             after.remove(key);

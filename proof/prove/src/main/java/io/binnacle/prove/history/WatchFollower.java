@@ -14,8 +14,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * A watcher of all keys that outlives the server: it resumes after the last revision it saw, and every revision must come once and in
- * order. Every write of the proofs that use it changes one key, so every revision has one event. One thread at a time.
+ * A watcher of all keys that outlives the server: it resumes after the last revision it saw, and every revision must
+ * come once and in order. Every write of the proofs that use it changes one key, so every revision has one event. One
+ * thread at a time.
  */
 public final class WatchFollower {
     private static final Duration EVENT_MAX = Duration.ofSeconds(20);
@@ -30,25 +31,28 @@ public final class WatchFollower {
 
     /** Follows until a revision was seen, or, with {@code Long.MAX_VALUE}, until the call ends. */
     public void follow(EtcdClient client, long untilRevision) {
-        if (next > untilRevision) {
-            return;
-        }
+        if (next > untilRevision) return;
         OpenCall call = client.open("/etcdserverpb.Watch/Watch");
         ByteString zero = ByteString.copyFrom(new byte[1]);
-        WatchCreateRequest create =
-                WatchCreateRequest.newBuilder().setKey(zero).setRangeEnd(zero).setStartRevision(next).build();
+        WatchCreateRequest create = WatchCreateRequest.newBuilder()
+                .setKey(zero)
+                .setRangeEnd(zero)
+                .setStartRevision(next)
+                .build();
         call.send(WatchRequest.newBuilder().setCreateRequest(create).build().toByteArray());
         while (next <= untilRevision) {
             switch (call.receive(EVENT_MAX)) {
                 case Outcome.Message(byte[] bytes) -> take(bytes);
                 case Outcome.End(int code, String message) -> {
                     if (untilRevision != Long.MAX_VALUE) {
-                        throw new IllegalStateException("the watch ended with " + code + " " + message + " before revision " + untilRevision);
+                        throw new IllegalStateException(
+                                "the watch ended with " + code + " " + message + " before revision " + untilRevision);
                     }
                     return;
                 }
-                case Outcome.Silence _ -> throw new IllegalStateException(
-                        "no event within " + EVENT_MAX + "; next is revision " + next + ", wanted " + untilRevision);
+                case Outcome.Silence _ ->
+                    throw new IllegalStateException("no event within " + EVENT_MAX + "; next is revision " + next
+                            + ", wanted " + untilRevision);
             }
         }
         call.cancel();
@@ -59,11 +63,15 @@ public final class WatchFollower {
             for (Event event : WatchResponse.parseFrom(bytes).getEventsList()) {
                 long revision = event.getKv().getModRevision();
                 if (revision != next) {
-                    throw new IllegalStateException("the watcher got revision " + revision + " where " + next + " was due");
+                    throw new IllegalStateException(
+                            "the watcher got revision " + revision + " where " + next + " was due");
                 }
                 next++;
                 boolean put = event.getType() == Event.EventType.PUT;
-                events.put(revision, event.getKv().getKey().toStringUtf8() + (put ? "=" + event.getKv().getValue().toStringUtf8() : " deleted"));
+                events.put(
+                        revision,
+                        event.getKv().getKey().toStringUtf8()
+                                + (put ? "=" + event.getKv().getValue().toStringUtf8() : " deleted"));
             }
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException("a watch response that is no protobuf", e);

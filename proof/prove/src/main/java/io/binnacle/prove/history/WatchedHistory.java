@@ -13,9 +13,9 @@ import java.util.TreeSet;
 import java.util.function.LongFunction;
 
 /**
- * A history beside the events that a watcher saw of the same time. The events settle every outcome that the clients do not know, whether a
- * request took effect and at which revision, so a history of many minutes is judged as quickly as a short one; others may have written
- * other keys meanwhile. One thread.
+ * A history beside the events that a watcher saw of the same time. The events settle every outcome that the clients do
+ * not know, whether a request took effect and at which revision, so a history of many minutes is judged as quickly as a
+ * short one; others may have written other keys meanwhile. One thread.
  */
 public final class WatchedHistory {
     private static final long SEARCH_STEPS_MAX = 20_000_000;
@@ -27,52 +27,69 @@ public final class WatchedHistory {
 
     /** Takes the operations of {@link RecordingClients} on a cluster that was empty before them. */
     public WatchedHistory(List<Operation> history) {
-        for (Operation operation : history.stream().sorted(Comparator.comparingLong(Operation::callNanos)).toList()) {
+        for (Operation operation : history.stream()
+                .sorted(Comparator.comparingLong(Operation::callNanos))
+                .toList()) {
             Output output = operation.output();
             if (output == null) {
-                unanswered.computeIfAbsent(event(operation.input()), _ -> new ArrayDeque<>()).add(operation);
+                unanswered
+                        .computeIfAbsent(event(operation.input()), _ -> new ArrayDeque<>())
+                        .add(operation);
                 continue;
             }
             settled.add(operation);
-            if (output.changed()) {
-                changes.put(output.revision(), operation);
-            }
+            if (output.changed()) changes.put(output.revision(), operation);
         }
     }
 
-    /** What is wrong with it, or nothing; {@code events} gives that of each revision up to the last, as {@link WatchFollower#event} does. */
+    /**
+     * What is wrong with it, or nothing; {@code events} gives that of each revision up to the last, as
+     * {@link WatchFollower#event} does.
+     */
     public Optional<String> wrong(LongFunction<String> events, long last) {
         for (long revision = 1; revision <= last; revision++) {
             String event = events.apply(revision);
             Operation change = changes.remove(revision);
             if (change != null && !event(change.input()).equals(event)) {
-                return Optional.of("acknowledged at revision " + revision + ": " + change + ", the watcher saw " + event);
+                return Optional.of(
+                        "acknowledged at revision " + revision + ": " + change + ", the watcher saw " + event);
             }
-            if (!RecordingClients.isEvent(event)) {
-                continue;
-            }
+            if (!RecordingClients.isEvent(event)) continue;
             revisions.add(revision);
             if (change == null) {
-                Operation late = unanswered.getOrDefault(event, new ArrayDeque<>()).poll();
+                Operation late =
+                        unanswered.getOrDefault(event, new ArrayDeque<>()).poll();
                 if (late == null) {
-                    return Optional.of("nobody asked for " + event + " at revision " + revision + ", or it took effect before");
+                    return Optional.of(
+                            "nobody asked for " + event + " at revision " + revision + ", or it took effect before");
                 }
-                settled.add(new Operation(late.client(), late.input(), new Output(revision, null, 0, true), late.callNanos(), Long.MAX_VALUE));
+                settled.add(new Operation(
+                        late.client(),
+                        late.input(),
+                        new Output(revision, null, 0, true),
+                        late.callNanos(),
+                        Long.MAX_VALUE));
             }
         }
         if (!changes.isEmpty()) {
-            return Optional.of("acknowledged at a revision after the last, " + last + ": " + changes.values().iterator().next());
+            return Optional.of("acknowledged at a revision after the last, " + last + ": "
+                    + changes.values().iterator().next());
         }
         return judge();
     }
 
     private Optional<String> judge() {
-        Store start = new Store(0, Map.of(), revision -> Optional.ofNullable(revisions.higher(revision)).orElse(Long.MAX_VALUE));
+        Store start = new Store(
+                0,
+                Map.of(),
+                revision -> Optional.ofNullable(revisions.higher(revision)).orElse(Long.MAX_VALUE));
         return switch (LinearizabilityChecker.check(settled, start, SEARCH_STEPS_MAX)) {
             case LinearizabilityChecker.Linearizable _ -> Optional.empty();
             case LinearizabilityChecker.NotLinearizable(Operation stuckAt, int explained) ->
-                Optional.of("not linearizable: " + explained + " of " + settled.size() + " operations explained, then " + stuckAt);
-            case LinearizabilityChecker.Undecided(long steps) -> Optional.of("no verdict on linearizability after " + steps + " steps");
+                Optional.of("not linearizable: " + explained + " of " + settled.size() + " operations explained, then "
+                        + stuckAt);
+            case LinearizabilityChecker.Undecided(long steps) ->
+                Optional.of("no verdict on linearizability after " + steps + " steps");
         };
     }
 

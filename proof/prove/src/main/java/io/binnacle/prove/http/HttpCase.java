@@ -25,8 +25,17 @@ import java.util.Map;
  * @param answer body of the answer, with placeholders
  * @param flags what the server needs beyond the usual
  */
-public record HttpCase(String id, String listener, String method, String path, Map<String, String> headers, String body, int status,
-        Map<String, String> answerHeaders, String answer, List<String> flags) {
+public record HttpCase(
+        String id,
+        String listener,
+        String method,
+        String path,
+        Map<String, String> headers,
+        String body,
+        int status,
+        Map<String, String> answerHeaders,
+        String answer,
+        List<String> flags) {
 
     /** Copies the collections. */
     public HttpCase {
@@ -45,14 +54,26 @@ public record HttpCase(String id, String listener, String method, String path, M
 
     private static HttpCase of(JsonNode row) {
         Map<String, String> headers = new LinkedHashMap<>();
-        row.path("req_headers").properties().forEach(field -> headers.put(field.getKey(), field.getValue().asText()));
+        row.path("req_headers")
+                .properties()
+                .forEach(field -> headers.put(field.getKey(), field.getValue().asText()));
         Map<String, String> answerHeaders = new LinkedHashMap<>();
-        row.path("headers").forEach(field ->
-                answerHeaders.put(field.get(0).asText().toLowerCase(Locale.ROOT), field.get(1).asText()));
+        row.path("headers")
+                .forEach(field -> answerHeaders.put(
+                        field.get(0).asText().toLowerCase(Locale.ROOT),
+                        field.get(1).asText()));
         List<String> flags = new ArrayList<>();
         row.path("server_args").forEach(flag -> flags.add(flag.asText()));
-        return new HttpCase(row.path("id").asText(), row.path("listener").asText(), row.path("method").asText(), row.path("path").asText(),
-                headers, row.path("req_body").isNull() ? "" : row.path("req_body").asText(""), row.path("status").asInt(), answerHeaders,
-                row.path("body").asText(""), flags);
+        return new HttpCase(
+                row.path("id").asText(),
+                row.path("listener").asText(),
+                row.path("method").asText(),
+                row.path("path").asText(),
+                headers,
+                row.path("req_body").isNull() ? "" : row.path("req_body").asText(""),
+                row.path("status").asInt(),
+                answerHeaders,
+                row.path("body").asText(""),
+                flags);
     }
 }

@@ -26,8 +26,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Sends all recorded requests to fresh servers and compares status, header fields and body. Those up to the one named {@code put} change
- * nothing; those from it on build on each other; the last ones need flags of their own. One thread; used once.
+ * Sends all recorded requests to fresh servers and compares status, header fields and body. Those up to the one named
+ * {@code put} change nothing; those from it on build on each other; the last ones need flags of their own. One thread;
+ * used once.
  */
 public final class HttpCases {
     private static final String FIRST_CHANGE = "put";
@@ -36,7 +37,8 @@ public final class HttpCases {
     private static final Duration VERSIONS_MAX = Duration.ofMinutes(1);
     private static final Pattern MEMBERS = Pattern.compile("\"members\":\\[(\\{.*\\})\\]");
     /** Fields that depend on the connection or the length of an id, or, for lengths and framing, on both. */
-    private static final List<String> NOT_COMPARED = List.of("date", "connection", "content-length", "transfer-encoding");
+    private static final List<String> NOT_COMPARED =
+            List.of("date", "connection", "content-length", "transfer-encoding");
 
     private final ServerCommand command;
     private final Path directory;
@@ -69,8 +71,11 @@ public final class HttpCases {
         Map<List<String>, List<HttpCase>> byFlags = new LinkedHashMap<>();
         List<HttpCase> changing = new ArrayList<>();
         for (HttpCase each : cases.subList(change, cases.size())) {
-            if (each.flags().isEmpty()) changing.add(each);
-            else byFlags.computeIfAbsent(each.flags(), same -> new ArrayList<>()).add(each);
+            if (each.flags().isEmpty()) {
+                changing.add(each);
+            } else {
+                byFlags.computeIfAbsent(each.flags(), same -> new ArrayList<>()).add(each);
+            }
         }
         run("unchanged", List.of("--enable-pprof"), cases.subList(0, change));
         run("changing", List.of(), changing);
@@ -87,9 +92,18 @@ public final class HttpCases {
         int peer = ServerSetup.freePort();
         List<String> all = new ArrayList<>(flags);
         all.add("--listen-metrics-urls=http://127.0.0.1:" + metrics);
-        ServerSetup setup = new ServerSetup(directory.resolve(name), ServerSetup.LOOPBACK, client, peer,
-                List.of("--name=m1", "--initial-cluster=m1=http://127.0.0.1:" + peer, "--initial-advertise-peer-urls=http://127.0.0.1:" + peer,
-                        "--advertise-client-urls=http://127.0.0.1:" + client, "--bcrypt-cost=4"), all);
+        ServerSetup setup = new ServerSetup(
+                directory.resolve(name),
+                ServerSetup.LOOPBACK,
+                client,
+                peer,
+                List.of(
+                        "--name=m1",
+                        "--initial-cluster=m1=http://127.0.0.1:" + peer,
+                        "--initial-advertise-peer-urls=http://127.0.0.1:" + peer,
+                        "--advertise-client-urls=http://127.0.0.1:" + client,
+                        "--bcrypt-cost=4"),
+                all);
         placeholders = new Placeholders();
         placeholders.set("CLIENT_PORT", Integer.toString(client));
         placeholders.set("PEER_PORT", Integer.toString(peer));
@@ -105,11 +119,16 @@ public final class HttpCases {
         }
     }
 
-    /** The recording began when the cluster version and the storage version were decided; the peer port tells whatever the flags. */
+    /**
+     * The recording began when the cluster version and the storage version were decided; the peer port tells whatever
+     * the flags.
+     */
     private static void awaitVersion(int port) {
         Waiting.until("the versions are decided", VERSIONS_MAX, () -> {
             try {
-                return text(Http1.exchange(port, "GET", "/version", Map.of(), new byte[0]).body()).contains("\"storage\":\"3.7.0\"");
+                return text(Http1.exchange(port, "GET", "/version", Map.of(), new byte[0])
+                                .body())
+                        .contains("\"storage\":\"3.7.0\"");
             } catch (IOException refused) {
                 throw new UncheckedIOException(refused);
             }
@@ -118,7 +137,8 @@ public final class HttpCases {
 
     private void identify(int port) throws IOException {
         Exchange members = Http1.exchange(port, "POST", "/v3/cluster/member/list", Map.of(), new byte[0]);
-        Matcher ids = Pattern.compile("\"cluster_id\":\"(\\d+)\",\"member_id\":\"(\\d+)\"").matcher(text(members.body()));
+        Matcher ids = Pattern.compile("\"cluster_id\":\"(\\d+)\",\"member_id\":\"(\\d+)\"")
+                .matcher(text(members.body()));
         if (!ids.find()) return; // without a gateway there are no ids in answers either
         placeholders.set("CLUSTER_ID", ids.group(1));
         placeholders.set("MEMBER_ID", ids.group(2));
@@ -145,16 +165,21 @@ public final class HttpCases {
             recorded.remove(name);
             answered.remove(name);
         });
-        if (!placeholders.matches(versioned(recorded.toString()), answered.toString())) found.add("header fields " + answered + " for " + recorded);
+        if (!placeholders.matches(versioned(recorded.toString()), answered.toString())) {
+            found.add("header fields " + answered + " for " + recorded);
+        }
         String text = sorted(text(actual.body()));
-        String wanted = sorted(placeholders.filled(versioned(expected.answer()))); // filled first: members are sorted by their ports
+        // filled first: members are sorted by their ports
+        String wanted = sorted(placeholders.filled(versioned(expected.answer())));
         if (!bodyMatches(expected, wanted, text)) found.add("body " + shown(text) + " for " + shown(wanted));
         if (!found.isEmpty()) differences.add(expected.id() + ": " + String.join("; ", found));
     }
 
     private boolean bodyMatches(HttpCase expected, String wanted, String text) {
         if (wanted.equals("<METRICS>") || wanted.equals("<PPROF>")) return !text.isEmpty();
-        if (expected.id().equals("client GET /debug/vars")) return text.matches("(?s)\\{\n\"cmdline\": \\[.*\"raft.status\": \\{.*\\}\n\\}\n");
+        if (expected.id().equals("client GET /debug/vars")) {
+            return text.matches("(?s)\\{\n\"cmdline\": \\[.*\"raft.status\": \\{.*\\}\n\\}\n");
+        }
         if (expected.path().equals("/v3/maintenance/hash")) return text.contains("\"hash\":");
         if (expected.path().equals("/v3/maintenance/snapshot")) return text.contains("\"version\":\"3.7.0\"}}\n");
         return placeholders.matches(wanted, text);
@@ -164,7 +189,8 @@ public final class HttpCases {
         Matcher large = LARGE.matcher(recorded);
         if (!large.matches()) return placeholders.filled(recorded).getBytes(StandardCharsets.ISO_8859_1);
         byte[] value = new byte[Integer.parseInt(large.group(1))];
-        return ("{\"key\":\"Zm9v\",\"value\":\"" + Base64.getEncoder().encodeToString(value) + "\"}").getBytes(StandardCharsets.US_ASCII);
+        return ("{\"key\":\"Zm9v\",\"value\":\"" + Base64.getEncoder().encodeToString(value) + "\"}")
+                .getBytes(StandardCharsets.US_ASCII);
     }
 
     private String versioned(String text) {

@@ -25,8 +25,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends recorded bytes to a fresh server and compares what comes back within a time: streams, odd HTTP, a WebSocket. The order of
- * header fields, their case, dates and the sizes of chunks do not count. One thread; used once.
+ * Sends recorded bytes to a fresh server and compares what comes back within a time: streams, odd HTTP, a WebSocket.
+ * The order of header fields, their case, dates and the sizes of chunks do not count. One thread; used once.
  */
 public final class RawCases {
     private static final long ANSWER_NANOS_MAX = 10_000_000_000L;
@@ -69,8 +69,11 @@ public final class RawCases {
                 prepare(id);
                 if (different.contains(id)) continue;
                 compared++;
-                if (row.has("received_ws_frames")) webSocket(id, row);
-                else compare(id, row);
+                if (row.has("received_ws_frames")) {
+                    webSocket(id, row);
+                } else {
+                    compare(id, row);
+                }
             }
         }
         return differences;
@@ -88,7 +91,7 @@ public final class RawCases {
                 post("/v3/lease/grant", "{\"ID\":\"99\",\"TTL\":\"600\"}");
                 post("/v3/election/campaign", "{\"name\":\"ZWw=\",\"lease\":\"99\",\"value\":\"djE=\"}");
             }
-            default -> { }
+            default -> {}
         }
     }
 
@@ -119,7 +122,9 @@ public final class RawCases {
         while (true) {
             long now = System.nanoTime();
             String text = normal(received.toString(StandardCharsets.ISO_8859_1));
-            boolean right = expected == null ? !text.isEmpty() : expected.equals(SILENT) ? text.isEmpty() : placeholders.matches(expected, text);
+            boolean right = expected == null
+                    ? !text.isEmpty()
+                    : expected.equals(SILENT) ? text.isEmpty() : placeholders.matches(expected, text);
             if (now - lastByte > (right ? SILENCE_NANOS : ANSWER_NANOS_MAX)) return text;
             try {
                 int count = socket.getInputStream().read(buffer);
@@ -147,11 +152,20 @@ public final class RawCases {
             String[] lines = answer.substring(0, blank).split("\r\n", -1);
             TreeSet<String> fields = new TreeSet<>();
             for (int at = 1; at < lines.length; at++) {
-                String field = lines[at].substring(0, lines[at].indexOf(':')).toLowerCase(Locale.ROOT) + lines[at].substring(lines[at].indexOf(':'));
-                if (!field.startsWith("date:") && !(field.startsWith("content-length:") && body.startsWith("{\""))) fields.add(field);
+                String field = lines[at].substring(0, lines[at].indexOf(':')).toLowerCase(Locale.ROOT)
+                        + lines[at].substring(lines[at].indexOf(':'));
+                if (!field.startsWith("date:") && !(field.startsWith("content-length:") && body.startsWith("{\""))) {
+                    fields.add(field);
+                }
             }
-            if (fields.contains("transfer-encoding: chunked")) body = body.replaceAll("(?m)^[0-9a-f]+\r\n", "").replace("\r\n", "");
-            text.append(lines[0]).append('\n').append(String.join("\n", fields)).append("\n\n").append(body);
+            if (fields.contains("transfer-encoding: chunked")) {
+                body = body.replaceAll("(?m)^[0-9a-f]+\r\n", "").replace("\r\n", "");
+            }
+            text.append(lines[0])
+                    .append('\n')
+                    .append(String.join("\n", fields))
+                    .append("\n\n")
+                    .append(body);
         }
         return text.toString();
     }
@@ -159,27 +173,43 @@ public final class RawCases {
     /** The conversation that was recorded frame by frame. */
     private void webSocket(String id, JsonNode row) throws IOException {
         try (Socket socket = connect()) {
-            String asked = String.join("\r\n", "GET /v3/watch HTTP/1.1", "Host: a", "Connection: Upgrade", "Upgrade: websocket",
-                    "Sec-WebSocket-Version: 13", "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==", "", "");
+            String asked = String.join(
+                    "\r\n",
+                    "GET /v3/watch HTTP/1.1",
+                    "Host: a",
+                    "Connection: Upgrade",
+                    "Upgrade: websocket",
+                    "Sec-WebSocket-Version: 13",
+                    "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==",
+                    "",
+                    "");
             socket.getOutputStream().write(asked.getBytes(StandardCharsets.ISO_8859_1));
             String handshake = normal(row.path("handshake").asText());
             String switched = read(socket, new ByteArrayOutputStream(), handshake);
             if (!switched.equals(handshake)) differences.add(id + ": " + switched + "\n  for " + handshake);
             StringBuilder expected = new StringBuilder();
-            row.path("received_ws_frames").forEach(frame -> expected.append(frame.path("payload").asText()).append('\n'));
+            row.path("received_ws_frames")
+                    .forEach(frame ->
+                            expected.append(frame.path("payload").asText()).append('\n'));
             StringBuilder actual = new StringBuilder();
-            for (String message : List.of("{\"create_request\":{\"key\":\"Zm9v\",\"start_revision\":\"3\"}}", "{\"progress_request\":{}}",
+            for (String message : List.of(
+                    "{\"create_request\":{\"key\":\"Zm9v\",\"start_revision\":\"3\"}}",
+                    "{\"progress_request\":{}}",
                     "{\"cancel_request\":{\"watch_id\":\"0\"}}")) {
                 socket.getOutputStream().write(frame(0x81, message));
                 ByteArrayOutputStream received = new ByteArrayOutputStream();
                 read(socket, received, null);
                 texts(received.toByteArray(), actual);
             }
-            if (!placeholders.matches(expected.toString(), actual.toString())) differences.add(id + ": " + actual + "\n  for " + expected);
+            if (!placeholders.matches(expected.toString(), actual.toString())) {
+                differences.add(id + ": " + actual + "\n  for " + expected);
+            }
             socket.getOutputStream().write(frame(0x88, ""));
             ByteArrayOutputStream closing = new ByteArrayOutputStream();
             read(socket, closing, null);
-            if (!closing.toString(StandardCharsets.ISO_8859_1).equals("\u0088\u0000")) differences.add(id + ": closed with " + closing);
+            if (!closing.toString(StandardCharsets.ISO_8859_1).equals("\u0088\u0000")) {
+                differences.add(id + ": closed with " + closing);
+            }
         }
     }
 

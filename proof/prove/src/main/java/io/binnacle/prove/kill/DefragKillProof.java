@@ -26,9 +26,10 @@ import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Kills a server at a random moment of a defragmentation that has pages to move, while large values make the log cut segments and a
- * small count of entries makes it snapshot and purge. After each kill {@code bbolt check} finds the file sound; after each restart
- * the state before the defragmentation hashes as before, and every acknowledged put is there with its revision. One thread; used once.
+ * Kills a server at a random moment of a defragmentation that has pages to move, while large values make the log cut
+ * segments and a small count of entries makes it snapshot and purge. After each kill {@code bbolt check} finds the file
+ * sound; after each restart the state before the defragmentation hashes as before, and every acknowledged put is there
+ * with its revision. One thread; used once.
  */
 public final class DefragKillProof {
     private static final int VALUES = 600;
@@ -50,8 +51,9 @@ public final class DefragKillProof {
     public DefragKillProof(ServerCommand command, RealEtcd tools, Path directory, long seed) {
         this.command = command;
         this.tools = tools;
-        this.setup = ServerSetup.recorded(directory.resolve("data"), List.of("--snapshot-count=40", "--max-wals=1", "--max-snapshots=1",
-                "--snapshot-catchup-entries=5"));
+        this.setup = ServerSetup.recorded(
+                directory.resolve("data"),
+                List.of("--snapshot-count=40", "--max-wals=1", "--max-snapshots=1", "--snapshot-catchup-entries=5"));
         this.random = new Random(seed);
     }
 
@@ -72,9 +74,7 @@ public final class DefragKillProof {
                 check(setup.dataDir().resolve("member/snap/db"));
                 server = ServerProcess.start(command, setup);
                 Optional<String> wrong = verify(seen, hash, acknowledged);
-                if (wrong.isPresent()) {
-                    return Optional.of("round " + round + ": " + wrong.get());
-                }
+                if (wrong.isPresent()) return Optional.of("round " + round + ": " + wrong.get());
             }
             return finished(server);
         } catch (IllegalStateException e) {
@@ -84,27 +84,46 @@ public final class DefragKillProof {
         }
     }
 
-    /** Fills the file and empties most of it again, so that live pages lie behind free ones; tells the newest revision. */
+    /**
+     * Fills the file and empties most of it again, so that live pages lie behind free ones; tells the newest revision.
+     */
     private long makeRoom(EtcdClient client, int round) {
-        client.delete(DeleteRangeRequest.newBuilder().setKey(WRITTEN).setRangeEnd(WRITTEN_END).build()).orThrow();
+        client.delete(DeleteRangeRequest.newBuilder()
+                        .setKey(WRITTEN)
+                        .setRangeEnd(WRITTEN_END)
+                        .build())
+                .orThrow();
         for (int i = 0; i < VALUES; i++) {
             byte[] value = new byte[1 + random.nextInt(VALUE_BYTES)];
             random.nextBytes(value);
-            client.put(put(ByteString.copyFromUtf8("k" + (i % 3 == 0 ? round % 5 : 9) + "-" + i), value)).orThrow();
+            client.put(put(ByteString.copyFromUtf8("k" + (i % 3 == 0 ? round % 5 : 9) + "-" + i), value))
+                    .orThrow();
         }
-        long revision = client.delete(DeleteRangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("k9"))
-                        .setRangeEnd(ByteString.copyFromUtf8("k:")).build())
-                .orThrow().getHeader().getRevision();
+        long revision = client.delete(DeleteRangeRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("k9"))
+                        .setRangeEnd(ByteString.copyFromUtf8("k:"))
+                        .build())
+                .orThrow()
+                .getHeader()
+                .getRevision();
         client.compact(revision, true).orThrow();
-        // The hash of the compacted revision itself is kept from the compaction on, and forgotten at a restart: one above it serves.
-        return client.put(put(ByteString.copyFromUtf8("mark"), new byte[1])).orThrow().getHeader().getRevision();
+        // The hash of the compacted revision itself is kept from the compaction on, and forgotten at a restart: one
+        // above it serves.
+        return client.put(put(ByteString.copyFromUtf8("mark"), new byte[1]))
+                .orThrow()
+                .getHeader()
+                .getRevision();
     }
 
     private static PutRequest put(ByteString key, byte[] value) {
-        return PutRequest.newBuilder().setKey(key).setValue(ByteString.copyFrom(value)).build();
+        return PutRequest.newBuilder()
+                .setKey(key)
+                .setValue(ByteString.copyFrom(value))
+                .build();
     }
 
-    private void loadAndKill(ServerProcess server, EtcdClient client, int round, Map<ByteString, Acknowledged> acknowledged) {
+    private void loadAndKill(
+            ServerProcess server, EtcdClient client, int round, Map<ByteString, Acknowledged> acknowledged) {
         Random sizes = new Random(random.nextLong());
         Thread defragmenting = Thread.ofVirtual().start(() -> defragmentUntilGone(client));
         Thread writing = Thread.ofVirtual().start(() -> writeUntilGone(client, round, sizes, acknowledged));
@@ -122,11 +141,15 @@ public final class DefragKillProof {
     private static void defragmentUntilGone(EtcdClient client) {
         Answer<DefragmentResponse> last;
         do {
-            last = client.call("/etcdserverpb.Maintenance/Defragment", DefragmentRequest.getDefaultInstance(), DefragmentResponse.parser());
+            last = client.call(
+                    "/etcdserverpb.Maintenance/Defragment",
+                    DefragmentRequest.getDefaultInstance(),
+                    DefragmentResponse.parser());
         } while (last instanceof Answer.Done<DefragmentResponse>);
     }
 
-    private static void writeUntilGone(EtcdClient client, int round, Random sizes, Map<ByteString, Acknowledged> acknowledged) {
+    private static void writeUntilGone(
+            EtcdClient client, int round, Random sizes, Map<ByteString, Acknowledged> acknowledged) {
         for (int number = 0; ; number++) {
             byte[] value = new byte[sizes.nextInt(3) == 0 ? LARGE_BYTES : sizes.nextInt(1000)];
             sizes.nextBytes(value);
@@ -142,23 +165,30 @@ public final class DefragKillProof {
     }
 
     private void check(Path database) {
-        tools.bbolt().ifPresent(bbolt -> ToolRun.of(List.of(bbolt, "check", database.toString())).output());
-        ToolRun.of(List.of(tools.utl(), "hashkv", database.toString(), "-w", "json")).output();
+        tools.bbolt()
+                .ifPresent(bbolt ->
+                        ToolRun.of(List.of(bbolt, "check", database.toString())).output());
+        ToolRun.of(List.of(tools.utl(), "hashkv", database.toString(), "-w", "json"))
+                .output();
     }
 
     private Optional<String> verify(long seen, int hash, Map<ByteString, Acknowledged> acknowledged) {
         try (EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
             client.awaitReads();
             int now = client.hashKv(seen).orThrow().getHash();
-            if (now != hash) {
-                return Optional.of("HashKV at " + seen + " was " + hash + " and is " + now);
-            }
+            if (now != hash) return Optional.of("HashKV at " + seen + " was " + hash + " and is " + now);
             for (Map.Entry<ByteString, Acknowledged> one : acknowledged.entrySet()) {
-                RangeResponse found = client.range(RangeRequest.newBuilder().setKey(one.getKey()).build()).orThrow();
-                if (found.getKvsCount() == 0 || found.getKvs(0).getModRevision() != one.getValue().revision
+                RangeResponse found = client.range(
+                                RangeRequest.newBuilder().setKey(one.getKey()).build())
+                        .orThrow();
+                if (found.getKvsCount() == 0
+                        || found.getKvs(0).getModRevision() != one.getValue().revision
                         || !found.getKvs(0).getValue().equals(one.getValue().value)) {
-                    return Optional.of("acknowledged " + one.getKey().toStringUtf8() + " at revision " + one.getValue().revision + " is "
-                            + (found.getKvsCount() == 0 ? "absent" : "at revision " + found.getKvs(0).getModRevision()));
+                    return Optional.of("acknowledged " + one.getKey().toStringUtf8() + " at revision "
+                            + one.getValue().revision + " is "
+                            + (found.getKvsCount() == 0
+                                    ? "absent"
+                                    : "at revision " + found.getKvs(0).getModRevision()));
                 }
             }
             return Optional.empty();
@@ -168,7 +198,11 @@ public final class DefragKillProof {
     /** The last defragmentation is left in peace: it must end, and leave a sound file. */
     private Optional<String> finished(ServerProcess server) {
         try (EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
-            client.call("/etcdserverpb.Maintenance/Defragment", DefragmentRequest.getDefaultInstance(), DefragmentResponse.parser()).orThrow();
+            client.call(
+                            "/etcdserverpb.Maintenance/Defragment",
+                            DefragmentRequest.getDefaultInstance(),
+                            DefragmentResponse.parser())
+                    .orThrow();
         }
         server.stop();
         check(setup.dataDir().resolve("member/snap/db"));

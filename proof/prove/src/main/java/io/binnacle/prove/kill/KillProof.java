@@ -23,8 +23,9 @@ import java.util.Optional;
 import java.util.Random;
 
 /**
- * Kills a server under load and maintenance (snapshots, compactions, defragmentation), again and again on one directory. After each
- * restart: every acknowledged change is there, the whole round is linearizable with its revisions, and a watcher that resumes sees every revision once. One thread; used once.
+ * Kills a server under load and maintenance (snapshots, compactions, defragmentation), again and again on one
+ * directory. After each restart: every acknowledged change is there, the whole round is linearizable with its
+ * revisions, and a watcher that resumes sees every revision once. One thread; used once.
  */
 public final class KillProof {
     private static final int CLIENTS = 8;
@@ -62,9 +63,7 @@ public final class KillProof {
                 List<Operation> history = load(server, watcher, random, round, before.revision());
                 server = ServerProcess.start(command, setup);
                 Optional<String> wrong = verify(before, history, watcher);
-                if (wrong.isPresent()) {
-                    return Optional.of("round " + round + ": " + wrong.get());
-                }
+                if (wrong.isPresent()) return Optional.of("round " + round + ": " + wrong.get());
             }
             return Optional.empty();
         } catch (IllegalStateException e) {
@@ -115,12 +114,13 @@ public final class KillProof {
 
     /** Compacts what the watcher has seen and defragments, over and over, until the server is gone. */
     private static void maintain(EtcdClient client, long compactable) {
-        if (compactable > 0) {
-            client.compact(compactable, true);
-        }
+        if (compactable > 0) client.compact(compactable, true);
         Answer<DefragmentResponse> last;
         do {
-            last = client.call("/etcdserverpb.Maintenance/Defragment", DefragmentRequest.getDefaultInstance(), DefragmentResponse.parser());
+            last = client.call(
+                    "/etcdserverpb.Maintenance/Defragment",
+                    DefragmentRequest.getDefaultInstance(),
+                    DefragmentResponse.parser());
         } while (last instanceof Answer.Done<DefragmentResponse>);
     }
 
@@ -135,15 +135,15 @@ public final class KillProof {
             watcher.follow(client, after.revision());
             Optional<String> unseen = unseen(history, watcher);
             watcher.forgetBefore(after.revision());
-            if (unseen.isPresent()) {
-                return unseen;
-            }
+            if (unseen.isPresent()) return unseen;
         }
         return switch (LinearizabilityChecker.check(all, before, SEARCH_STEPS_MAX)) {
             case LinearizabilityChecker.Linearizable _ -> Optional.empty();
             case LinearizabilityChecker.NotLinearizable(Operation stuckAt, int explained) ->
-                Optional.of("not linearizable: " + explained + " of " + all.size() + " operations explained, then " + stuckAt);
-            case LinearizabilityChecker.Undecided(long steps) -> Optional.of("no verdict on linearizability after " + steps + " steps");
+                Optional.of("not linearizable: " + explained + " of " + all.size() + " operations explained, then "
+                        + stuckAt);
+            case LinearizabilityChecker.Undecided(long steps) ->
+                Optional.of("no verdict on linearizability after " + steps + " steps");
         };
     }
 
@@ -151,13 +151,11 @@ public final class KillProof {
     private static Optional<String> unseen(List<Operation> history, WatchFollower watcher) {
         for (Operation operation : history) {
             Operation.Output output = operation.output();
-            if (output == null || !output.changed()) {
-                continue;
-            }
+            if (output == null || !output.changed()) continue;
             String expected = WatchedHistory.event(operation.input());
             if (!expected.isEmpty() && !expected.equals(watcher.event(output.revision()))) {
-                return Optional.of("acknowledged " + expected + " at revision " + output.revision() + ", the watcher saw "
-                        + watcher.event(output.revision()));
+                return Optional.of("acknowledged " + expected + " at revision " + output.revision()
+                        + ", the watcher saw " + watcher.event(output.revision()));
             }
         }
         return Optional.empty();

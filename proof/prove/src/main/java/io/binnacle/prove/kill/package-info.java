@@ -1,7 +1,8 @@
 /**
  * Proof that a killed server loses nothing it acknowledged.
  *
- * <p>Entry point: {@link io.binnacle.prove.kill.KillProof}. Owning thread: the caller's, unless a class says otherwise. Must not know: file formats.
+ * <p>Entry point: {@link io.binnacle.prove.kill.KillProof}. Owning thread: the caller's, unless a class says otherwise.
+ * Must not know: file formats.
  */
 @NullMarked
 package io.binnacle.prove.kill;

@@ -59,7 +59,8 @@ public final class PermissionMatrix {
      * @param directory for its data; empty
      * @param flags further ones, such as for tokens
      */
-    public static Map<String, String> of(ServerCommand command, Path directory, List<String> flags) throws StartFailure {
+    public static Map<String, String> of(ServerCommand command, Path directory, List<String> flags)
+            throws StartFailure {
         ServerSetup setup = ServerSetup.recorded(directory.resolve("data"), flags);
         try (ServerProcess server = ServerProcess.start(command, setup)) {
             PermissionMatrix matrix = new PermissionMatrix(setup.clientAddress());
@@ -86,10 +87,17 @@ public final class PermissionMatrix {
             String root = login(anybody, "root");
             askAll("root", token(root));
             try (EtcdClient administrator = new EtcdClient(address, root)) {
-                administrator.call("/etcdserverpb.Auth/AuthDisable", AuthDisableRequest.getDefaultInstance(), AuthDisableResponse.parser())
+                administrator
+                        .call(
+                                "/etcdserverpb.Auth/AuthDisable",
+                                AuthDisableRequest.getDefaultInstance(),
+                                AuthDisableResponse.parser())
                         .orThrow();
             }
-            anybody.call("/etcdserverpb.KV/Put", PutRequest.newBuilder().setKey(Requests.bytes("after")).build(), AuthDisableResponse.parser());
+            anybody.call(
+                    "/etcdserverpb.KV/Put",
+                    PutRequest.newBuilder().setKey(Requests.bytes("after")).build(),
+                    AuthDisableResponse.parser());
             askAll("anybody, authentication being off", Map.of("token", "abc"));
         }
     }
@@ -100,8 +108,14 @@ public final class PermissionMatrix {
 
     private static void prepare(EtcdClient client) {
         for (long lease : new long[] {Requests.OWN_LEASE, Requests.FOREIGN_LEASE}) {
-            client.call("/etcdserverpb.Lease/LeaseGrant", LeaseGrantRequest.newBuilder().setID(lease).setTTL(100_000).build(),
-                    LeaseGrantResponse.parser()).orThrow();
+            client.call(
+                            "/etcdserverpb.Lease/LeaseGrant",
+                            LeaseGrantRequest.newBuilder()
+                                    .setID(lease)
+                                    .setTTL(100_000)
+                                    .build(),
+                            LeaseGrantResponse.parser())
+                    .orThrow();
         }
         client.put(put("a1", 0)).orThrow();
         client.put(put("a2", Requests.OWN_LEASE)).orThrow();
@@ -114,29 +128,60 @@ public final class PermissionMatrix {
         user(client, "reader", "r");
         user(client, "writer", "w");
         user(client, "both", "r", "w");
-        client.call("/etcdserverpb.Auth/AuthEnable", AuthEnableRequest.getDefaultInstance(), AuthEnableResponse.parser()).orThrow();
+        client.call(
+                        "/etcdserverpb.Auth/AuthEnable",
+                        AuthEnableRequest.getDefaultInstance(),
+                        AuthEnableResponse.parser())
+                .orThrow();
     }
 
     private static PutRequest put(String key, long lease) {
-        return PutRequest.newBuilder().setKey(Requests.bytes(key)).setValue(Requests.bytes("v")).setLease(lease).build();
+        return PutRequest.newBuilder()
+                .setKey(Requests.bytes(key))
+                .setValue(Requests.bytes("v"))
+                .setLease(lease)
+                .build();
     }
 
     private static void role(EtcdClient client, String name, Permission.Type type) {
-        client.call("/etcdserverpb.Auth/RoleAdd", AuthRoleAddRequest.newBuilder().setName(name).build(), AuthRoleAddResponse.parser())
+        client.call(
+                        "/etcdserverpb.Auth/RoleAdd",
+                        AuthRoleAddRequest.newBuilder().setName(name).build(),
+                        AuthRoleAddResponse.parser())
                 .orThrow();
         ByteString from = Requests.bytes("a");
-        client.call("/etcdserverpb.Auth/RoleGrantPermission", AuthRoleGrantPermissionRequest.newBuilder().setName(name)
-                .setPerm(Permission.newBuilder().setPermType(type).setKey(from).setRangeEnd(Requests.bytes("b"))).build(),
-                AuthRoleGrantPermissionResponse.parser()).orThrow();
+        client.call(
+                        "/etcdserverpb.Auth/RoleGrantPermission",
+                        AuthRoleGrantPermissionRequest.newBuilder()
+                                .setName(name)
+                                .setPerm(Permission.newBuilder()
+                                        .setPermType(type)
+                                        .setKey(from)
+                                        .setRangeEnd(Requests.bytes("b")))
+                                .build(),
+                        AuthRoleGrantPermissionResponse.parser())
+                .orThrow();
     }
 
     /** A user whose password is the name's first letter. */
     private static void user(EtcdClient client, String name, String... roles) {
-        client.call("/etcdserverpb.Auth/UserAdd", AuthUserAddRequest.newBuilder().setName(name).setPassword(name.substring(0, 1)).build(),
-                AuthUserAddResponse.parser()).orThrow();
+        client.call(
+                        "/etcdserverpb.Auth/UserAdd",
+                        AuthUserAddRequest.newBuilder()
+                                .setName(name)
+                                .setPassword(name.substring(0, 1))
+                                .build(),
+                        AuthUserAddResponse.parser())
+                .orThrow();
         for (String role : roles) {
-            client.call("/etcdserverpb.Auth/UserGrantRole", AuthUserGrantRoleRequest.newBuilder().setUser(name).setRole(role).build(),
-                    AuthUserGrantRoleResponse.parser()).orThrow();
+            client.call(
+                            "/etcdserverpb.Auth/UserGrantRole",
+                            AuthUserGrantRoleRequest.newBuilder()
+                                    .setUser(name)
+                                    .setRole(role)
+                                    .build(),
+                            AuthUserGrantRoleResponse.parser())
+                    .orThrow();
         }
     }
 
@@ -147,9 +192,15 @@ public final class PermissionMatrix {
     }
 
     private static String login(EtcdClient client, String name) {
-        return client.call("/etcdserverpb.Auth/Authenticate",
-                AuthenticateRequest.newBuilder().setName(name).setPassword(name.substring(0, 1)).build(),
-                AuthenticateResponse.parser()).orThrow().getToken();
+        return client.call(
+                        "/etcdserverpb.Auth/Authenticate",
+                        AuthenticateRequest.newBuilder()
+                                .setName(name)
+                                .setPassword(name.substring(0, 1))
+                                .build(),
+                        AuthenticateResponse.parser())
+                .orThrow()
+                .getToken();
     }
 
     private void askAll(String caller, Map<String, String> metadata) {
@@ -165,7 +216,8 @@ public final class PermissionMatrix {
         if (!request.stays()) return shown(request, calls.unary(request.path(), message, metadata, ANSWER_MAX));
         OpenCall call = calls.open(request.path(), metadata, ANSWER_MAX);
         call.send(message);
-        boolean repeated = request.path().endsWith(".Watch/Watch") || request.path().endsWith("KeepAlive");
+        boolean repeated =
+                request.path().endsWith(".Watch/Watch") || request.path().endsWith("KeepAlive");
         if (!repeated) call.halfClose(); // one message is all that these methods take
         Outcome first = call.receive(request.path().endsWith("Observe") ? SILENT_AFTER : ANSWER_MAX);
         call.cancel();
@@ -188,7 +240,9 @@ public final class PermissionMatrix {
 
     /** What must be equal of an answer on any server: the revision, and why a watch was refused. */
     private static String detail(Message response) {
-        String refused = response instanceof WatchResponse watched && watched.getCanceled() ? " refused: " + watched.getCancelReason() : "";
+        String refused = response instanceof WatchResponse watched && watched.getCanceled()
+                ? " refused: " + watched.getCancelReason()
+                : "";
         FieldDescriptor header = response.getDescriptorForType().findFieldByName("header");
         if (header == null || !response.hasField(header)) return refused;
         Message fields = (Message) response.getField(header);

@@ -107,9 +107,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The requests of the matrix: each method of the API at least once, those about keys in several forms. All may be made in
- * any order and again and again; only what is made, and whether it is allowed, decides the answers. Keys from {@code a}
- * to before {@code b} are those that the callers have rights to.
+ * The requests of the matrix: each method of the API at least once, those about keys in several forms. All may be made
+ * in any order and again and again; only what is made, and whether it is allowed, decides the answers. Keys from
+ * {@code a} to before {@code b} are those that the callers have rights to.
  */
 final class Requests {
     /** A lease whose keys are all in the range that callers may have rights to. */
@@ -161,13 +161,21 @@ final class Requests {
         String kv = "/etcdserverpb.KV/";
         RangeResponse read = RangeResponse.getDefaultInstance();
         add("range of a key", kv + "Range", range("a1", "").build(), read);
-        add("serializable range of a key", kv + "Range", range("a1", "").setSerializable(true).build(), read);
+        add(
+                "serializable range of a key",
+                kv + "Range",
+                range("a1", "").setSerializable(true).build(),
+                read);
         add("range of what is allowed", kv + "Range", range("a", "b").build(), read);
         add("range of more", kv + "Range", range("a", "c").build(), read);
         add("range of everything", kv + "Range", range("\0", "\0").build(), read);
         add("range of a foreign key", kv + "Range", range("z1", "").build(), read);
         add("range without a key", kv + "Range", range("", "").build(), read);
-        add("range at a future revision", kv + "Range", range("a1", "").setRevision(1_000_000).build(), read);
+        add(
+                "range at a future revision",
+                kv + "Range",
+                range("a1", "").setRevision(1_000_000).build(),
+                read);
         RangeStreamResponse streamed = RangeStreamResponse.getDefaultInstance();
         stream("range stream", kv + "RangeStream", range("a", "b").build(), streamed);
         stream("foreign range stream", kv + "RangeStream", range("a", "zz").build(), streamed);
@@ -177,14 +185,25 @@ final class Requests {
         add("foreign put", kv + "Put", put("z1").build(), put);
         add("put without a key", kv + "Put", put("").build(), put);
         add("put with an own lease", kv + "Put", put("a2").setLease(OWN_LEASE).build(), put);
-        add("put with a foreign lease", kv + "Put", put("a3").setLease(FOREIGN_LEASE).build(), put);
+        add(
+                "put with a foreign lease",
+                kv + "Put",
+                put("a3").setLease(FOREIGN_LEASE).build(),
+                put);
         add("put with an unknown lease", kv + "Put", put("a3").setLease(999).build(), put);
         DeleteRangeResponse deleted = DeleteRangeResponse.getDefaultInstance();
         add("delete", kv + "DeleteRange", delete("a9", "").build(), deleted);
-        add("delete with the former pair", kv + "DeleteRange", delete("a9", "").setPrevKv(true).build(), deleted);
+        add(
+                "delete with the former pair",
+                kv + "DeleteRange",
+                delete("a9", "").setPrevKv(true).build(),
+                deleted);
         add("delete a range", kv + "DeleteRange", delete("a8", "b").build(), deleted);
         add("delete too much", kv + "DeleteRange", delete("a8", "bb").build(), deleted);
-        add("compact", kv + "Compact", CompactionRequest.newBuilder().setRevision(1_000_000).build(),
+        add(
+                "compact",
+                kv + "Compact",
+                CompactionRequest.newBuilder().setRevision(1_000_000).build(),
                 CompactionResponse.getDefaultInstance());
         WatchResponse watched = WatchResponse.getDefaultInstance();
         stream("watch", "/etcdserverpb.Watch/Watch", watch("a1", ""), watched);
@@ -195,7 +214,8 @@ final class Requests {
 
     private static WatchRequest watch(String key, String end) {
         return WatchRequest.newBuilder()
-                .setCreateRequest(WatchCreateRequest.newBuilder().setKey(bytes(key)).setRangeEnd(bytes(end)))
+                .setCreateRequest(
+                        WatchCreateRequest.newBuilder().setKey(bytes(key)).setRangeEnd(bytes(end)))
                 .build();
     }
 
@@ -203,15 +223,24 @@ final class Requests {
         RequestOp read = RequestOp.newBuilder().setRequestRange(range("a1", "")).build();
         RequestOp write = RequestOp.newBuilder().setRequestPut(put("a1")).build();
         RequestOp foreign = RequestOp.newBuilder().setRequestPut(put("z1")).build();
-        Compare own = Compare.newBuilder().setKey(bytes("a1")).setTarget(Compare.CompareTarget.VERSION).setVersion(0).build();
+        Compare own = Compare.newBuilder()
+                .setKey(bytes("a1"))
+                .setTarget(Compare.CompareTarget.VERSION)
+                .setVersion(0)
+                .build();
         txn("empty txn", TxnRequest.newBuilder());
         txn("reading txn", TxnRequest.newBuilder().addSuccess(read));
         txn("writing txn", TxnRequest.newBuilder().addSuccess(write));
         txn("mixed txn", TxnRequest.newBuilder().addSuccess(read).addFailure(write));
         txn("txn with a compare", TxnRequest.newBuilder().addCompare(own).addSuccess(write));
-        txn("txn with a foreign compare",
-                TxnRequest.newBuilder().addCompare(own.toBuilder().setKey(bytes("z1"))).addSuccess(read));
-        txn("txn with a foreign branch", TxnRequest.newBuilder().addSuccess(write).addFailure(foreign));
+        txn(
+                "txn with a foreign compare",
+                TxnRequest.newBuilder()
+                        .addCompare(own.toBuilder().setKey(bytes("z1")))
+                        .addSuccess(read));
+        txn(
+                "txn with a foreign branch",
+                TxnRequest.newBuilder().addSuccess(write).addFailure(foreign));
         txn("nested foreign txn", nested(put("z1")));
         txn("nested put with the former pair", nested(put("a1").setPrevKv(true)));
         txn("nested put with an own lease", nested(put("a2").setLease(OWN_LEASE)));
@@ -220,7 +249,9 @@ final class Requests {
 
     private static TxnRequest.Builder nested(PutRequest.Builder put) {
         RequestOp.Builder write = RequestOp.newBuilder().setRequestPut(put);
-        return TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestTxn(TxnRequest.newBuilder().addFailure(write)));
+        return TxnRequest.newBuilder()
+                .addSuccess(RequestOp.newBuilder()
+                        .setRequestTxn(TxnRequest.newBuilder().addFailure(write)));
     }
 
     private void txn(String name, TxnRequest.Builder request) {
@@ -229,103 +260,269 @@ final class Requests {
 
     private void leases() {
         String lease = "/etcdserverpb.Lease/";
-        add("grant", lease + "LeaseGrant", LeaseGrantRequest.newBuilder().setTTL(1000).build(), LeaseGrantResponse.getDefaultInstance());
+        add(
+                "grant",
+                lease + "LeaseGrant",
+                LeaseGrantRequest.newBuilder().setTTL(1000).build(),
+                LeaseGrantResponse.getDefaultInstance());
         LeaseRevokeResponse revoked = LeaseRevokeResponse.getDefaultInstance();
-        add("revoke an unknown lease", lease + "LeaseRevoke", LeaseRevokeRequest.newBuilder().setID(999).build(), revoked);
+        add(
+                "revoke an unknown lease",
+                lease + "LeaseRevoke",
+                LeaseRevokeRequest.newBuilder().setID(999).build(),
+                revoked);
         for (long id : new long[] {OWN_LEASE, FOREIGN_LEASE, 999}) {
-            LeaseTimeToLiveRequest.Builder left = LeaseTimeToLiveRequest.newBuilder().setID(id);
+            LeaseTimeToLiveRequest.Builder left =
+                    LeaseTimeToLiveRequest.newBuilder().setID(id);
             LeaseTimeToLiveResponse leftAnswer = LeaseTimeToLiveResponse.getDefaultInstance();
             add("time to live of " + id, lease + "LeaseTimeToLive", left.build(), leftAnswer);
-            add("keys of lease " + id, lease + "LeaseTimeToLive", left.setKeys(true).build(), leftAnswer);
-            stream("keep alive " + id, lease + "LeaseKeepAlive", LeaseKeepAliveRequest.newBuilder().setID(id).build(),
+            add(
+                    "keys of lease " + id,
+                    lease + "LeaseTimeToLive",
+                    left.setKeys(true).build(),
+                    leftAnswer);
+            stream(
+                    "keep alive " + id,
+                    lease + "LeaseKeepAlive",
+                    LeaseKeepAliveRequest.newBuilder().setID(id).build(),
                     LeaseKeepAliveResponse.getDefaultInstance());
         }
-        add("leases", lease + "LeaseLeases", LeaseLeasesRequest.getDefaultInstance(), LeaseLeasesResponse.getDefaultInstance());
+        add(
+                "leases",
+                lease + "LeaseLeases",
+                LeaseLeasesRequest.getDefaultInstance(),
+                LeaseLeasesResponse.getDefaultInstance());
     }
 
     private void recipes() {
         LockResponse locked = LockResponse.getDefaultInstance();
-        add("lock", "/v3lockpb.Lock/Lock", LockRequest.newBuilder().setName(bytes("a/l")).setLease(OWN_LEASE).build(), locked);
-        add("foreign lock", "/v3lockpb.Lock/Lock", LockRequest.newBuilder().setName(bytes("z/l")).setLease(OWN_LEASE).build(), locked);
-        add("unlock", "/v3lockpb.Lock/Unlock", UnlockRequest.newBuilder().setKey(bytes("a/l/64")).build(),
+        add(
+                "lock",
+                "/v3lockpb.Lock/Lock",
+                LockRequest.newBuilder()
+                        .setName(bytes("a/l"))
+                        .setLease(OWN_LEASE)
+                        .build(),
+                locked);
+        add(
+                "foreign lock",
+                "/v3lockpb.Lock/Lock",
+                LockRequest.newBuilder()
+                        .setName(bytes("z/l"))
+                        .setLease(OWN_LEASE)
+                        .build(),
+                locked);
+        add(
+                "unlock",
+                "/v3lockpb.Lock/Unlock",
+                UnlockRequest.newBuilder().setKey(bytes("a/l/64")).build(),
                 UnlockResponse.getDefaultInstance());
         String election = "/v3electionpb.Election/";
-        add("campaign", election + "Campaign", CampaignRequest.newBuilder()
-                .setName(bytes("a/e")).setLease(OWN_LEASE).setValue(bytes("v")).build(), CampaignResponse.getDefaultInstance());
+        add(
+                "campaign",
+                election + "Campaign",
+                CampaignRequest.newBuilder()
+                        .setName(bytes("a/e"))
+                        .setLease(OWN_LEASE)
+                        .setValue(bytes("v"))
+                        .build(),
+                CampaignResponse.getDefaultInstance());
         LeaderKey leader = LeaderKey.newBuilder()
-                .setName(bytes("a/e")).setKey(bytes("a/e/64")).setLease(OWN_LEASE).setRev(1).build();
-        add("proclaim", election + "Proclaim", ProclaimRequest.newBuilder().setLeader(leader).setValue(bytes("w")).build(),
+                .setName(bytes("a/e"))
+                .setKey(bytes("a/e/64"))
+                .setLease(OWN_LEASE)
+                .setRev(1)
+                .build();
+        add(
+                "proclaim",
+                election + "Proclaim",
+                ProclaimRequest.newBuilder()
+                        .setLeader(leader)
+                        .setValue(bytes("w"))
+                        .build(),
                 ProclaimResponse.getDefaultInstance());
         LeaderRequest who = LeaderRequest.newBuilder().setName(bytes("a/e")).build();
         add("leader", election + "Leader", who, LeaderResponse.getDefaultInstance());
         stream("observe", election + "Observe", who, LeaderResponse.getDefaultInstance());
-        add("resign", election + "Resign", ResignRequest.newBuilder().setLeader(leader).build(), ResignResponse.getDefaultInstance());
+        add(
+                "resign",
+                election + "Resign",
+                ResignRequest.newBuilder().setLeader(leader).build(),
+                ResignResponse.getDefaultInstance());
     }
 
     private void maintenance() {
         String path = "/etcdserverpb.Maintenance/";
         AlarmResponse alarms = AlarmResponse.getDefaultInstance();
         add("alarms", path + "Alarm", AlarmRequest.getDefaultInstance(), alarms);
-        add("disarm", path + "Alarm", AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.DEACTIVATE)
-                .setAlarm(AlarmType.NOSPACE).build(), alarms);
+        add(
+                "disarm",
+                path + "Alarm",
+                AlarmRequest.newBuilder()
+                        .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
+                        .setAlarm(AlarmType.NOSPACE)
+                        .build(),
+                alarms);
         add("status", path + "Status", StatusRequest.getDefaultInstance(), StatusResponse.getDefaultInstance());
-        add("defragment", path + "Defragment", DefragmentRequest.getDefaultInstance(), DefragmentResponse.getDefaultInstance());
+        add(
+                "defragment",
+                path + "Defragment",
+                DefragmentRequest.getDefaultInstance(),
+                DefragmentResponse.getDefaultInstance());
         add("hash", path + "Hash", HashRequest.getDefaultInstance(), HashResponse.getDefaultInstance());
         add("hash of keys", path + "HashKV", HashKVRequest.getDefaultInstance(), HashKVResponse.getDefaultInstance());
-        stream("snapshot", path + "Snapshot", SnapshotRequest.getDefaultInstance(), SnapshotResponse.getDefaultInstance());
-        add("move the leader", path + "MoveLeader", MoveLeaderRequest.newBuilder().setTargetID(7).build(),
+        stream(
+                "snapshot",
+                path + "Snapshot",
+                SnapshotRequest.getDefaultInstance(),
+                SnapshotResponse.getDefaultInstance());
+        add(
+                "move the leader",
+                path + "MoveLeader",
+                MoveLeaderRequest.newBuilder().setTargetID(7).build(),
                 MoveLeaderResponse.getDefaultInstance());
-        add("downgrade", path + "Downgrade", DowngradeRequest.newBuilder()
-                .setAction(DowngradeRequest.DowngradeAction.VALIDATE).setVersion("3.5.0").build(),
+        add(
+                "downgrade",
+                path + "Downgrade",
+                DowngradeRequest.newBuilder()
+                        .setAction(DowngradeRequest.DowngradeAction.VALIDATE)
+                        .setVersion("3.5.0")
+                        .build(),
                 DowngradeResponse.getDefaultInstance());
-        add("health", "/grpc.health.v1.Health/Check", HealthCheckRequest.getDefaultInstance(), HealthCheckResponse.getDefaultInstance());
-        stream("watch health", "/grpc.health.v1.Health/Watch", HealthCheckRequest.getDefaultInstance(),
+        add(
+                "health",
+                "/grpc.health.v1.Health/Check",
+                HealthCheckRequest.getDefaultInstance(),
+                HealthCheckResponse.getDefaultInstance());
+        stream(
+                "watch health",
+                "/grpc.health.v1.Health/Watch",
+                HealthCheckRequest.getDefaultInstance(),
                 HealthCheckResponse.getDefaultInstance());
     }
 
     private void users() {
         String auth = "/etcdserverpb.Auth/";
-        add("auth status", auth + "AuthStatus", AuthStatusRequest.getDefaultInstance(), AuthStatusResponse.getDefaultInstance());
+        add(
+                "auth status",
+                auth + "AuthStatus",
+                AuthStatusRequest.getDefaultInstance(),
+                AuthStatusResponse.getDefaultInstance());
         AuthenticateResponse token = AuthenticateResponse.getDefaultInstance();
-        add("log in", auth + "Authenticate", AuthenticateRequest.newBuilder().setName("root").setPassword("r").build(), token);
-        add("log in wrongly", auth + "Authenticate", AuthenticateRequest.newBuilder().setName("root").setPassword("x").build(), token);
+        add(
+                "log in",
+                auth + "Authenticate",
+                AuthenticateRequest.newBuilder()
+                        .setName("root")
+                        .setPassword("r")
+                        .build(),
+                token);
+        add(
+                "log in wrongly",
+                auth + "Authenticate",
+                AuthenticateRequest.newBuilder()
+                        .setName("root")
+                        .setPassword("x")
+                        .build(),
+                token);
         AuthUserAddResponse added = AuthUserAddResponse.getDefaultInstance();
-        add("add a known user", auth + "UserAdd", AuthUserAddRequest.newBuilder().setName("root").setPassword("x").build(), added);
+        add(
+                "add a known user",
+                auth + "UserAdd",
+                AuthUserAddRequest.newBuilder().setName("root").setPassword("x").build(),
+                added);
         add("add a user of no name", auth + "UserAdd", AuthUserAddRequest.getDefaultInstance(), added);
-        add("too long a password", auth + "UserAdd",
-                AuthUserAddRequest.newBuilder().setName("q").setPassword("0123456789".repeat(8)).build(), added);
+        add(
+                "too long a password",
+                auth + "UserAdd",
+                AuthUserAddRequest.newBuilder()
+                        .setName("q")
+                        .setPassword("0123456789".repeat(8))
+                        .build(),
+                added);
         for (String name : new String[] {"reader", "root", "nobody"}) {
-            add("user " + name, auth + "UserGet", AuthUserGetRequest.newBuilder().setName(name).build(),
+            add(
+                    "user " + name,
+                    auth + "UserGet",
+                    AuthUserGetRequest.newBuilder().setName(name).build(),
                     AuthUserGetResponse.getDefaultInstance());
         }
-        add("users", auth + "UserList", AuthUserListRequest.getDefaultInstance(), AuthUserListResponse.getDefaultInstance());
-        add("delete an unknown user", auth + "UserDelete", AuthUserDeleteRequest.newBuilder().setName("nobody").build(),
+        add(
+                "users",
+                auth + "UserList",
+                AuthUserListRequest.getDefaultInstance(),
+                AuthUserListResponse.getDefaultInstance());
+        add(
+                "delete an unknown user",
+                auth + "UserDelete",
+                AuthUserDeleteRequest.newBuilder().setName("nobody").build(),
                 AuthUserDeleteResponse.getDefaultInstance());
-        add("delete root", auth + "UserDelete", AuthUserDeleteRequest.newBuilder().setName("root").build(),
+        add(
+                "delete root",
+                auth + "UserDelete",
+                AuthUserDeleteRequest.newBuilder().setName("root").build(),
                 AuthUserDeleteResponse.getDefaultInstance());
-        add("password of an unknown user", auth + "UserChangePassword",
-                AuthUserChangePasswordRequest.newBuilder().setName("nobody").setPassword("x").build(),
+        add(
+                "password of an unknown user",
+                auth + "UserChangePassword",
+                AuthUserChangePasswordRequest.newBuilder()
+                        .setName("nobody")
+                        .setPassword("x")
+                        .build(),
                 AuthUserChangePasswordResponse.getDefaultInstance());
-        add("grant a role again", auth + "UserGrantRole",
-                AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root").build(),
+        add(
+                "grant a role again",
+                auth + "UserGrantRole",
+                AuthUserGrantRoleRequest.newBuilder()
+                        .setUser("root")
+                        .setRole("root")
+                        .build(),
                 AuthUserGrantRoleResponse.getDefaultInstance());
-        add("revoke what is not granted", auth + "UserRevokeRole",
-                AuthUserRevokeRoleRequest.newBuilder().setName("reader").setRole("w").build(),
+        add(
+                "revoke what is not granted",
+                auth + "UserRevokeRole",
+                AuthUserRevokeRoleRequest.newBuilder()
+                        .setName("reader")
+                        .setRole("w")
+                        .build(),
                 AuthUserRevokeRoleResponse.getDefaultInstance());
-        add("add a known role", auth + "RoleAdd", AuthRoleAddRequest.newBuilder().setName("r").build(),
+        add(
+                "add a known role",
+                auth + "RoleAdd",
+                AuthRoleAddRequest.newBuilder().setName("r").build(),
                 AuthRoleAddResponse.getDefaultInstance());
         for (String name : new String[] {"r", "w", "root", "none"}) {
-            add("role " + name, auth + "RoleGet", AuthRoleGetRequest.newBuilder().setRole(name).build(),
+            add(
+                    "role " + name,
+                    auth + "RoleGet",
+                    AuthRoleGetRequest.newBuilder().setRole(name).build(),
                     AuthRoleGetResponse.getDefaultInstance());
         }
-        add("roles", auth + "RoleList", AuthRoleListRequest.getDefaultInstance(), AuthRoleListResponse.getDefaultInstance());
-        add("delete an unknown role", auth + "RoleDelete", AuthRoleDeleteRequest.newBuilder().setRole("none").build(),
+        add(
+                "roles",
+                auth + "RoleList",
+                AuthRoleListRequest.getDefaultInstance(),
+                AuthRoleListResponse.getDefaultInstance());
+        add(
+                "delete an unknown role",
+                auth + "RoleDelete",
+                AuthRoleDeleteRequest.newBuilder().setRole("none").build(),
                 AuthRoleDeleteResponse.getDefaultInstance());
-        add("grant an empty range", auth + "RoleGrantPermission", AuthRoleGrantPermissionRequest.newBuilder()
-                .setName("r").setPerm(Permission.newBuilder().setKey(bytes("b")).setRangeEnd(bytes("a"))).build(),
+        add(
+                "grant an empty range",
+                auth + "RoleGrantPermission",
+                AuthRoleGrantPermissionRequest.newBuilder()
+                        .setName("r")
+                        .setPerm(Permission.newBuilder().setKey(bytes("b")).setRangeEnd(bytes("a")))
+                        .build(),
                 AuthRoleGrantPermissionResponse.getDefaultInstance());
-        add("revoke no permission", auth + "RoleRevokePermission",
-                AuthRoleRevokePermissionRequest.newBuilder().setRole("r").setKey(bytes("q")).build(),
+        add(
+                "revoke no permission",
+                auth + "RoleRevokePermission",
+                AuthRoleRevokePermissionRequest.newBuilder()
+                        .setRole("r")
+                        .setKey(bytes("q"))
+                        .build(),
                 AuthRoleRevokePermissionResponse.getDefaultInstance());
     }
 
@@ -333,17 +530,35 @@ final class Requests {
         String cluster = "/etcdserverpb.Cluster/";
         MemberListResponse members = MemberListResponse.getDefaultInstance();
         add("members", cluster + "MemberList", MemberListRequest.getDefaultInstance(), members);
-        add("members, linearizable", cluster + "MemberList", MemberListRequest.newBuilder().setLinearizable(true).build(), members);
-        add("remove an unknown member", cluster + "MemberRemove", MemberRemoveRequest.newBuilder().setID(7).build(),
+        add(
+                "members, linearizable",
+                cluster + "MemberList",
+                MemberListRequest.newBuilder().setLinearizable(true).build(),
+                members);
+        add(
+                "remove an unknown member",
+                cluster + "MemberRemove",
+                MemberRemoveRequest.newBuilder().setID(7).build(),
                 MemberRemoveResponse.getDefaultInstance());
-        add("promote an unknown member", cluster + "MemberPromote", MemberPromoteRequest.newBuilder().setID(7).build(),
+        add(
+                "promote an unknown member",
+                cluster + "MemberPromote",
+                MemberPromoteRequest.newBuilder().setID(7).build(),
                 MemberPromoteResponse.getDefaultInstance());
-        add("update an unknown member", cluster + "MemberUpdate",
-                MemberUpdateRequest.newBuilder().setID(7).addPeerURLs("http://127.0.0.1:1").build(),
+        add(
+                "update an unknown member",
+                cluster + "MemberUpdate",
+                MemberUpdateRequest.newBuilder()
+                        .setID(7)
+                        .addPeerURLs("http://127.0.0.1:1")
+                        .build(),
                 MemberUpdateResponse.getDefaultInstance());
         // last, since the callers after the switching off ask it too
         String enable = "/etcdserverpb.Auth/AuthEnable";
-        add("add a member of a bad address", cluster + "MemberAdd", MemberAddRequest.newBuilder().addPeerURLs("::").build(),
+        add(
+                "add a member of a bad address",
+                cluster + "MemberAdd",
+                MemberAddRequest.newBuilder().addPeerURLs("::").build(),
                 MemberAddResponse.getDefaultInstance());
         add("enable auth", enable, AuthEnableRequest.getDefaultInstance(), AuthEnableResponse.getDefaultInstance());
     }

@@ -15,9 +15,7 @@ public final class Directories {
 
     /** Removes a tree; absent is fine. */
     public static void delete(Path root) throws IOException {
-        if (!Files.exists(root)) {
-            return;
-        }
+        if (!Files.exists(root)) return;
         Files.walkFileTree(root, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
@@ -27,24 +25,23 @@ public final class Directories {
 
             @Override
             public FileVisitResult postVisitDirectory(Path dir, @Nullable IOException failure) throws IOException {
-                if (failure != null) {
-                    throw failure;
-                }
+                if (failure != null) throw failure;
                 Files.delete(dir);
                 return FileVisitResult.CONTINUE;
             }
         });
     }
 
-    /** Copies a tree with its file modes. Preallocated files are tens of MB of zeros, so the copy is for small directories. */
+    /**
+     * Copies a tree with its file modes. Preallocated files are tens of MB of zeros, so the copy is for small
+     * directories.
+     */
     public static void copy(Path from, Path to) throws IOException {
         Files.walkFileTree(from, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path dir, BasicFileAttributes attributes) throws IOException {
                 Path target = to.resolve(from.relativize(dir).toString());
-                if (!Files.isDirectory(target)) {
-                    Files.copy(dir, target, StandardCopyOption.COPY_ATTRIBUTES);
-                }
+                if (!Files.isDirectory(target)) Files.copy(dir, target, StandardCopyOption.COPY_ATTRIBUTES);
                 return FileVisitResult.CONTINUE;
             }
 

@@ -30,7 +30,12 @@ public final class ProxyProcess implements AutoCloseable {
     public static ProxyProcess start(ServerCommand command, String member, String... flags) throws StartFailure {
         String address = ServerSetup.LOOPBACK + ":" + ServerSetup.freePort();
         List<String> line = new ArrayList<>(command.command());
-        line.addAll(List.of("grpc-proxy", "start", "--endpoints=" + member, "--listen-addr=" + address, "--advertise-client-url=" + address));
+        line.addAll(List.of(
+                "grpc-proxy",
+                "start",
+                "--endpoints=" + member,
+                "--listen-addr=" + address,
+                "--advertise-client-url=" + address));
         line.addAll(List.of(flags));
         ProcessBuilder builder = new ProcessBuilder(line).redirectErrorStream(true);
         ToolRun.cleanEnvironment(builder);
@@ -51,7 +56,9 @@ public final class ProxyProcess implements AutoCloseable {
 
     private static boolean ready(ServerLog log) {
         try {
-            return log.ready().thenApply(_ -> true).applyToEither(log.ended().thenApply(_ -> false), ready -> ready)
+            return log.ready()
+                    .thenApply(_ -> true)
+                    .applyToEither(log.ended().thenApply(_ -> false), ready -> ready)
                     .get(READY_SECONDS_MAX, TimeUnit.SECONDS);
         } catch (TimeoutException silent) {
             return false;

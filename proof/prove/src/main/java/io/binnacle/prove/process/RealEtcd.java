@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One version of real etcd as {@code proof/interop/build} makes it: a directory with {@code server}, {@code etcdctl} and {@code etcdutl}. Any thread.
+ * One version of real etcd as {@code proof/interop/build} makes it: a directory with {@code server}, {@code etcdctl}
+ * and {@code etcdutl}. Any thread.
  *
  * @param version three numbers with dots
  * @param directory the binaries' directory
@@ -30,7 +31,9 @@ public record RealEtcd(String version, Path directory) {
 
     private static Optional<RealEtcd> locate(String version, String variable, String folder) {
         String named = System.getenv().getOrDefault(variable, "");
-        Path directory = named.isEmpty() ? Repository.root().resolve("proof/interop/target").resolve(folder) : Path.of(named);
+        Path directory = named.isEmpty()
+                ? Repository.root().resolve("proof/interop/target").resolve(folder)
+                : Path.of(named);
         boolean complete = Files.isExecutable(directory.resolve("server"))
                 && Files.isExecutable(directory.resolve("etcdctl"))
                 && Files.isExecutable(directory.resolve("etcdutl"));
@@ -39,7 +42,8 @@ public record RealEtcd(String version, Path directory) {
 
     /** The server of this version. */
     public ServerCommand server() {
-        return new ServerCommand("etcd " + version, version, List.of(directory.resolve("server").toString()));
+        return new ServerCommand(
+                "etcd " + version, version, List.of(directory.resolve("server").toString()));
     }
 
     /** The path of {@code etcdctl}. */

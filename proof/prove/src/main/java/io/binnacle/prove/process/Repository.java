@@ -16,14 +16,15 @@ public final class Repository {
     public static Path root() {
         Path start = Path.of("").toAbsolutePath();
         for (Path at = start; at != null; at = at.getParent()) {
-            if (Files.exists(at.resolve(".git")) || Files.isDirectory(at.resolve(".ci"))) {
-                return at;
-            }
+            if (Files.exists(at.resolve(".git")) || Files.isDirectory(at.resolve(".ci"))) return at;
         }
         throw new IllegalStateException("no .git and no .ci above " + start);
     }
 
-    /** The folder of specifications and recorded data: {@code -Dshared.dir}, {@code BINNACLE_SHARED}, or {@code ../shared}. */
+    /**
+     * The folder of specifications and recorded data: {@code -Dshared.dir}, {@code BINNACLE_SHARED}, or
+     * {@code ../shared}.
+     */
     public static Optional<Path> shared() {
         String named = System.getProperty("shared.dir", System.getenv().getOrDefault("BINNACLE_SHARED", ""));
         Path dir = named.isEmpty() ? root().resolveSibling("shared") : Path.of(named);

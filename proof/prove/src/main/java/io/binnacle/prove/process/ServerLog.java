@@ -33,9 +33,7 @@ public final class ServerLog {
 
     private void readAll(InputStream output) {
         try (BufferedReader reader = new BufferedReader(new InputStreamReader(output, StandardCharsets.UTF_8))) {
-            for (String line = reader.readLine(); line != null; line = reader.readLine()) {
-                add(line);
-            }
+            for (String line = reader.readLine(); line != null; line = reader.readLine()) add(line);
         } catch (IOException e) {
             add("(output ended: " + e.getMessage() + ")"); // a killed process tears its pipe; what was read stays
         } finally {
@@ -45,12 +43,12 @@ public final class ServerLog {
 
     private void add(String line) {
         synchronized (lines) {
-            if (lines.size() == LINES_MAX) {
-                lines.removeFirst();
-            }
+            if (lines.size() == LINES_MAX) lines.removeFirst();
             lines.addLast(line);
         }
-        if (line.contains("ready to serve client requests") || line.contains("serving client traffic") || line.contains("started gRPC proxy")) {
+        if (line.contains("ready to serve client requests")
+                || line.contains("serving client traffic")
+                || line.contains("started gRPC proxy")) {
             ready.complete(line);
         }
     }

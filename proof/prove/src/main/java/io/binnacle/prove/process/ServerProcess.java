@@ -12,7 +12,8 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a server on a data directory. A stopped or killed run is over; {@link #start} begins the next one on the same setup.
+ * One run of a server on a data directory. A stopped or killed run is over; {@link #start} begins the next one on the
+ * same setup.
  *
  * <p>One thread uses it; the log is read by a thread of its own that ends with the process.
  */
@@ -74,7 +75,8 @@ public final class ServerProcess implements AutoCloseable {
 
     /** Waits for readiness, the end of the process, or the time to pass; says whether it is ready. */
     public boolean awaitReady(Duration most) {
-        CompletableFuture<Boolean> either = log.ready().thenApply(_ -> true).applyToEither(log.ended().thenApply(_ -> false), ready -> ready);
+        CompletableFuture<Boolean> either =
+                log.ready().thenApply(_ -> true).applyToEither(log.ended().thenApply(_ -> false), ready -> ready);
         try {
             return either.get(most.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
@@ -95,9 +97,7 @@ public final class ServerProcess implements AutoCloseable {
     /** Waits for the end of the process and its last line; null when the time passed first. */
     public @Nullable Integer awaitExit(Duration most) {
         try {
-            if (!process.waitFor(most.toMillis(), TimeUnit.MILLISECONDS)) {
-                return null;
-            }
+            if (!process.waitFor(most.toMillis(), TimeUnit.MILLISECONDS)) return null;
             log.awaitEnd();
             return process.exitValue();
         } catch (InterruptedException e) {
@@ -113,7 +113,8 @@ public final class ServerProcess implements AutoCloseable {
      * @throws IllegalStateException if it is still there after half a minute; it is killed then
      */
     public int stop() {
-        process.toHandle().destroy(); // Process.destroy would close its output too, and a server that then logs dies of it half way
+        // Process.destroy would close its output too, and a server that then logs dies of it half way
+        process.toHandle().destroy();
         Integer exit = awaitExit(STOP_MAX);
         if (exit == null) {
             kill();
@@ -154,8 +155,6 @@ public final class ServerProcess implements AutoCloseable {
     /** Kills it if it is still there. */
     @Override
     public void close() {
-        if (process.isAlive()) {
-            kill();
-        }
+        if (process.isAlive()) kill();
     }
 }

@@ -20,11 +20,15 @@ import java.util.concurrent.atomic.AtomicInteger;
  * @param identity the flags that decide member and cluster id; empty where the data directory already holds them
  * @param flags all others
  */
-public record ServerSetup(Path dataDir, String host, int clientPort, int peerPort, List<String> identity, List<String> flags) {
+public record ServerSetup(
+        Path dataDir, String host, int clientPort, int peerPort, List<String> identity, List<String> flags) {
     /** Where servers under test listen, unless they have a network of their own. */
     public static final String LOOPBACK = "127.0.0.1";
 
-    /** The identity of the recorded scenarios, so that ids in headers agree with them; ports of this machine do not enter it. */
+    /**
+     * The identity of the recorded scenarios, so that ids in headers agree with them; ports of this machine do not
+     * enter it.
+     */
     private static final List<String> RECORDED_IDENTITY = List.of(
             "--name=default",
             "--initial-cluster=default=http://localhost:2380",
@@ -35,7 +39,8 @@ public record ServerSetup(Path dataDir, String host, int clientPort, int peerPor
     private static final int PORT_FIRST = 12_000;
     private static final int PORTS = 18_000;
     // Two processes that prove at the same time start at different places.
-    private static final AtomicInteger NEXT_PORT = new AtomicInteger((int) (ProcessHandle.current().pid() * 61 % PORTS));
+    private static final AtomicInteger NEXT_PORT =
+            new AtomicInteger((int) (ProcessHandle.current().pid() * 61 % PORTS));
 
     /** Copies the lists. */
     public ServerSetup {
@@ -75,7 +80,8 @@ public record ServerSetup(Path dataDir, String host, int clientPort, int peerPor
 
     /** How members reach each other if they have these flags. */
     public static String peerScheme(List<String> flags) {
-        boolean tls = flags.contains("--peer-auto-tls") || flags.stream().anyMatch(flag -> flag.startsWith("--peer-cert-file="));
+        boolean tls = flags.contains("--peer-auto-tls")
+                || flags.stream().anyMatch(flag -> flag.startsWith("--peer-cert-file="));
         return tls ? "https" : "http";
     }
 
@@ -90,8 +96,9 @@ public record ServerSetup(Path dataDir, String host, int clientPort, int peerPor
     }
 
     /**
-     * A port that nobody listens on now, below those that the system gives to outgoing connections: one of them would take the port
-     * while its server is down between two runs. Another process may still take it first; then the start fails by name.
+     * A port that nobody listens on now, below those that the system gives to outgoing connections: one of them would
+     * take the port while its server is down between two runs. Another process may still take it first; then the start
+     * fails by name.
      */
     public static int freePort() {
         for (int tries = 0; tries < PORTS; tries++) {

@@ -25,7 +25,10 @@ public record ToolRun(List<String> command, int exit, String stdout, String stde
         command = List.copyOf(command);
     }
 
-    /** Runs a tool with an empty input and without inherited {@code ETCD} variables; a run of more than five minutes is ended and is an error. */
+    /**
+     * Runs a tool with an empty input and without inherited {@code ETCD} variables; a run of more than five minutes is
+     * ended and is an error.
+     */
     public static ToolRun of(List<String> command) {
         return of(command, "", Map.of());
     }
@@ -65,9 +68,7 @@ public record ToolRun(List<String> command, int exit, String stdout, String stde
 
     /** The standard output of a run that had to succeed. */
     public String output() {
-        if (exit != 0) {
-            throw new IllegalStateException(command + " ended with " + exit + ": " + stderr + stdout);
-        }
+        if (exit != 0) throw new IllegalStateException(command + " ended with " + exit + ": " + stderr + stdout);
         return stdout;
     }
 

@@ -18,9 +18,7 @@ public final class Waiting {
     public static void until(String what, Duration most, BooleanSupplier condition) {
         long end = System.nanoTime() + most.toNanos();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > end) {
-                throw new IllegalStateException("not within " + most + ": " + what);
-            }
+            if (System.nanoTime() > end) throw new IllegalStateException("not within " + most + ": " + what);
             pause(BETWEEN);
         }
     }
@@ -28,8 +26,6 @@ public final class Waiting {
     /** Lets time pass where a recording says so; never a substitute for a condition. */
     public static void pause(Duration time) {
         long end = System.nanoTime() + time.toNanos();
-        for (long left = time.toNanos(); left > 0; left = end - System.nanoTime()) {
-            LockSupport.parkNanos(left);
-        }
+        for (long left = time.toNanos(); left > 0; left = end - System.nanoTime()) LockSupport.parkNanos(left);
     }
 }

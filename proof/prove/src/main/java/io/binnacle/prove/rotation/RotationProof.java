@@ -42,8 +42,8 @@ import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces the certificate of a server under load, file by file as kubeadm does it. No put may fail, on connections that stay and on new
- * ones, and the new certificate must be shown at once. One thread; used once.
+ * Replaces the certificate of a server under load, file by file as kubeadm does it. No put may fail, on connections
+ * that stay and on new ones, and the new certificate must be shown at once. One thread; used once.
  */
 public final class RotationProof {
     private static final int WRITERS = 4;
@@ -80,23 +80,40 @@ public final class RotationProof {
         }
     }
 
-    private void make(String name, List<String> usages, @Nullable String issuer) throws GeneralSecurityException, IOException {
+    private void make(String name, List<String> usages, @Nullable String issuer)
+            throws GeneralSecurityException, IOException {
         Instant now = Instant.now();
-        Made made = CertificateMaker.make(new Subject("", name, List.of("localhost", "127.0.0.1"), issuer == null, usages), "secp256r1",
-                now.minus(Duration.ofHours(1)), now.plus(Duration.ofDays(1)), issuer == null ? null : certificates.get(issuer), new SecureRandom());
+        Made made = CertificateMaker.make(
+                new Subject("", name, List.of("localhost", "127.0.0.1"), issuer == null, usages),
+                "secp256r1",
+                now.minus(Duration.ofHours(1)),
+                now.plus(Duration.ofDays(1)),
+                issuer == null ? null : certificates.get(issuer),
+                new SecureRandom());
         certificates.put(name, made);
         Files.writeString(directory.resolve(name + ".crt"), made.certificatePem());
         Files.writeString(directory.resolve(name + ".key"), made.keyPem());
     }
 
-    private Optional<String> rotate(int rotations, SSLContext context) throws IOException, StartFailure, InterruptedException {
+    private Optional<String> rotate(int rotations, SSLContext context)
+            throws IOException, StartFailure, InterruptedException {
         replace("server");
         int port = ServerSetup.freePort();
-        ServerSetup setup = new ServerSetup(directory.resolve("data"), ServerSetup.LOOPBACK, port, ServerSetup.freePort(), List.of("--name=default"),
-                List.of("--listen-client-urls=https://127.0.0.1:" + port, "--advertise-client-urls=https://127.0.0.1:" + port,
-                        "--initial-advertise-peer-urls=http://localhost:2380", "--initial-cluster=default=http://localhost:2380",
-                        "--cert-file=" + directory.resolve("current.crt"), "--key-file=" + directory.resolve("current.key"),
-                        "--trusted-ca-file=" + directory.resolve("ca.crt"), "--client-cert-auth"));
+        ServerSetup setup = new ServerSetup(
+                directory.resolve("data"),
+                ServerSetup.LOOPBACK,
+                port,
+                ServerSetup.freePort(),
+                List.of("--name=default"),
+                List.of(
+                        "--listen-client-urls=https://127.0.0.1:" + port,
+                        "--advertise-client-urls=https://127.0.0.1:" + port,
+                        "--initial-advertise-peer-urls=http://localhost:2380",
+                        "--initial-cluster=default=http://localhost:2380",
+                        "--cert-file=" + directory.resolve("current.crt"),
+                        "--key-file=" + directory.resolve("current.key"),
+                        "--trusted-ca-file=" + directory.resolve("ca.crt"),
+                        "--client-cert-auth"));
         try (ServerProcess server = ServerProcess.start(command, setup)) {
             Waiting.until("the port is served", SOON, () -> server.log().contains("serving client traffic"));
             AtomicBoolean over = new AtomicBoolean();
@@ -109,21 +126,33 @@ public final class RotationProof {
                 String next = round % 2 == 0 ? "second" : "server";
                 long before = connections.get();
                 replace(next);
-                Waiting.until("the new certificate is shown", SOON, () -> shown(port, context).equals(next));
-                Waiting.until("clients have come back", SOON, () -> connections.get() >= before + WRITERS || !failures.isEmpty());
+                Waiting.until(
+                        "the new certificate is shown",
+                        SOON,
+                        () -> shown(port, context).equals(next));
+                Waiting.until(
+                        "clients have come back",
+                        SOON,
+                        () -> connections.get() >= before + WRITERS || !failures.isEmpty());
             }
             over.set(true);
             for (Thread writer : writers) writer.join();
-            server.log().lines().stream().filter(line -> line.contains("rejected connection")).forEach(failures::add);
+            server.log().lines().stream()
+                    .filter(line -> line.contains("rejected connection"))
+                    .forEach(failures::add);
         }
-        System.out.println("rotations: " + rotations + ", puts: " + puts + ", connections: " + connections + ", failed: " + failures.size());
+        System.out.println("rotations: " + rotations + ", puts: " + puts + ", connections: " + connections
+                + ", failed: " + failures.size());
         return failures.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", failures));
     }
 
     /** Key first, then certificate, so that for a moment they do not belong together. */
     private void replace(String by) throws IOException {
         for (String kind : List.of(".key", ".crt")) {
-            Path fresh = Files.copy(directory.resolve(by + kind), directory.resolve("fresh" + kind), StandardCopyOption.REPLACE_EXISTING);
+            Path fresh = Files.copy(
+                    directory.resolve(by + kind),
+                    directory.resolve("fresh" + kind),
+                    StandardCopyOption.REPLACE_EXISTING);
             Files.move(fresh, directory.resolve("current" + kind), StandardCopyOption.ATOMIC_MOVE);
             Waiting.pause(Duration.ofMillis(20));
         }
@@ -131,7 +160,10 @@ public final class RotationProof {
 
     private void write(int port, SSLContext context, boolean stays, AtomicBoolean over) {
         while (!over.get()) {
-            try (HttpClient client = HttpClient.newBuilder().sslContext(context).version(HttpClient.Version.HTTP_2).build()) {
+            try (HttpClient client = HttpClient.newBuilder()
+                    .sslContext(context)
+                    .version(HttpClient.Version.HTTP_2)
+                    .build()) {
                 connections.incrementAndGet();
                 for (int i = 0; (stays || i < PUTS_A_CONNECTION) && !over.get(); i++) put(client, port);
             }
@@ -140,15 +172,29 @@ public final class RotationProof {
 
     /** A gRPC call by hand: the answer's message is enough, a refusal has none. */
     private void put(HttpClient client, int port) {
-        byte[] message = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).setValue(ByteString.copyFromUtf8("v")).build().toByteArray();
-        byte[] frame = ByteBuffer.allocate(5 + message.length).put((byte) 0).putInt(message.length).put(message).array();
+        byte[] message = PutRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("k"))
+                .setValue(ByteString.copyFromUtf8("v"))
+                .build()
+                .toByteArray();
+        byte[] frame = ByteBuffer.allocate(5 + message.length)
+                .put((byte) 0)
+                .putInt(message.length)
+                .put(message)
+                .array();
         HttpRequest request = HttpRequest.newBuilder(URI.create("https://localhost:" + port + "/etcdserverpb.KV/Put"))
-                .timeout(SOON).header("content-type", "application/grpc").header("te", "trailers")
-                .POST(HttpRequest.BodyPublishers.ofByteArray(frame)).build();
+                .timeout(SOON)
+                .header("content-type", "application/grpc")
+                .header("te", "trailers")
+                .POST(HttpRequest.BodyPublishers.ofByteArray(frame))
+                .build();
         try {
             HttpResponse<byte[]> response = client.send(request, HttpResponse.BodyHandlers.ofByteArray());
-            if (response.statusCode() != 200 || response.body().length <= 5) failures.add("status " + response.headers());
-            else puts.incrementAndGet();
+            if (response.statusCode() != 200 || response.body().length <= 5) {
+                failures.add("status " + response.headers());
+            } else {
+                puts.incrementAndGet();
+            }
         } catch (IOException failed) {
             failures.add(failed.toString());
         } catch (InterruptedException interrupted) {
@@ -158,7 +204,8 @@ public final class RotationProof {
     }
 
     private static String shown(int port, SSLContext context) {
-        try (SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port)) {
+        try (SSLSocket socket =
+                (SSLSocket) context.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port)) {
             socket.startHandshake();
             X509Certificate own = (X509Certificate) socket.getSession().getPeerCertificates()[0];
             return own.getSubjectX500Principal().getName().replace("CN=", "");

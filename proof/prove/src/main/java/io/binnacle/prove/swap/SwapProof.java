@@ -20,8 +20,9 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One seeded history on one data directory that changes hands: ours, etcd 3.7, and at its ends etcd 3.6. After each swap the new owner
- * must tell the same facts as the old one, and {@code etcdutl} and {@code bbolt check} must find the file sound. One thread; used once.
+ * One seeded history on one data directory that changes hands: ours, etcd 3.7, and at its ends etcd 3.6. After each
+ * swap the new owner must tell the same facts as the old one, and {@code etcdutl} and {@code bbolt check} must find the
+ * file sound. One thread; used once.
  */
 public final class SwapProof {
     private static final int REQUESTS_MAX = 60;
@@ -29,7 +30,10 @@ public final class SwapProof {
     private static final Duration VERSION_MAX = Duration.ofSeconds(30);
 
     /** What is on the disk decides who may own the directory next. */
-    private enum Level { V36, V37 }
+    private enum Level {
+        V36,
+        V37
+    }
 
     private final ServerCommand ours;
     private final RealEtcd newer;
@@ -57,9 +61,7 @@ public final class SwapProof {
     public Optional<String> run(boolean olderFirst, boolean olderLast) {
         try {
             Level level = Level.V37;
-            if (olderFirst) {
-                turn(older.server(), true, Level.V36);
-            }
+            if (olderFirst) turn(older.server(), true, Level.V36);
             int swaps = 2 + random.nextInt(3);
             boolean oursNext = random.nextBoolean();
             for (int i = 0; i < swaps; i++) {
@@ -87,7 +89,9 @@ public final class SwapProof {
             check("taking over", Facts.of(client));
             Downgrade.awaitStorageVersion(client, level == Level.V36 ? "3.6.0" : "3.7.0");
             if (level == Level.V36) {
-                Waiting.until("the end of the downgrade", VERSION_MAX,
+                Waiting.until(
+                        "the end of the downgrade",
+                        VERSION_MAX,
                         () -> !client.status().orThrow().getDowngradeInfo().getEnabled());
             }
             int requests = 5 + random.nextInt(REQUESTS_MAX);
@@ -114,9 +118,7 @@ public final class SwapProof {
         if (last != null) {
             // The new owner samples the same revisions: they follow from revision and compaction alone.
             List<String> differences = last.differences(now);
-            if (!differences.isEmpty()) {
-                throw new IllegalStateException(when + ": " + String.join("; ", differences));
-            }
+            if (!differences.isEmpty()) throw new IllegalStateException(when + ": " + String.join("; ", differences));
         }
     }
 
@@ -129,13 +131,16 @@ public final class SwapProof {
         } else if (Repository.mustNotSkip()) {
             throw new IllegalStateException("bbolt is not among the built tools; run proof/interop/build");
         }
-        String status = ToolRun.of(List.of(newer.utl(), "snapshot", "status", db, "-w", "json")).output();
-        String hash = ToolRun.of(List.of(newer.utl(), "hashkv", db, "-w", "json")).output();
+        String status = ToolRun.of(List.of(newer.utl(), "snapshot", "status", db, "-w", "json"))
+                .output();
+        String hash =
+                ToolRun.of(List.of(newer.utl(), "hashkv", db, "-w", "json")).output();
         Facts facts = last;
         if (!killed && facts != null) {
             String wanted = "\"hash\":" + Integer.toUnsignedString(facts.newestHash());
             if (!status.contains("\"revision\":" + facts.revision() + ",") || !hash.contains(wanted)) {
-                throw new IllegalStateException("etcdutl: " + status.strip() + " " + hash.strip() + ", server: " + facts.revision() + " " + wanted);
+                throw new IllegalStateException("etcdutl: " + status.strip() + " " + hash.strip() + ", server: "
+                        + facts.revision() + " " + wanted);
             }
         }
     }
@@ -145,7 +150,8 @@ public final class SwapProof {
         try (ServerProcess server = ServerProcess.launch(older.server(), setup)) {
             Integer exit = server.awaitExit(Duration.ofSeconds(30));
             if (exit == null || exit != 1 || !server.log().contains("version \\\"3.7.0\\\" is not supported")) {
-                throw new IllegalStateException("etcd 3.6 on a 3.7 directory: exit " + exit + "\n" + server.log().tail(5));
+                throw new IllegalStateException("etcd 3.6 on a 3.7 directory: exit " + exit + "\n"
+                        + server.log().tail(5));
             }
         }
         story.add("refused by " + older.version());
@@ -160,9 +166,11 @@ public final class SwapProof {
             Downgrade.enable(client);
             Downgrade.awaitReady(client, server.log());
             stop(server);
-            String status = ToolRun.of(List.of(newer.utl(), "snapshot", "status", database(), "-w", "json")).output();
+            String status = ToolRun.of(List.of(newer.utl(), "snapshot", "status", database(), "-w", "json"))
+                    .output();
             if (!status.contains("\"version\":\"3.6.0\"")) {
-                throw new IllegalStateException("said storage version 3.6.0 and left " + status.strip() + "; its log:\n" + server.log().tail(60));
+                throw new IllegalStateException("said storage version 3.6.0 and left " + status.strip() + "; its log:\n"
+                        + server.log().tail(60));
             }
         }
         story.add("downgrade enabled");
@@ -172,7 +180,8 @@ public final class SwapProof {
     private static void stop(ServerProcess server) {
         int exit = server.stop();
         if (exit != 0 && exit != STOPPED_BY_SIGNAL) {
-            throw new IllegalStateException(server.command().name() + " ended with " + exit + " when stopped:\n" + server.log().tail(30));
+            throw new IllegalStateException(server.command().name() + " ended with " + exit + " when stopped:\n"
+                    + server.log().tail(30));
         }
     }
 

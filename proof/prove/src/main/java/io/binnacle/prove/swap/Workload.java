@@ -26,7 +26,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** A seeded stream of requests of all kinds that change state. One thread; lives as long as its history, across servers. */
+/**
+ * A seeded stream of requests of all kinds that change state. One thread; lives as long as its history, across servers.
+ */
 public final class Workload {
     private static final int KEYS = 40;
     private static final int VALUE_BYTES_MAX = 3000;
@@ -61,7 +63,10 @@ public final class Workload {
                 compacted = compacted + 1 + random.nextLong(revision - compacted - 10);
                 client.compact(compacted, random.nextBoolean()).orThrow();
             } else if (dice < 94) {
-                client.call("/etcdserverpb.Maintenance/Defragment", DefragmentRequest.getDefaultInstance(), DefragmentResponse.parser())
+                client.call(
+                                "/etcdserverpb.Maintenance/Defragment",
+                                DefragmentRequest.getDefaultInstance(),
+                                DefragmentResponse.parser())
                         .orThrow();
             } else if (dice < 97 && auth) {
                 authRecords(client);
@@ -77,43 +82,54 @@ public final class Workload {
         byte[] value = new byte[random.nextInt(10) == 0 ? random.nextInt(VALUE_BYTES_MAX) : random.nextInt(40)];
         random.nextBytes(value);
         PutRequest.Builder put = PutRequest.newBuilder().setKey(key()).setValue(ByteString.copyFrom(value));
-        if (!leases.isEmpty() && random.nextInt(4) == 0) {
-            put.setLease(leases.get(random.nextInt(leases.size())));
-        }
+        if (!leases.isEmpty() && random.nextInt(4) == 0) put.setLease(leases.get(random.nextInt(leases.size())));
         return put.build();
     }
 
     private DeleteRangeRequest delete() {
         DeleteRangeRequest.Builder delete = DeleteRangeRequest.newBuilder().setKey(key());
         if (random.nextInt(8) == 0) {
-            delete.setRangeEnd(ByteString.copyFromUtf8("k3")); // an empty range where the key is above: then nothing happens
+            // an empty range where the key is above: then nothing happens
+            delete.setRangeEnd(ByteString.copyFromUtf8("k3"));
         }
         return delete.build();
     }
 
     private TxnRequest txn() {
-        Compare compare = Compare.newBuilder().setKey(key()).setTarget(Compare.CompareTarget.VERSION)
-                .setResult(Compare.CompareResult.GREATER).setVersion(random.nextInt(3)).build();
+        Compare compare = Compare.newBuilder()
+                .setKey(key())
+                .setTarget(Compare.CompareTarget.VERSION)
+                .setResult(Compare.CompareResult.GREATER)
+                .setVersion(random.nextInt(3))
+                .build();
         TxnRequest.Builder txn = TxnRequest.newBuilder().addCompare(compare);
         int first = random.nextInt(KEYS);
         for (int i = 0; i < 1 + random.nextInt(3); i++) { // distinct keys: a key may be put once a txn
-            PutRequest put = put().toBuilder().setKey(ByteString.copyFromUtf8("k" + (first + i))).build();
+            PutRequest put = put().toBuilder()
+                    .setKey(ByteString.copyFromUtf8("k" + (first + i)))
+                    .build();
             txn.addSuccess(RequestOp.newBuilder().setRequestPut(put));
         }
         txn.addFailure(RequestOp.newBuilder().setRequestDeleteRange(delete()));
-        txn.addFailure(RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("f"))));
+        txn.addFailure(
+                RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("f"))));
         return txn.build();
     }
 
     private void lease(EtcdClient client) {
         if (leases.size() < 3 || random.nextInt(3) > 0) {
             long id = ++nextLease;
-            LeaseGrantRequest grant = LeaseGrantRequest.newBuilder().setID(id).setTTL(LEASE_SECONDS).build();
-            client.call("/etcdserverpb.Lease/LeaseGrant", grant, LeaseGrantResponse.parser()).orThrow();
+            LeaseGrantRequest grant = LeaseGrantRequest.newBuilder()
+                    .setID(id)
+                    .setTTL(LEASE_SECONDS)
+                    .build();
+            client.call("/etcdserverpb.Lease/LeaseGrant", grant, LeaseGrantResponse.parser())
+                    .orThrow();
             leases.add(id);
         } else {
             long id = leases.remove(random.nextInt(leases.size()));
-            LeaseRevokeRequest revoke = LeaseRevokeRequest.newBuilder().setID(id).build();
+            LeaseRevokeRequest revoke =
+                    LeaseRevokeRequest.newBuilder().setID(id).build();
             revision = client.call("/etcdserverpb.Lease/LeaseRevoke", revoke, LeaseRevokeResponse.parser())
                     .orThrow()
                     .getHeader()
@@ -126,20 +142,35 @@ public final class Workload {
         String role = "r" + users;
         client.call(
                         "/etcdserverpb.Auth/UserAdd",
-                        AuthUserAddRequest.newBuilder().setName(user).setPassword("pw" + users).build(),
+                        AuthUserAddRequest.newBuilder()
+                                .setName(user)
+                                .setPassword("pw" + users)
+                                .build(),
                         AuthUserAddResponse.parser())
                 .orThrow();
-        client.call("/etcdserverpb.Auth/RoleAdd", AuthRoleAddRequest.newBuilder().setName(role).build(), AuthRoleAddResponse.parser())
+        client.call(
+                        "/etcdserverpb.Auth/RoleAdd",
+                        AuthRoleAddRequest.newBuilder().setName(role).build(),
+                        AuthRoleAddResponse.parser())
                 .orThrow();
-        Permission permission = Permission.newBuilder().setPermType(Permission.Type.READWRITE).setKey(key()).build();
+        Permission permission = Permission.newBuilder()
+                .setPermType(Permission.Type.READWRITE)
+                .setKey(key())
+                .build();
         client.call(
                         "/etcdserverpb.Auth/RoleGrantPermission",
-                        AuthRoleGrantPermissionRequest.newBuilder().setName(role).setPerm(permission).build(),
+                        AuthRoleGrantPermissionRequest.newBuilder()
+                                .setName(role)
+                                .setPerm(permission)
+                                .build(),
                         AuthRoleGrantPermissionResponse.parser())
                 .orThrow();
         client.call(
                         "/etcdserverpb.Auth/UserGrantRole",
-                        AuthUserGrantRoleRequest.newBuilder().setUser(user).setRole(role).build(),
+                        AuthUserGrantRoleRequest.newBuilder()
+                                .setUser(user)
+                                .setRole(role)
+                                .build(),
                         AuthUserGrantRoleResponse.parser())
                 .orThrow();
     }

@@ -48,11 +48,11 @@ final class Comparison {
     /** Texts are equal, as lines of any order where the step says so. */
     static List<String> texts(JsonNode step, String expected, String actual) {
         boolean anyOrder = false;
-        for (JsonNode path : step.path("any_order")) {
-            anyOrder |= path.asText().equals("text");
-        }
+        for (JsonNode path : step.path("any_order")) anyOrder |= path.asText().equals("text");
         boolean equal = anyOrder
-                ? Arrays.equals(expected.lines().sorted().toArray(), actual.lines().sorted().toArray())
+                ? Arrays.equals(
+                        expected.lines().sorted().toArray(),
+                        actual.lines().sorted().toArray())
                 : expected.equals(actual);
         return equal ? List.of() : List.of("text expected " + shown(expected) + ", got " + shown(actual));
     }
@@ -69,25 +69,23 @@ final class Comparison {
             TreeSet<String> names = new TreeSet<>();
             expected.fieldNames().forEachRemaining(names::add);
             actual.fieldNames().forEachRemaining(names::add);
-            names.forEach(name -> node(path.isEmpty() ? name : path + "." + name, expected.path(name), actual.path(name)));
+            names.forEach(
+                    name -> node(path.isEmpty() ? name : path + "." + name, expected.path(name), actual.path(name)));
         } else if (expected.isArray() && actual.isArray() && expected.size() == actual.size()) {
-            for (int i = 0; i < expected.size(); i++) {
-                node(path + "[" + i + "]", expected.get(i), actual.get(i));
-            }
+            for (int i = 0; i < expected.size(); i++) node(path + "[" + i + "]", expected.get(i), actual.get(i));
         } else if (expected.asText().startsWith("$sha256:")) {
             digest(path, expected.asText(), actual);
         } else if (!expected.equals(actual)) {
             String had = actual.isMissingNode() ? "nothing" : shown(actual.toString());
-            differences.add(path + " expected " + (expected.isMissingNode() ? "nothing" : shown(expected.toString())) + ", got " + had);
+            differences.add(path + " expected " + (expected.isMissingNode() ? "nothing" : shown(expected.toString()))
+                    + ", got " + had);
         }
     }
 
     private void digest(String path, String expected, JsonNode actual) {
         byte[] bytes = actual.isTextual() ? Base64.getDecoder().decode(actual.asText()) : new byte[0];
         String have = "$sha256:" + sha256(bytes) + ":" + bytes.length;
-        if (!have.equals(expected)) {
-            differences.add(path + " expected " + expected + ", got " + have);
-        }
+        if (!have.equals(expected)) differences.add(path + " expected " + expected + ", got " + have);
     }
 
     static String sha256(byte[] bytes) {
@@ -100,6 +98,8 @@ final class Comparison {
 
     static String shown(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        return bytes.length <= SHOWN_MAX ? text : text.substring(0, Math.min(text.length(), SHOWN_MAX)) + "… (" + bytes.length + " bytes)";
+        return bytes.length <= SHOWN_MAX
+                ? text
+                : text.substring(0, Math.min(text.length(), SHOWN_MAX)) + "… (" + bytes.length + " bytes)";
     }
 }

@@ -22,8 +22,15 @@ import org.jspecify.annotations.Nullable;
 /** The steps that are HTTP/1.1 and raw HTTP/2 exchanges. One thread. */
 final class HttpSteps {
     private static final TreeSet<String> COMPARED = new TreeSet<>(List.of(
-            "content-type", "grpc-status", "grpc-message", "grpc-encoding", "grpc-accept-encoding", "www-authenticate", "allow",
-            "grpc-metadata-content-type", "location"));
+            "content-type",
+            "grpc-status",
+            "grpc-message",
+            "grpc-encoding",
+            "grpc-accept-encoding",
+            "www-authenticate",
+            "allow",
+            "grpc-metadata-content-type",
+            "location"));
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Variables variables;
@@ -35,12 +42,10 @@ final class HttpSteps {
     List<String> http1(JsonNode step, int port) throws IOException {
         JsonNode request = variables.filled(step.path("http"));
         byte[] body = request.path("text").asText("").getBytes(StandardCharsets.UTF_8);
-        Exchange exchange =
-                Http1.exchange(port, request.path("method").asText(), request.path("path").asText(), headers(request), body);
+        Exchange exchange = Http1.exchange(
+                port, request.path("method").asText(), request.path("path").asText(), headers(request), body);
         String text = new String(exchange.body(), StandardCharsets.UTF_8);
-        if (step.has("save")) {
-            variables.save(step.path("save"), JSON.readTree(text));
-        }
+        if (step.has("save")) variables.save(step.path("save"), JSON.readTree(text));
         JsonNode answer = variables.filled(step.path("answer"));
         List<String> differences = heads(answer, exchange);
         if (answer.has("json")) {
@@ -72,13 +77,16 @@ final class HttpSteps {
         byte @Nullable [] body = request.has("hex")
                 ? HexFormat.of().parseHex(request.path("hex").asText())
                 : request.has("text") ? request.path("text").asText().getBytes(StandardCharsets.UTF_8) : null;
-        Exchange exchange =
-                Http2.exchange(port, request.path("method").asText(), request.path("path").asText(), headers(request), body);
+        Exchange exchange = Http2.exchange(
+                port, request.path("method").asText(), request.path("path").asText(), headers(request), body);
         JsonNode answer = step.path("answer");
         List<String> differences = heads(answer, exchange);
         compareHeaders("trailer ", answer.path("trailers"), exchange.trailers(), differences);
-        String hex = HexFormat.of().formatHex(
-                "gzip".equals(exchange.headers().get("grpc-encoding")) ? unzipped(exchange.body()) : exchange.body());
+        String hex = HexFormat.of()
+                .formatHex(
+                        "gzip".equals(exchange.headers().get("grpc-encoding"))
+                                ? unzipped(exchange.body())
+                                : exchange.body());
         if (!hex.equals(answer.path("hex").asText(""))) {
             differences.add("body expected " + answer.path("hex").asText("") + ", got " + Comparison.shown(hex));
         }
@@ -94,9 +102,12 @@ final class HttpSteps {
         return differences;
     }
 
-    private static void compareHeaders(String kind, JsonNode expected, Map<String, String> actual, List<String> differences) {
+    private static void compareHeaders(
+            String kind, JsonNode expected, Map<String, String> actual, List<String> differences) {
         TreeSet<String> names = new TreeSet<>();
-        actual.keySet().stream().filter(n -> COMPARED.contains(n) || n.startsWith("access-control-allow-")).forEach(names::add);
+        actual.keySet().stream()
+                .filter(n -> COMPARED.contains(n) || n.startsWith("access-control-allow-"))
+                .forEach(names::add);
         expected.fieldNames().forEachRemaining(names::add);
         for (String name : names) {
             String want = expected.path(name).asText("");
@@ -109,7 +120,9 @@ final class HttpSteps {
 
     private static Map<String, String> headers(JsonNode request) {
         Map<String, String> headers = new TreeMap<>();
-        request.path("headers").properties().forEach(h -> headers.put(h.getKey(), h.getValue().asText()));
+        request.path("headers")
+                .properties()
+                .forEach(h -> headers.put(h.getKey(), h.getValue().asText()));
         return headers;
     }
 

@@ -17,15 +17,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Messages as JSON trees in the recorded form: field names as in the proto files, 64-bit integers as strings, bytes in base64,
- * enums by name (or number outside the enum), default values left out. Any thread.
+ * Messages as JSON trees in the recorded form: field names as in the proto files, 64-bit integers as strings, bytes in
+ * base64, enums by name (or number outside the enum), default values left out. Any thread.
  */
 public final class JsonMessages {
     private static final int DEPTH_MAX = 10_000;
 
     private JsonMessages() {}
 
-    /** Parses bytes; fields that the descriptor does not know are shown as {@code $unknown}, so that they never compare equal. */
+    /**
+     * Parses bytes; fields that the descriptor does not know are shown as {@code $unknown}, so that they never compare
+     * equal.
+     */
     static ObjectNode decode(Descriptor type, byte[] bytes) throws IOException {
         CodedInputStream in = CodedInputStream.newInstance(bytes);
         in.setRecursionLimit(DEPTH_MAX);
@@ -94,7 +97,9 @@ public final class JsonMessages {
     }
 
     private static JsonNode number(long value) {
-        return value == (int) value ? JsonNodeFactory.instance.numberNode((int) value) : JsonNodeFactory.instance.numberNode(value);
+        return value == (int) value
+                ? JsonNodeFactory.instance.numberNode((int) value)
+                : JsonNodeFactory.instance.numberNode(value);
     }
 
     private static Message message(Descriptor type, JsonNode tree) {
@@ -122,9 +127,10 @@ public final class JsonMessages {
             case BOOL -> node.booleanValue();
             case STRING -> node.asText();
             case BYTES -> ByteString.copyFrom(Base64.getDecoder().decode(node.asText()));
-            case ENUM -> node.isTextual()
-                    ? field.getEnumType().findValueByName(node.asText())
-                    : field.getEnumType().findValueByNumberCreatingIfUnknown(node.intValue());
+            case ENUM ->
+                node.isTextual()
+                        ? field.getEnumType().findValueByName(node.asText())
+                        : field.getEnumType().findValueByNumberCreatingIfUnknown(node.intValue());
             case MESSAGE, GROUP -> message(field.getMessageType(), node);
             case DOUBLE -> node.doubleValue();
             case FLOAT -> node.floatValue();

@@ -15,23 +15,25 @@ import org.jspecify.annotations.Nullable;
 /** The methods of the API by their path on the wire. Immutable. */
 final class Methods {
     private static final List<FileDescriptor> FILES = List.of(
-            RpcProto.getDescriptor(), V3lockpbProto.getDescriptor(), V3electionpbProto.getDescriptor(), HealthProto.getDescriptor());
+            RpcProto.getDescriptor(),
+            V3lockpbProto.getDescriptor(),
+            V3electionpbProto.getDescriptor(),
+            HealthProto.getDescriptor());
 
     private final Map<String, MethodDescriptor> byPath = new HashMap<>();
 
     Methods() {
         for (FileDescriptor file : FILES) {
             for (ServiceDescriptor service : file.getServices()) {
-                service.getMethods().forEach(method -> byPath.put("/" + service.getFullName() + "/" + method.getName(), method));
+                service.getMethods()
+                        .forEach(method -> byPath.put("/" + service.getFullName() + "/" + method.getName(), method));
             }
         }
     }
 
     MethodDescriptor at(String path) {
         @Nullable MethodDescriptor method = byPath.get(path);
-        if (method == null) {
-            throw new IllegalArgumentException("no method " + path);
-        }
+        if (method == null) throw new IllegalArgumentException("no method " + path);
         return method;
     }
 }

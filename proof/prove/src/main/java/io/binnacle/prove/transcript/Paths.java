@@ -20,9 +20,7 @@ final class Paths {
 
     static JsonNode get(JsonNode tree, String path) {
         JsonNode at = tree;
-        for (String part : parts(path)) {
-            at = at.isArray() ? at.path(Integer.parseInt(part)) : at.path(part);
-        }
+        for (String part : parts(path)) at = at.isArray() ? at.path(Integer.parseInt(part)) : at.path(part);
         return at;
     }
 
@@ -33,7 +31,8 @@ final class Paths {
     private static void remove(JsonNode at, List<String> parts) {
         String part = parts.getFirst();
         if (part.endsWith("[]")) {
-            at.path(part.substring(0, part.length() - 2)).forEach(element -> remove(element, parts.subList(1, parts.size())));
+            at.path(part.substring(0, part.length() - 2))
+                    .forEach(element -> remove(element, parts.subList(1, parts.size())));
         } else if (parts.size() > 1) {
             remove(at.isArray() ? at.path(Integer.parseInt(part)) : at.path(part), parts.subList(1, parts.size()));
         } else if (at instanceof ObjectNode object) {
@@ -46,18 +45,14 @@ final class Paths {
         if (get(tree, path) instanceof ArrayNode list) {
             TreeMap<String, JsonNode> sorted = new TreeMap<>();
             int tie = 0;
-            for (JsonNode element : list) {
-                sorted.put(canonical(element) + "#" + tie++, element);
-            }
+            for (JsonNode element : list) sorted.put(canonical(element) + "#" + tie++, element);
             list.removeAll();
             sorted.values().forEach(list::add);
         }
     }
 
     private static String canonical(JsonNode node) {
-        if (!node.isObject()) {
-            return node.toString();
-        }
+        if (!node.isObject()) return node.toString();
         TreeMap<String, String> sorted = new TreeMap<>();
         node.properties().forEach(p -> sorted.put(p.getKey(), canonical(p.getValue())));
         return sorted.toString();
@@ -89,7 +84,9 @@ final class Paths {
             }
             boolean text = field.getType() == FieldDescriptor.Type.STRING;
             TextNode value = TextNode.valueOf(
-                    text ? new String(bytes, StandardCharsets.ISO_8859_1) : Base64.getEncoder().encodeToString(bytes));
+                    text
+                            ? new String(bytes, StandardCharsets.ISO_8859_1)
+                            : Base64.getEncoder().encodeToString(bytes));
             if (field.isRepeated()) {
                 object.withArray(field.getName()).set(Integer.parseInt(parts.get(i + 1)), value);
             } else {

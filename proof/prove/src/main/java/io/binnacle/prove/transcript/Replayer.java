@@ -20,8 +20,8 @@ public final class Replayer implements AutoCloseable {
     private static final String RECORDED_VERSION = "3.7.1";
 
     /**
-     * Flags beyond the recorded ones. The quota scenario was recorded within one commit interval: a commit between its steps makes the
-     * file outgrow the quota, with etcd too, so on a busy machine the interval has to be longer.
+     * Flags beyond the recorded ones. The quota scenario was recorded within one commit interval: a commit between its
+     * steps makes the file outgrow the quota, with etcd too, so on a busy machine the interval has to be longer.
      */
     private static final Map<String, List<String>> MORE_FLAGS = Map.of("quota", List.of("--backend-batch-interval=2s"));
 
@@ -40,7 +40,8 @@ public final class Replayer implements AutoCloseable {
     }
 
     /**
-     * Starts the server and plays the steps up to the last one wanted; earlier unwanted ones are played too, since later ones build on them.
+     * Starts the server and plays the steps up to the last one wanted; earlier unwanted ones are played too, since
+     * later ones build on them.
      *
      * @param directory an empty directory for data and files
      * @param wanted which step numbers, from 1, are compared
@@ -61,18 +62,14 @@ public final class Replayer implements AutoCloseable {
     private Report play(IntPredicate wanted) throws StartFailure {
         rpc.awaitLeader();
         int last = scenario.steps().size();
-        while (last > 0 && !wanted.test(last)) {
-            last--;
-        }
+        while (last > 0 && !wanted.test(last)) last--;
         int compared = 0;
         TreeMap<Integer, List<String>> differences = new TreeMap<>();
         for (int number = 1; number <= last; number++) {
             List<String> differing = step(scenario.steps().get(number - 1));
             if (wanted.test(number)) {
                 compared++;
-                if (!differing.isEmpty()) {
-                    differences.put(number, differing);
-                }
+                if (!differing.isEmpty()) differences.put(number, differing);
             }
         }
         return new Report(scenario.name(), compared, differences);

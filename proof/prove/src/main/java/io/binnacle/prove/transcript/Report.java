@@ -27,8 +27,13 @@ public record Report(String scenario, int steps, SortedMap<Integer, List<String>
         StringBuilder text = new StringBuilder();
         differences.entrySet().stream()
                 .limit(most)
-                .forEach(e -> text.append("  ").append(scenario).append(" step ").append(e.getKey()).append(": ")
-                        .append(String.join("; ", e.getValue())).append('\n'));
+                .forEach(e -> text.append("  ")
+                        .append(scenario)
+                        .append(" step ")
+                        .append(e.getKey())
+                        .append(": ")
+                        .append(String.join("; ", e.getValue()))
+                        .append('\n'));
         return text.toString();
     }
 }

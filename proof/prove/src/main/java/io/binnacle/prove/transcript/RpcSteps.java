@@ -48,11 +48,13 @@ final class RpcSteps implements AutoCloseable {
         Waiting.until("leader and storage version in Status", Duration.ofSeconds(30), () -> {
             Outcome outcome = calls.unary(path, new byte[0], Map.of(), Duration.ofSeconds(5));
             if (!(outcome instanceof Outcome.Message message)) {
-                return outcome instanceof Outcome.End end && end.code() == INVALID_ARGUMENT; // auth is on: it serves, but not us
+                // auth is on: it serves, but not us
+                return outcome instanceof Outcome.End end && end.code() == INVALID_ARGUMENT;
             }
             try {
                 JsonNode status = JsonMessages.decode(methods.at(path).getOutputType(), message.bytes());
-                return status.has("leader") && status.path("storageVersion").asText(OLDEST).compareTo(OLDEST) > 0;
+                return status.has("leader")
+                        && status.path("storageVersion").asText(OLDEST).compareTo(OLDEST) > 0;
             } catch (IOException e) {
                 return false;
             }
@@ -79,7 +81,9 @@ final class RpcSteps implements AutoCloseable {
             named(step, "cancel").call.cancel();
             return List.of();
         } else if (step.has("none")) {
-            Outcome outcome = named(step, "none").call.receive(Duration.ofMillis(step.path("wait_ms").asLong()));
+            Outcome outcome = named(step, "none")
+                    .call
+                    .receive(Duration.ofMillis(step.path("wait_ms").asLong()));
             return outcome instanceof Outcome.Silence ? List.of() : List.of("expected silence, got " + shown(outcome));
         } else if (step.has("recv")) {
             Opened from = named(step, "recv");
@@ -96,9 +100,7 @@ final class RpcSteps implements AutoCloseable {
 
     private Opened named(JsonNode step, String kind) {
         Opened opened = open.get(step.path(kind).asText());
-        if (opened == null) {
-            throw new IllegalArgumentException("no open call " + step.path(kind));
-        }
+        if (opened == null) throw new IllegalArgumentException("no open call " + step.path(kind));
         return opened;
     }
 
@@ -108,18 +110,21 @@ final class RpcSteps implements AutoCloseable {
         OpenCall call = calls.open(path, metadata(step), duration(step, STREAM_MAX));
         if (step.has("request") || step.has("request_hex")) {
             call.send(request(step, method.getInputType()));
-            if (!method.isClientStreaming()) {
-                call.halfClose();
-            }
+            if (!method.isClientStreaming()) call.halfClose();
         }
         open.put(step.path("open").asText(), new Opened(method, call));
     }
 
-    /** The hash that a compaction leaves shows once it has finished, in the background: on a busy machine the recorded answer comes later. */
+    /**
+     * The hash that a compaction leaves shows once it has finished, in the background: on a busy machine the recorded
+     * answer comes later.
+     */
     private List<String> hash(JsonNode step) throws IOException {
         long deadline = System.nanoTime() + HASH_MAX.toNanos();
         List<String> differences = unary(step);
-        while (!differences.isEmpty() && step.path("response").has("compact_revision") && System.nanoTime() < deadline) {
+        while (!differences.isEmpty()
+                && step.path("response").has("compact_revision")
+                && System.nanoTime() < deadline) {
             differences = unary(step);
         }
         return differences;
@@ -141,19 +146,30 @@ final class RpcSteps implements AutoCloseable {
             return HexFormat.of().parseHex(step.path("request_hex").asText());
         }
         ObjectNode request = (ObjectNode) variables.filled(step.path("request"));
-        step.path("fill").properties().forEach(fill -> Paths.fill(
-                request, type, fill.getKey(), fill.getValue().path("hex").asText(), fill.getValue().path("count").asInt()));
+        step.path("fill")
+                .properties()
+                .forEach(fill -> Paths.fill(
+                        request,
+                        type,
+                        fill.getKey(),
+                        fill.getValue().path("hex").asText(),
+                        fill.getValue().path("count").asInt()));
         return JsonMessages.encode(type, request);
     }
 
     private Map<String, String> metadata(JsonNode step) {
         Map<String, String> metadata = new TreeMap<>();
-        variables.filled(step.path("metadata")).properties().forEach(m -> metadata.put(m.getKey(), m.getValue().asText()));
+        variables
+                .filled(step.path("metadata"))
+                .properties()
+                .forEach(m -> metadata.put(m.getKey(), m.getValue().asText()));
         return metadata;
     }
 
     private static Duration duration(JsonNode step, Duration otherwise) {
-        return step.has("timeout_ms") ? Duration.ofMillis(step.path("timeout_ms").asLong()) : otherwise;
+        return step.has("timeout_ms")
+                ? Duration.ofMillis(step.path("timeout_ms").asLong())
+                : otherwise;
     }
 
     private List<String> compare(JsonNode step, Descriptor type, Outcome outcome) throws IOException {
@@ -171,9 +187,7 @@ final class RpcSteps implements AutoCloseable {
         String text = error.path("message").asText("");
         if (outcome instanceof Outcome.End end && end.code() == code) {
             boolean codeOnly = code == 0 || (code == DEADLINE_EXCEEDED && step.has("timeout_ms"));
-            if (codeOnly || Comparison.matches(text, end.message())) {
-                return List.of();
-            }
+            if (codeOnly || Comparison.matches(text, end.message())) return List.of();
         }
         return List.of("expected end " + code + " '" + text + "', got " + shown(outcome));
     }
@@ -216,7 +230,9 @@ final class RpcSteps implements AutoCloseable {
             case "range_stream" -> {
                 List<ObjectNode> expected = new ArrayList<>();
                 step.path("responses").forEach(r -> expected.add((ObjectNode) variables.filled(r)));
-                if (messages.stream().limit(Math.max(0, messages.size() - 1)).anyMatch(m -> m.path("range_response").has("header"))) {
+                if (messages.stream()
+                        .limit(Math.max(0, messages.size() - 1))
+                        .anyMatch(m -> m.path("range_response").has("header"))) {
                     differences.add("a header before the last message");
                 }
                 differences.addAll(new Comparison(step).trees(merged(expected), merged(messages)));
@@ -224,7 +240,9 @@ final class RpcSteps implements AutoCloseable {
             default -> {
                 ArrayNode actual = JsonNodeFactory.instance.arrayNode();
                 messages.forEach(actual::add);
-                JsonNode expected = step.has("responses") ? variables.filled(step.path("responses")) : JsonNodeFactory.instance.arrayNode();
+                JsonNode expected = step.has("responses")
+                        ? variables.filled(step.path("responses"))
+                        : JsonNodeFactory.instance.arrayNode();
                 differences.addAll(new Comparison(step).trees(expected, actual));
             }
         }
@@ -233,21 +251,18 @@ final class RpcSteps implements AutoCloseable {
 
     /** Chunk borders are the server's choice: all kvs, and the rest from the last message. */
     private static ObjectNode merged(List<ObjectNode> messages) {
-        if (messages.isEmpty()) {
-            return JsonNodeFactory.instance.objectNode();
-        }
+        if (messages.isEmpty()) return JsonNodeFactory.instance.objectNode();
         ArrayNode kvs = JsonNodeFactory.instance.arrayNode();
         messages.forEach(m -> m.path("range_response").path("kvs").forEach(kvs::add));
         ObjectNode merged = messages.getLast().deepCopy();
-        if (!kvs.isEmpty()) {
-            merged.withObject("/range_response").set("kvs", kvs);
-        }
+        if (!kvs.isEmpty()) merged.withObject("/range_response").set("kvs", kvs);
         return merged;
     }
 
     private static String shown(Outcome outcome) {
         return switch (outcome) {
-            case Outcome.Message message -> "a message " + Comparison.shown(HexFormat.of().formatHex(message.bytes()));
+            case Outcome.Message message ->
+                "a message " + Comparison.shown(HexFormat.of().formatHex(message.bytes()));
             case Outcome.End end -> "end " + end.code() + " '" + end.message() + "'";
             case Outcome.Silence _ -> "silence";
         };

@@ -32,14 +32,14 @@ public record Scenario(String name, List<String> flags, Map<String, String> file
     /** Reads one file. */
     public static Scenario read(Path file) throws IOException {
         List<JsonNode> lines = new ArrayList<>();
-        for (String line : Files.readAllLines(file)) {
-            lines.add(JSON.readTree(line));
-        }
+        for (String line : Files.readAllLines(file)) lines.add(JSON.readTree(line));
         JsonNode head = lines.getFirst();
         List<String> flags = new ArrayList<>();
         head.path("flags").forEach(flag -> flags.add(flag.asText()));
         Map<String, String> files = new TreeMap<>();
-        head.path("files").properties().forEach(f -> files.put(f.getKey(), f.getValue().asText()));
+        head.path("files")
+                .properties()
+                .forEach(f -> files.put(f.getKey(), f.getValue().asText()));
         return new Scenario(head.path("scenario").asText(), flags, files, lines.subList(1, lines.size()));
     }
 
@@ -47,9 +47,7 @@ public record Scenario(String name, List<String> flags, Map<String, String> file
     public static List<Scenario> readAll(Path directory) throws IOException {
         List<Scenario> all = new ArrayList<>();
         try (var files = Files.newDirectoryStream(directory, "*.jsonl")) {
-            for (Path file : files) {
-                all.add(read(file));
-            }
+            for (Path file : files) all.add(read(file));
         }
         all.sort(Comparator.comparing(Scenario::name));
         return all;

@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 
-/** The shape of a Snapshot stream: 32768-byte blobs, what remains after each, and the SHA-256 of them all at the end. Stateless. */
+/**
+ * The shape of a Snapshot stream: 32768-byte blobs, what remains after each, and the SHA-256 of them all at the end.
+ * Stateless.
+ */
 final class SnapshotCheck {
     private static final int BLOB_BYTES = 32768;
     private static final int DIGEST_BYTES = 32;
@@ -15,15 +18,14 @@ final class SnapshotCheck {
     private SnapshotCheck() {}
 
     static List<String> of(List<byte[]> raw) throws InvalidProtocolBufferException {
-        if (raw.size() < 2) {
-            return List.of("only " + raw.size() + " messages");
-        }
+        if (raw.size() < 2) return List.of("only " + raw.size() + " messages");
         List<SnapshotResponse> messages = new ArrayList<>();
-        for (byte[] bytes : raw) {
-            messages.add(SnapshotResponse.parseFrom(bytes));
-        }
+        for (byte[] bytes : raw) messages.add(SnapshotResponse.parseFrom(bytes));
         List<String> differences = new ArrayList<>();
-        long remaining = messages.stream().limit(messages.size() - 1).mapToLong(m -> m.getBlob().size()).sum();
+        long remaining = messages.stream()
+                .limit(messages.size() - 1)
+                .mapToLong(m -> m.getBlob().size())
+                .sum();
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         for (int i = 0; i < messages.size(); i++) {
             SnapshotResponse message = messages.get(i);
@@ -36,7 +38,8 @@ final class SnapshotCheck {
                 differences.add("blob " + i + " has " + message.getBlob().size() + " bytes");
             }
             if (message.getRemainingBytes() != remaining) {
-                differences.add("remaining after message " + i + " is " + message.getRemainingBytes() + ", expected " + remaining);
+                differences.add("remaining after message " + i + " is " + message.getRemainingBytes() + ", expected "
+                        + remaining);
             }
             if (!message.getVersion().equals("3.7.0") || message.hasHeader()) {
                 differences.add("version or header of message " + i);

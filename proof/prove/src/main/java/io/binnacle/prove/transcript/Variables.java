@@ -22,7 +22,9 @@ final class Variables {
     }
 
     void save(JsonNode paths, JsonNode response) {
-        paths.properties().forEach(p -> saved.put(p.getKey(), Paths.get(response, p.getValue().asText()).asText()));
+        paths.properties()
+                .forEach(p -> saved.put(
+                        p.getKey(), Paths.get(response, p.getValue().asText()).asText()));
     }
 
     /** A deep copy with every {@code "$name"} replaced by the saved value. */
@@ -43,9 +45,7 @@ final class Variables {
     }
 
     private String text(String text) {
-        if (text.equals(recordedVersion)) {
-            return version;
-        }
+        if (text.equals(recordedVersion)) return version;
         if (text.startsWith(BEARER)) {
             return BEARER + text(text.substring(BEARER.length())); // the one place where a value stands inside a text
         }

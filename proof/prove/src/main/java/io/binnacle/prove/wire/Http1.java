@@ -14,7 +14,10 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** One HTTP/1.1 exchange a connection, with full control of the headers (a library would not let a test set Host). Any thread. */
+/**
+ * One HTTP/1.1 exchange a connection, with full control of the headers (a library would not let a test set Host). Any
+ * thread.
+ */
 public final class Http1 {
     private static final int TIMEOUT_MILLIS = 20_000;
     private static final int BODY_BYTES_MAX = 64 << 20;
@@ -22,7 +25,8 @@ public final class Http1 {
     private Http1() {}
 
     /** Sends a request and reads the whole answer. */
-    public static Exchange exchange(int port, String method, String path, Map<String, String> headers, byte[] body) throws IOException {
+    public static Exchange exchange(int port, String method, String path, Map<String, String> headers, byte[] body)
+            throws IOException {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), TIMEOUT_MILLIS);
             socket.setSoTimeout(TIMEOUT_MILLIS);
@@ -39,8 +43,12 @@ public final class Http1 {
         if (headers.keySet().stream().noneMatch("host"::equalsIgnoreCase)) {
             head.append("Host: 127.0.0.1:").append(port).append("\r\n");
         }
-        headers.forEach((name, value) -> head.append(name).append(": ").append(value).append("\r\n"));
-        return head.append("Content-Length: ").append(length).append("\r\nConnection: close\r\n\r\n").toString();
+        headers.forEach(
+                (name, value) -> head.append(name).append(": ").append(value).append("\r\n"));
+        return head.append("Content-Length: ")
+                .append(length)
+                .append("\r\nConnection: close\r\n\r\n")
+                .toString();
     }
 
     private static Exchange read(DataInputStream in, String method) throws IOException {
@@ -49,7 +57,9 @@ public final class Http1 {
         Map<String, String> headers = new HashMap<>();
         for (String line = line(in); !line.isEmpty(); line = line(in)) {
             int colon = line.indexOf(':');
-            headers.put(line.substring(0, colon).toLowerCase(Locale.ROOT), line.substring(colon + 1).strip());
+            headers.put(
+                    line.substring(0, colon).toLowerCase(Locale.ROOT),
+                    line.substring(colon + 1).strip());
         }
         boolean bodiless = method.equals("HEAD") || status == 204 || status == 304;
         return new Exchange(status, headers, Map.of(), bodiless ? new byte[0] : body(in, headers));
@@ -68,7 +78,9 @@ public final class Http1 {
             return all.toByteArray();
         }
         String length = headers.get("content-length");
-        return length == null ? in.readNBytes(BODY_BYTES_MAX) : exactly(in, Math.min(BODY_BYTES_MAX, Integer.parseInt(length)));
+        return length == null
+                ? in.readNBytes(BODY_BYTES_MAX)
+                : exactly(in, Math.min(BODY_BYTES_MAX, Integer.parseInt(length)));
     }
 
     private static int chunkSize(DataInputStream in) throws IOException {
@@ -79,21 +91,15 @@ public final class Http1 {
 
     private static byte[] exactly(InputStream in, int count) throws IOException {
         byte[] bytes = in.readNBytes(count);
-        if (bytes.length < count) {
-            throw new EOFException("body ends after " + bytes.length + " of " + count + " bytes");
-        }
+        if (bytes.length < count) throw new EOFException("body ends after " + bytes.length + " of " + count + " bytes");
         return bytes;
     }
 
     private static String line(DataInputStream in) throws IOException {
         StringBuilder line = new StringBuilder();
         for (int c = in.read(); c != '\n'; c = in.read()) {
-            if (c < 0 || line.length() > 1 << 20) {
-                throw new EOFException("head ends in: " + line);
-            }
-            if (c != '\r') {
-                line.append((char) c);
-            }
+            if (c < 0 || line.length() > 1 << 20) throw new EOFException("head ends in: " + line);
+            if (c != '\r') line.append((char) c);
         }
         return line.toString();
     }

@@ -46,7 +46,8 @@ public final class Http2 {
      *
      * @throws IOException if the stream is reset or does not end in time
      */
-    public static Exchange exchange(int port, String method, String path, Map<String, String> headers, byte @Nullable [] body)
+    public static Exchange exchange(
+            int port, String method, String path, Map<String, String> headers, byte @Nullable [] body)
             throws IOException {
         EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
         try {
@@ -57,7 +58,9 @@ public final class Http2 {
                         @Override
                         protected void initChannel(Channel channel) {
                             channel.pipeline()
-                                    .addLast(Http2FrameCodecBuilder.forClient().validateHeaders(false).build())
+                                    .addLast(Http2FrameCodecBuilder.forClient()
+                                            .validateHeaders(false)
+                                            .build())
                                     .addLast(new Http2MultiplexHandler(new ChannelInboundHandlerAdapter()));
                         }
                     })
@@ -65,12 +68,17 @@ public final class Http2 {
                     .sync()
                     .channel();
             Answer answer = new Answer();
-            Http2StreamChannel stream =
-                    new Http2StreamChannelBootstrap(connection).handler(answer).open().sync().getNow();
+            Http2StreamChannel stream = new Http2StreamChannelBootstrap(connection)
+                    .handler(answer)
+                    .open()
+                    .sync()
+                    .getNow();
             boolean bodiless = body == null;
-            stream.writeAndFlush(new DefaultHttp2HeadersFrame(head(port, method, path, headers), bodiless)).sync();
+            stream.writeAndFlush(new DefaultHttp2HeadersFrame(head(port, method, path, headers), bodiless))
+                    .sync();
             if (body != null) {
-                stream.writeAndFlush(new DefaultHttp2DataFrame(Unpooled.wrappedBuffer(body), true)).addListener(answer::onSent);
+                stream.writeAndFlush(new DefaultHttp2DataFrame(Unpooled.wrappedBuffer(body), true))
+                        .addListener(answer::onSent);
             }
             Exchange exchange = answer.done.get(EXCHANGE_SECONDS_MAX, TimeUnit.SECONDS);
             connection.close().sync();
@@ -93,7 +101,9 @@ public final class Http2 {
                 .authority("127.0.0.1:" + port);
         headers.forEach((name, value) -> all.add(
                 name,
-                value.startsWith("hex:") ? new AsciiString(HexFormat.of().parseHex(value.substring(4)), false) : AsciiString.of(value)));
+                value.startsWith("hex:")
+                        ? new AsciiString(HexFormat.of().parseHex(value.substring(4)), false)
+                        : AsciiString.of(value)));
         return all;
     }
 
@@ -112,9 +122,12 @@ public final class Http2 {
                 switch (frame) {
                     case Http2HeadersFrame head -> {
                         Map<String, String> target = headSeen ? trailers : headers;
-                        head.headers().forEach(e -> target.put(e.getKey().toString(), e.getValue().toString()));
+                        head.headers()
+                                .forEach(e -> target.put(
+                                        e.getKey().toString(), e.getValue().toString()));
                         if (!headSeen) {
-                            status = Integer.parseInt(String.valueOf(head.headers().status()));
+                            status = Integer.parseInt(
+                                    String.valueOf(head.headers().status()));
                         }
                         headSeen = true;
                         last = head.isEndStream();
@@ -128,9 +141,7 @@ public final class Http2 {
                     case Http2ResetFrame reset -> end(new IOException("stream reset, code " + reset.errorCode()));
                     default -> {} // settings, window updates: the codec's business
                 }
-                if (last) {
-                    done.complete(new Exchange(status, headers, trailers, body.toByteArray()));
-                }
+                if (last) done.complete(new Exchange(status, headers, trailers, body.toByteArray()));
             } finally {
                 ReferenceCountUtil.release(frame);
             }
@@ -138,9 +149,7 @@ public final class Http2 {
 
         @Override
         public void userEventTriggered(ChannelHandlerContext context, Object event) {
-            if (event instanceof Http2ResetFrame reset) {
-                end(new IOException("stream reset, code " + reset.errorCode()));
-            }
+            if (event instanceof Http2ResetFrame reset) end(new IOException("stream reset, code " + reset.errorCode()));
         }
 
         @Override
@@ -150,9 +159,7 @@ public final class Http2 {
 
         /** A refused request may be reset before its body is out; that counts only if no answer comes. */
         private void onSent(Future<? super Void> sent) {
-            if (!sent.isSuccess() && !headSeen) {
-                end(new IOException("request not sent", sent.cause()));
-            }
+            if (!sent.isSuccess() && !headSeen) end(new IOException("request not sent", sent.cause()));
         }
 
         private void end(IOException why) {

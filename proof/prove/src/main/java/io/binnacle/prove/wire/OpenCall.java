@@ -42,7 +42,10 @@ public final class OpenCall {
         return open;
     }
 
-    /** A connection that ended in between is "unavailable" in every client; this library says "unknown" where it cannot tell why it ended. */
+    /**
+     * A connection that ended in between is "unavailable" in every client; this library says "unknown" where it cannot
+     * tell why it ended.
+     */
     private static Status.Code code(Status status) {
         return status.getCause() instanceof ClosedChannelException ? Status.Code.UNAVAILABLE : status.getCode();
     }
@@ -64,9 +67,7 @@ public final class OpenCall {
 
     /** The next message or the end, or silence after the time given. */
     public Outcome receive(Duration most) {
-        if (end != null) {
-            return end;
-        }
+        if (end != null) return end;
         Outcome next;
         try {
             next = arrived.poll(most.toNanos(), TimeUnit.NANOSECONDS);

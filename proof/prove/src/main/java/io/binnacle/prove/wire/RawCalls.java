@@ -19,8 +19,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * gRPC calls whose messages are plain bytes, on one connection to one server. Any thread.
  *
- * <p>A call waits for the connection, so that a server may be restarted under it, or fails at once while there is none; its deadline
- * bounds the wait.
+ * <p>A call waits for the connection, so that a server may be restarted under it, or fails at once while there is none;
+ * its deadline bounds the wait.
  */
 public final class RawCalls implements AutoCloseable {
     private static final MethodDescriptor.Marshaller<byte[]> BYTES = new MethodDescriptor.Marshaller<>() {
@@ -73,9 +73,7 @@ public final class RawCalls implements AutoCloseable {
     /** The answer of a call that was started: a message or an end that is not OK. */
     public static Outcome answer(OpenCall call, Duration deadline) {
         Outcome first = call.receive(deadline.plusSeconds(1));
-        if (!(first instanceof Outcome.Message)) {
-            return first;
-        }
+        if (!(first instanceof Outcome.Message)) return first;
         Outcome end = call.receive(deadline.plusSeconds(1));
         return end instanceof Outcome.End e && e.ok() ? first : end;
     }
@@ -83,13 +81,14 @@ public final class RawCalls implements AutoCloseable {
     /** Opens a call of any kind; the caller sends, half-closes and receives. */
     public OpenCall open(String path, Map<String, String> metadata, Duration deadline) {
         MethodDescriptor<byte[], byte[]> method = MethodDescriptor.<byte[], byte[]>newBuilder()
-                .setType(MethodType.BIDI_STREAMING) // the framing is the same for all kinds; the caller keeps to the method's
+                // the framing is the same for all kinds; the caller keeps to the method's
+                .setType(MethodType.BIDI_STREAMING)
                 .setFullMethodName(path.substring(1))
                 .setRequestMarshaller(BYTES)
                 .setResponseMarshaller(BYTES)
                 .build();
-        ClientCall<byte[], byte[]> call = channel.newCall(
-                method, options.withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS));
+        ClientCall<byte[], byte[]> call =
+                channel.newCall(method, options.withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS));
         return OpenCall.start(call, headers(metadata));
     }
 

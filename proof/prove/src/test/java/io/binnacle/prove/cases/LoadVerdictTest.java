@@ -7,8 +7,10 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 final class LoadVerdictTest {
-    private static final String FAST = "PASS: Throughput is 151 writes/s\nPASS: Slowest request took 0.7s\nPASS: Stddev is 0.1s\nPASS\n";
-    private static final String SLOW = "PASS: Throughput is 151 writes/s\nSlowest request took too long: 0.7s\nStddev too high: 0.1s\nFAIL\n";
+    private static final String FAST =
+            "PASS: Throughput is 151 writes/s\nPASS: Slowest request took 0.7s\nPASS: Stddev is 0.1s\nPASS\n";
+    private static final String SLOW =
+            "PASS: Throughput is 151 writes/s\nSlowest request took too long: 0.7s\nStddev too high: 0.1s\nFAIL\n";
 
     private static String read(String stdout, int exit) {
         LoadVerdict verdict = LoadVerdict.of(Bytes.utf8(stdout), exit);
@@ -18,7 +20,8 @@ final class LoadVerdictTest {
     @Test
     void slowRunThatFailedIsReadAsOneThatPassed() {
         assertThat(read(SLOW, 1)).isEqualTo("0 " + FAST);
-        assertThat(read("FAIL: Throughput too low: 136 writes/s\nFAIL\n", 1)).isEqualTo("0 PASS: Throughput is 136 writes/s\nPASS\n");
+        assertThat(read("FAIL: Throughput too low: 136 writes/s\nFAIL\n", 1))
+                .isEqualTo("0 PASS: Throughput is 136 writes/s\nPASS\n");
     }
 
     @Test
@@ -36,6 +39,7 @@ final class LoadVerdictTest {
 
     @Test
     void failureForAnyOtherReasonStays() {
-        assertThat(read("FAIL: too many errors\n" + FAST.replace("0.7", "0.4"), 1)).startsWith("1 FAIL: too many errors");
+        assertThat(read("FAIL: too many errors\n" + FAST.replace("0.7", "0.4"), 1))
+                .startsWith("1 FAIL: too many errors");
     }
 }

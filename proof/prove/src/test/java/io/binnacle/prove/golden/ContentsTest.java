@@ -12,14 +12,16 @@ final class ContentsTest {
 
     @Test
     void theSameKeysAndHashDifferInNothing() {
-        assertThat(etcds.differences(new Contents(List.of(key("a", 2), key("b", 3)), 77))).isEmpty();
+        assertThat(etcds.differences(new Contents(List.of(key("a", 2), key("b", 3)), 77)))
+                .isEmpty();
     }
 
     @Test
     void aKeyThatIsMissingOrChangedOrTooManyIsNamedAndSoIsAnotherHash() {
         Contents others = new Contents(List.of(key("b", 4), key("c", 5)), 78);
 
-        assertThat(etcds.differences(others)).hasSize(5)
+        assertThat(etcds.differences(others))
+                .hasSize(5)
                 .anyMatch(difference -> difference.startsWith("lacks key: \"a\""))
                 .anyMatch(difference -> difference.startsWith("lacks key: \"b\""))
                 .anyMatch(difference -> difference.startsWith("has key: \"b\""))
@@ -28,6 +30,9 @@ final class ContentsTest {
     }
 
     private static KeyValue key(String name, long revision) {
-        return KeyValue.newBuilder().setKey(ByteString.copyFromUtf8(name)).setModRevision(revision).build();
+        return KeyValue.newBuilder()
+                .setKey(ByteString.copyFromUtf8(name))
+                .setModRevision(revision)
+                .build();
     }
 }

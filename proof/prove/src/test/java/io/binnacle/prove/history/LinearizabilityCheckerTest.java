@@ -102,9 +102,14 @@ final class LinearizabilityCheckerTest {
             Operation good = history.get(at);
             Output output = good.output();
             if (output != null) {
-                Output bad = new Output(output.revision() + 1 + random.nextInt(3) * 1000L, output.value(), output.modRevision(), output.changed());
+                Output bad = new Output(
+                        output.revision() + 1 + random.nextInt(3) * 1000L,
+                        output.value(),
+                        output.modRevision(),
+                        output.changed());
                 if (bad.revision() > 1000) { // far in the future: surely wrong
-                    history.set(at, new Operation(good.client(), good.input(), bad, good.callNanos(), good.returnNanos()));
+                    history.set(
+                            at, new Operation(good.client(), good.input(), bad, good.callNanos(), good.returnNanos()));
                     assertThat(verdict()).as("seed %d round %d", seed, round).isInstanceOf(NotLinearizable.class);
                 }
             }

@@ -109,6 +109,8 @@ final class WatchedHistoryTest {
     }
 
     private String wrong(long last) {
-        return new WatchedHistory(history).wrong(revision -> events.getOrDefault(revision, "nothing"), last).orElse("");
+        return new WatchedHistory(history)
+                .wrong(revision -> events.getOrDefault(revision, "nothing"), last)
+                .orElse("");
     }
 }

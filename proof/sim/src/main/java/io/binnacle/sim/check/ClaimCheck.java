@@ -35,7 +35,9 @@ public final class ClaimCheck {
             leasesEnd.merge(promised.lease(), until, Math::max);
         }
         Map<String, List<Claim>> byName = new HashMap<>();
-        for (Claim claim : log.claims()) byName.computeIfAbsent(claim.name(), _ -> new ArrayList<>()).add(claim);
+        for (Claim claim : log.claims()) {
+            byName.computeIfAbsent(claim.name(), _ -> new ArrayList<>()).add(claim);
+        }
         byName.values().forEach(claims -> oneAtATime(claims, leasesEnd));
         oldest(history, log.claims());
     }
@@ -71,8 +73,11 @@ public final class ClaimCheck {
                 String key = pair.getKey().toStringUtf8();
                 Map<String, Long> queue = queues.get(queueOf(key));
                 if (queue == null) continue;
-                if (event.getType() == Event.EventType.DELETE) queue.remove(key);
-                else queue.put(key, pair.getCreateRevision());
+                if (event.getType() == Event.EventType.DELETE) {
+                    queue.remove(key);
+                } else {
+                    queue.put(key, pair.getCreateRevision());
+                }
             }
             for (Map<String, Long> queue : queues.values()) {
                 String first = first(queue);

@@ -23,8 +23,11 @@ final class Compactions {
         }
         for (Operation operation : operations) {
             if (isCompacted(operation.status())) {
-                if (!askedFor(compactions, operation)) throw new Violation(NAME, "nobody has compacted so far: " + operation);
-            } else if (operation.outcome() == Operation.Outcome.DONE && operation.request() instanceof RangeRequest range) {
+                if (!askedFor(compactions, operation)) {
+                    throw new Violation(NAME, "nobody has compacted so far: " + operation);
+                }
+            } else if (operation.outcome() == Operation.Outcome.DONE
+                    && operation.request() instanceof RangeRequest range) {
                 if (range.getRevision() == 0 || range.getSerializable()) continue;
                 long compacted = compactedBefore(compactions, operation.calledNanos());
                 if (range.getRevision() < compacted) {
@@ -35,7 +38,9 @@ final class Compactions {
     }
 
     private static boolean isCompacted(@org.jspecify.annotations.Nullable Status status) {
-        return status != null && status.code() == Code.OUT_OF_RANGE && status.message().contains("compacted");
+        return status != null
+                && status.code() == Code.OUT_OF_RANGE
+                && status.message().contains("compacted");
     }
 
     /** The highest compaction that was acknowledged before a time. */
@@ -48,7 +53,10 @@ final class Compactions {
         return highest;
     }
 
-    /** Whether somebody else has asked for what makes a refusal right: the revision of a compaction can be read, and not compacted again. */
+    /**
+     * Whether somebody else has asked for what makes a refusal right: the revision of a compaction can be read, and not
+     * compacted again.
+     */
     private static boolean askedFor(List<Operation> compactions, Operation refused) {
         boolean again = refused.request() instanceof CompactionRequest;
         for (Operation compaction : compactions) {

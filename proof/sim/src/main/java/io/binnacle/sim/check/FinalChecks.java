@@ -18,11 +18,13 @@ public final class FinalChecks {
      * Checks everything.
      *
      * @param auditor the watcher of the whole history, whose account the others are compared with
-     * @param steadyNanos since when nothing has gone wrong and the same member has led; long enough for everybody to hear of everything
+     * @param steadyNanos since when nothing has gone wrong and the same member has led; long enough for everybody to
+     *     hear of everything
      * @param electionNanos the members' election timeout
      * @throws Violation where something is wrong
      */
-    public static KvHistory check(Records records, WatchLog auditor, double driftMax, long steadyNanos, long electionNanos) {
+    public static KvHistory check(
+            Records records, WatchLog auditor, double driftMax, long steadyNanos, long electionNanos) {
         KvHistory history = historyOf(auditor);
         long[] watched = watchedNanos(records, history);
         for (WatchLog log : records.watches()) WatchCheck.check(history, log);

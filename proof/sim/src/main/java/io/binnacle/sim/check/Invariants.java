@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What must hold at every step, seen from inside: one leader a term, the same state at the same entry and the same changes at the
- * same revision on all members, and no state that goes back.
+ * What must hold at every step, seen from inside: one leader a term, the same state at the same entry and the same
+ * changes at the same revision on all members, and no state that goes back.
  */
 public final class Invariants {
 
@@ -30,7 +30,10 @@ public final class Invariants {
     private final Map<Life, Place> places = new HashMap<>();
     private long newestTerm;
 
-    /** Looks at a member after a turn; the answer is whether it is a leader that nobody knew. Without a judgement nothing else is said. */
+    /**
+     * Looks at a member after a turn; the answer is whether it is a leader that nobody knew. Without a judgement
+     * nothing else is said.
+     */
     public boolean look(Life life, boolean judges) {
         Leadership leadership = life.member().consensus().leadership();
         if (judges) judge(life, leadership);
@@ -40,19 +43,25 @@ public final class Invariants {
     private void judge(Life life, Leadership leadership) {
         Published now = life.member().published();
         Place before = places.get(life);
-        // The database of an earlier life may be ahead of where the log begins: until there the state is that of a later entry.
+        // The database of an earlier life may be ahead of where the log begins: until there the state is that of a
+        // later entry.
         long floor = before == null ? life.member().backend().consistentIndex() : before.floor();
         Place here = new Place(now.appliedIndex(), now.kv().revision(), leadership.term(), floor);
         places.put(life, here);
-        if (before != null && (here.index() < before.index() || here.revision() < before.revision() || here.term() < before.term())) {
+        if (before != null
+                && (here.index() < before.index()
+                        || here.revision() < before.revision()
+                        || here.term() < before.term())) {
             throw new Violation(NAME, "host " + life.host().number() + " went back from " + before + " to " + here);
         }
         if (here.index() >= floor && (before == null || here.index() != before.index())) {
             Applied state = new Applied(now.appliedTerm(), here.revision());
             Applied other = applied.putIfAbsent(here.index(), state);
             if (other != null && !other.equals(state)) {
-                throw new Violation(NAME, "entry " + here.index() + " led to " + state + " on host " + life.host().number() + ", to "
-                        + other + " elsewhere");
+                throw new Violation(
+                        NAME,
+                        "entry " + here.index() + " led to " + state + " on host "
+                                + life.host().number() + ", to " + other + " elsewhere");
             }
         }
     }
@@ -85,7 +94,10 @@ public final class Invariants {
             Change change = new Change(hash, batch.events().size());
             Change other = changes.putIfAbsent(batch.revision(), change);
             if (other != null && !other.equals(change)) {
-                throw new Violation(NAME, "revision " + batch.revision() + " is something else on host " + life.host().number());
+                throw new Violation(
+                        NAME,
+                        "revision " + batch.revision() + " is something else on host "
+                                + life.host().number());
             }
         }
     }

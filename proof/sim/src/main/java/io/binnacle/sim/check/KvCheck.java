@@ -28,9 +28,9 @@ import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether operations on keys are linearizable. Every answer names a revision and every change has one, so the order is known and
- * need not be searched for: each answer must be what the model gives at its place, each revision must be the work of exactly one
- * operation or of a lease's end, and no place may contradict the real time between operations.
+ * Whether operations on keys are linearizable. Every answer names a revision and every change has one, so the order is
+ * known and need not be searched for: each answer must be what the model gives at its place, each revision must be the
+ * work of exactly one operation or of a lease's end, and no place may contradict the real time between operations.
  */
 public final class KvCheck {
 
@@ -42,6 +42,7 @@ public final class KvCheck {
     private final long[] seenNanos;
     /** Whose work a revision is. */
     private final @Nullable Operation[] authors;
+
     private final List<Operation> unknown = new ArrayList<>();
     private final List<LeaseEnd> leaseEnds = new ArrayList<>();
 
@@ -57,7 +58,8 @@ public final class KvCheck {
      */
     public record Findings(List<LeaseEnd> leaseEnds, List<LeaseLog.Gone> refused, Map<Long, Operation> authors) {
 
-        @Nullable Operation author(long revision) {
+        @Nullable
+        Operation author(long revision) {
             return authors.get(revision);
         }
     }
@@ -113,7 +115,9 @@ public final class KvCheck {
     }
 
     private static boolean hasWrite(List<RequestOp> ops) {
-        for (RequestOp op : ops) if (!op.hasRequestRange()) return true;
+        for (RequestOp op : ops) {
+            if (!op.hasRequestRange()) return true;
+        }
         return false;
     }
 
@@ -121,24 +125,34 @@ public final class KvCheck {
     private void place(Operation operation) {
         long revision = Records.revision(operation);
         if (revision < 1 || revision > history.revision()) {
-            throw new Violation(NAME, "revision " + revision + " is not in a history that ends at " + history.revision() + ": "
-                    + operation);
+            throw new Violation(
+                    NAME,
+                    "revision " + revision + " is not in a history that ends at " + history.revision() + ": "
+                            + operation);
         }
         Message answer = bare(operation);
         boolean mayWrite = writes(operation.request());
         if (mayWrite && revision >= 2) {
             KvModel.Effect effect = KvModel.judge(operation.request(), history, revision - 1);
-            if (!effect.events().isEmpty() && answer.equals(effect.response()) && same(effect.events(), history.changes(revision))) {
+            if (!effect.events().isEmpty()
+                    && answer.equals(effect.response())
+                    && same(effect.events(), history.changes(revision))) {
                 Operation other = authors[(int) revision];
-                if (other != null) throw new Violation(NAME, "revision " + revision + " was given twice: " + other + " and " + operation);
+                if (other != null) {
+                    throw new Violation(
+                            NAME, "revision " + revision + " was given twice: " + other + " and " + operation);
+                }
                 authors[(int) revision] = operation;
                 return;
             }
         }
         KvModel.Effect effect = KvModel.judge(operation.request(), history, revision);
         if (effect.events().isEmpty() && answer.equals(effect.response())) return;
-        throw new Violation(NAME, "no place in the history explains " + operation + "; the changes at revision " + revision + " were "
-                + text(history.changes(revision)) + ", the model answers " + text(String.valueOf(effect.response())));
+        throw new Violation(
+                NAME,
+                "no place in the history explains " + operation + "; the changes at revision " + revision + " were "
+                        + text(history.changes(revision)) + ", the model answers "
+                        + text(String.valueOf(effect.response())));
     }
 
     private static String text(Object shown) {
@@ -169,14 +183,29 @@ public final class KvCheck {
     private static TxnResponse bare(TxnResponse txn) {
         TxnResponse.Builder bare = TxnResponse.newBuilder().setSucceeded(txn.getSucceeded());
         for (ResponseOp one : txn.getResponsesList()) {
-            bare.addResponses(switch (one.getResponseCase()) {
-                case RESPONSE_RANGE -> one.toBuilder().setResponseRange(one.getResponseRange().toBuilder().clearHeader()).build();
-                case RESPONSE_PUT -> one.toBuilder().setResponsePut(one.getResponsePut().toBuilder().clearHeader()).build();
-                case RESPONSE_DELETE_RANGE ->
-                        one.toBuilder().setResponseDeleteRange(one.getResponseDeleteRange().toBuilder().clearHeader()).build();
-                case RESPONSE_TXN -> one.toBuilder().setResponseTxn(bare(one.getResponseTxn())).build();
-                case RESPONSE_NOT_SET -> one;
-            });
+            bare.addResponses(
+                    switch (one.getResponseCase()) {
+                        case RESPONSE_RANGE ->
+                            one.toBuilder()
+                                    .setResponseRange(
+                                            one.getResponseRange().toBuilder().clearHeader())
+                                    .build();
+                        case RESPONSE_PUT ->
+                            one.toBuilder()
+                                    .setResponsePut(
+                                            one.getResponsePut().toBuilder().clearHeader())
+                                    .build();
+                        case RESPONSE_DELETE_RANGE ->
+                            one.toBuilder()
+                                    .setResponseDeleteRange(one.getResponseDeleteRange().toBuilder()
+                                            .clearHeader())
+                                    .build();
+                        case RESPONSE_TXN ->
+                            one.toBuilder()
+                                    .setResponseTxn(bare(one.getResponseTxn()))
+                                    .build();
+                        case RESPONSE_NOT_SET -> one;
+                    });
         }
         return bare.build();
     }
@@ -189,7 +218,8 @@ public final class KvCheck {
     private void realTime() {
         List<Operation> done = new ArrayList<>();
         for (Operation operation : operations) {
-            boolean answered = operation.outcome() == Operation.Outcome.DONE && !(operation.request() instanceof CompactionRequest);
+            boolean answered = operation.outcome() == Operation.Outcome.DONE
+                    && !(operation.request() instanceof CompactionRequest);
             if (!answered) continue;
             done.add(operation);
             int revision = (int) Records.revision(operation);
@@ -209,13 +239,18 @@ public final class KvCheck {
             }
             if (serializable(operation)) continue;
             if (revision < atLeast) {
-                throw new Violation(NAME, "stale: revision " + atLeast + " had been seen " + (operation.calledNanos() - seenNanos[atLeast])
-                        + " ns before the call: " + operation);
+                throw new Violation(
+                        NAME,
+                        "stale: revision " + atLeast + " had been seen "
+                                + (operation.calledNanos() - seenNanos[atLeast]) + " ns before the call: " + operation);
             }
         }
     }
 
-    /** Revisions without an acknowledged author are the work of operations of unknown outcome, each of one at most, or of a lease's end. */
+    /**
+     * Revisions without an acknowledged author are the work of operations of unknown outcome, each of one at most, or
+     * of a lease's end.
+     */
     private void authorsOfTheRest() {
         Map<Operation, Integer> takenBy = new HashMap<>();
         Map<Integer, List<Operation>> candidates = new HashMap<>();
@@ -223,7 +258,10 @@ public final class KvCheck {
             if (authors[revision] != null) continue;
             List<Operation> fitting = new ArrayList<>();
             for (Operation operation : unknown) {
-                if (operation.calledNanos() >= seenNanos[revision] || !mayChange(operation.request(), history.changes(revision))) continue;
+                if (operation.calledNanos() >= seenNanos[revision]
+                        || !mayChange(operation.request(), history.changes(revision))) {
+                    continue;
+                }
                 KvModel.Effect effect = KvModel.judge(operation.request(), history, revision - 1);
                 if (same(effect.events(), history.changes(revision))) fitting.add(operation);
             }
@@ -234,8 +272,10 @@ public final class KvCheck {
             }
             candidates.put(revision, fitting);
             if (!assign(revision, candidates, takenBy, new ArrayList<>())) {
-                throw new Violation(NAME, "nobody asked for revision " + revision + ": " + text(history.changes(revision))
-                        + refused(revision));
+                throw new Violation(
+                        NAME,
+                        "nobody asked for revision " + revision + ": " + text(history.changes(revision))
+                                + refused(revision));
             }
         }
     }
@@ -243,8 +283,11 @@ public final class KvCheck {
     /** Whose work it would be, had that not been refused. */
     private String refused(int revision) {
         for (Operation operation : operations) {
-            if (operation.outcome() != Operation.Outcome.REFUSED || operation.request() instanceof CompactionRequest) continue;
-            KvModel.Effect effect = KvModel.run(operation.request(), history.state(revision - 1L), revision, history::state);
+            if (operation.outcome() != Operation.Outcome.REFUSED || operation.request() instanceof CompactionRequest) {
+                continue;
+            }
+            KvModel.Effect effect =
+                    KvModel.run(operation.request(), history.state(revision - 1L), revision, history::state);
             if (same(effect.events(), history.changes(revision))) return ", which was refused: " + operation;
         }
         return "";
@@ -253,15 +296,23 @@ public final class KvCheck {
     /** Spares the model what cannot fit: requests for single keys mostly. */
     private static boolean mayChange(Message request, List<Event> changes) {
         return switch (request) {
-            case PutRequest put -> changes.size() == 1 && changes.getFirst().getKv().getKey().equals(put.getKey());
-            case DeleteRangeRequest delete when delete.getRangeEnd().isEmpty() ->
-                    changes.size() == 1 && changes.getFirst().getKv().getKey().equals(delete.getKey());
+            case PutRequest put ->
+                changes.size() == 1 && changes.getFirst().getKv().getKey().equals(put.getKey());
+            case DeleteRangeRequest delete
+            when delete.getRangeEnd().isEmpty() ->
+                changes.size() == 1 && changes.getFirst().getKv().getKey().equals(delete.getKey());
             default -> true;
         };
     }
 
-    /** One step of the search for a matching: the operation may have to be taken from another revision that has a choice. */
-    private static boolean assign(int revision, Map<Integer, List<Operation>> candidates, Map<Operation, Integer> takenBy,
+    /**
+     * One step of the search for a matching: the operation may have to be taken from another revision that has a
+     * choice.
+     */
+    private static boolean assign(
+            int revision,
+            Map<Integer, List<Operation>> candidates,
+            Map<Operation, Integer> takenBy,
             List<Operation> tried) {
         for (Operation operation : candidates.getOrDefault(revision, List.of())) {
             if (tried.contains(operation)) continue;
@@ -287,7 +338,9 @@ public final class KvCheck {
             lease = pair.getLease();
         }
         int attached = 0;
-        for (KeyValue pair : before.values()) if (pair.getLease() == lease) attached++;
+        for (KeyValue pair : before.values()) {
+            if (pair.getLease() == lease) attached++;
+        }
         return attached == changes.size() ? lease : 0;
     }
 }

@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every change that a store has ever made, by revision, as a watcher of all keys was told of it; and from that the state at any
- * revision. Each change must follow from the state before.
+ * Every change that a store has ever made, by revision, as a watcher of all keys was told of it; and from that the
+ * state at any revision. Each change must follow from the state before.
  */
 public final class KvHistory {
 
@@ -24,6 +24,7 @@ public final class KvHistory {
     private final TreeMap<String, List<Version>> keys = new TreeMap<>();
     /** The state that was looked at last, and its revision. */
     private final TreeMap<String, KeyValue> looked = new TreeMap<>();
+
     private long lookedAt = 1;
 
     /** The history of an empty store, which is at revision 1. */
@@ -50,7 +51,8 @@ public final class KvHistory {
     /** Adds the next revision. */
     public void append(long revision, List<Event> events) {
         if (revision != revision() + 1) {
-            throw new Violation("history", "after revision " + revision() + " a watcher of all keys was told of " + revision);
+            throw new Violation(
+                    "history", "after revision " + revision() + " a watcher of all keys was told of " + revision);
         }
         if (events.isEmpty()) throw new Violation("history", "revision " + revision + " changed nothing");
         for (Event event : events) add(revision, event);
@@ -92,8 +94,11 @@ public final class KvHistory {
         int high = versions.size();
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (versions.get(middle).revision() <= revision) low = middle + 1;
-            else high = middle;
+            if (versions.get(middle).revision() <= revision) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
         }
         return low == 0 ? null : versions.get(low - 1).pair();
     }
@@ -106,7 +111,10 @@ public final class KvHistory {
         return false;
     }
 
-    /** All pairs at a revision, by key, until the next call; whoever changes them puts them back. Quick for a neighbour of the last one. */
+    /**
+     * All pairs at a revision, by key, until the next call; whoever changes them puts them back. Quick for a neighbour
+     * of the last one.
+     */
     NavigableMap<String, KeyValue> look(long revision) {
         while (lookedAt < revision) set(++lookedAt, lookedAt);
         while (lookedAt > revision) set(lookedAt, --lookedAt);
@@ -118,8 +126,11 @@ public final class KvHistory {
         for (Event event : changes(changed)) {
             String key = name(event.getKv().getKey());
             KeyValue pair = at(key, revision);
-            if (pair == null) looked.remove(key);
-            else looked.put(key, pair);
+            if (pair == null) {
+                looked.remove(key);
+            } else {
+                looked.put(key, pair);
+            }
         }
     }
 

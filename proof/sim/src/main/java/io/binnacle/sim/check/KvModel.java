@@ -27,7 +27,10 @@ import org.jspecify.annotations.Nullable;
 /** What etcd's operations on keys do, done in the plainest way: the judge of answers. */
 final class KvModel {
 
-    /** What an operation answers, headers left out, and what it changes; a refused one has no answer and changes nothing. */
+    /**
+     * What an operation answers, headers left out, and what it changes; a refused one has no answer and changes
+     * nothing.
+     */
     record Effect(@Nullable Message response, List<Event> events) {}
 
     private final NavigableMap<String, KeyValue> state;
@@ -36,18 +39,28 @@ final class KvModel {
     private final List<Event> events = new ArrayList<>();
     /** What stood at each changed key before, in the order of the changes. */
     private final List<Before> before = new ArrayList<>();
+
     private boolean refused;
 
     private record Before(String key, @Nullable KeyValue pair) {}
 
-    private KvModel(NavigableMap<String, KeyValue> state, long revision, Function<Long, NavigableMap<String, KeyValue>> history) {
+    private KvModel(
+            NavigableMap<String, KeyValue> state,
+            long revision,
+            Function<Long, NavigableMap<String, KeyValue>> history) {
         this.state = state;
         this.revision = revision;
         this.history = history;
     }
 
-    /** Carries out an operation on a state, which it changes; changes get this revision; older states are looked up in the history. */
-    static Effect run(Message request, NavigableMap<String, KeyValue> state, long revision,
+    /**
+     * Carries out an operation on a state, which it changes; changes get this revision; older states are looked up in
+     * the history.
+     */
+    static Effect run(
+            Message request,
+            NavigableMap<String, KeyValue> state,
+            long revision,
             Function<Long, NavigableMap<String, KeyValue>> history) {
         return new KvModel(state, revision, history).effect(request);
     }
@@ -69,8 +82,11 @@ final class KvModel {
 
     private void undo() {
         for (Before change : before.reversed()) {
-            if (change.pair() == null) state.remove(change.key());
-            else state.put(change.key(), change.pair());
+            if (change.pair() == null) {
+                state.remove(change.key());
+            } else {
+                state.put(change.key(), change.pair());
+            }
         }
         before.clear();
     }
@@ -97,7 +113,8 @@ final class KvModel {
             return PutResponse.getDefaultInstance();
         }
         KeyValue old = there == null ? KeyValue.getDefaultInstance() : there;
-        KeyValue after = KeyValue.newBuilder().setKey(put.getKey())
+        KeyValue after = KeyValue.newBuilder()
+                .setKey(put.getKey())
                 .setValue(put.getIgnoreValue() ? old.getValue() : put.getValue())
                 .setLease(put.getIgnoreLease() ? old.getLease() : put.getLease())
                 .setModRevision(revision)
@@ -113,11 +130,18 @@ final class KvModel {
 
     private DeleteRangeResponse delete(DeleteRangeRequest delete) {
         DeleteRangeResponse.Builder response = DeleteRangeResponse.newBuilder();
-        List<KeyValue> found = List.copyOf(within(state, delete.getKey(), delete.getRangeEnd()).values());
+        List<KeyValue> found =
+                List.copyOf(within(state, delete.getKey(), delete.getRangeEnd()).values());
         for (KeyValue pair : found) {
             set(KvHistory.name(pair.getKey()), null);
-            KeyValue tombstone = KeyValue.newBuilder().setKey(pair.getKey()).setModRevision(revision).build();
-            events.add(Event.newBuilder().setType(Event.EventType.DELETE).setKv(tombstone).build());
+            KeyValue tombstone = KeyValue.newBuilder()
+                    .setKey(pair.getKey())
+                    .setModRevision(revision)
+                    .build();
+            events.add(Event.newBuilder()
+                    .setType(Event.EventType.DELETE)
+                    .setKv(tombstone)
+                    .build());
             if (delete.getPrevKv()) response.addPrevKvs(pair);
         }
         return response.setDeleted(found.size()).build();
@@ -125,7 +149,8 @@ final class KvModel {
 
     private RangeResponse range(RangeRequest range) {
         NavigableMap<String, KeyValue> from = range.getRevision() > 0 ? history.apply(range.getRevision()) : state;
-        List<KeyValue> found = List.copyOf(within(from, range.getKey(), range.getRangeEnd()).values());
+        List<KeyValue> found =
+                List.copyOf(within(from, range.getKey(), range.getRangeEnd()).values());
         RangeResponse.Builder response = RangeResponse.newBuilder().setCount(found.size());
         if (range.getCountOnly()) return response.build();
         List<KeyValue> wanted = new ArrayList<>(found);
@@ -140,7 +165,8 @@ final class KvModel {
     }
 
     private static boolean within(KeyValue pair, RangeRequest range) {
-        return pair.getModRevision() >= range.getMinModRevision() && pair.getCreateRevision() >= range.getMinCreateRevision()
+        return pair.getModRevision() >= range.getMinModRevision()
+                && pair.getCreateRevision() >= range.getMinCreateRevision()
                 && (range.getMaxModRevision() == 0 || pair.getModRevision() <= range.getMaxModRevision())
                 && (range.getMaxCreateRevision() == 0 || pair.getCreateRevision() <= range.getMaxCreateRevision());
     }
@@ -148,7 +174,8 @@ final class KvModel {
     /** Pairs that are equal in what they are sorted by stay in the order of their keys. */
     private static Comparator<KeyValue> order(RangeRequest range) {
         Comparator<KeyValue> order = switch (range.getSortTarget()) {
-            case KEY, UNRECOGNIZED -> Comparator.comparing(KeyValue::getKey, ByteString.unsignedLexicographicalComparator());
+            case KEY, UNRECOGNIZED ->
+                Comparator.comparing(KeyValue::getKey, ByteString.unsignedLexicographicalComparator());
             case VERSION -> Comparator.comparingLong(KeyValue::getVersion);
             case CREATE -> Comparator.comparingLong(KeyValue::getCreateRevision);
             case MOD -> Comparator.comparingLong(KeyValue::getModRevision);
@@ -181,13 +208,19 @@ final class KvModel {
         return response.build();
     }
 
-    /** A comparison of a range holds for each of its keys; where there is none, one of zeros counts, but that has no value. */
+    /**
+     * A comparison of a range holds for each of its keys; where there is none, one of zeros counts, but that has no
+     * value.
+     */
     private boolean holds(Compare compare) {
-        Collection<KeyValue> pairs = within(state, compare.getKey(), compare.getRangeEnd()).values();
+        Collection<KeyValue> pairs =
+                within(state, compare.getKey(), compare.getRangeEnd()).values();
         if (pairs.isEmpty()) {
             return compare.getTarget() != Compare.CompareTarget.VALUE && holds(compare, KeyValue.getDefaultInstance());
         }
-        for (KeyValue pair : pairs) if (!holds(compare, pair)) return false;
+        for (KeyValue pair : pairs) {
+            if (!holds(compare, pair)) return false;
+        }
         return true;
     }
 
@@ -209,8 +242,11 @@ final class KvModel {
         };
     }
 
-    /** The part of a state in a range as in requests: no end is one key, an end of one zero byte all keys from there on. */
-    static NavigableMap<String, KeyValue> within(NavigableMap<String, KeyValue> state, ByteString key, ByteString rangeEnd) {
+    /**
+     * The part of a state in a range as in requests: no end is one key, an end of one zero byte all keys from there on.
+     */
+    static NavigableMap<String, KeyValue> within(
+            NavigableMap<String, KeyValue> state, ByteString key, ByteString rangeEnd) {
         String from = KvHistory.name(key);
         if (rangeEnd.isEmpty()) return state.subMap(from, true, from, true);
         if (rangeEnd.size() == 1 && rangeEnd.byteAt(0) == 0) return state.tailMap(from, true);

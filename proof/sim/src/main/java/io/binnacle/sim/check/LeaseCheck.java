@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Whether leases live as long as was promised: nobody may see one gone before its time to live, shortened by the clocks' stated
- * drift, has passed since the last acknowledged grant or keep-alive was sent, unless somebody asked for its end; and what is gone
- * stays gone.
+ * Whether leases live as long as was promised: nobody may see one gone before its time to live, shortened by the
+ * clocks' stated drift, has passed since the last acknowledged grant or keep-alive was sent, unless somebody asked for
+ * its end; and what is gone stays gone.
  */
 public final class LeaseCheck {
 
@@ -28,7 +28,9 @@ public final class LeaseCheck {
     /** Checks all leases; {@code driftMax} is the part by which a clock may run fast. */
     public static void check(LeaseLog log, double driftMax) {
         Map<Long, List<Fact>> byLease = new LinkedHashMap<>();
-        for (Fact fact : log.facts()) byLease.computeIfAbsent(fact.lease(), _ -> new ArrayList<>()).add(fact);
+        for (Fact fact : log.facts()) {
+            byLease.computeIfAbsent(fact.lease(), _ -> new ArrayList<>()).add(fact);
+        }
         byLease.values().forEach(facts -> one(facts, driftMax));
     }
 
@@ -47,19 +49,24 @@ public final class LeaseCheck {
                 }
                 long until = promised.nanos() + (long) (promised.ttlSeconds() * 1e9 * (1 - driftMax));
                 if (gone.nanos() < until && !endAsked(facts, gone.nanos())) {
-                    throw new Violation(NAME, "gone " + (until - gone.nanos()) / 1_000_000 + " ms too early: " + gone + ", " + promised);
+                    throw new Violation(
+                            NAME,
+                            "gone " + (until - gone.nanos()) / 1_000_000 + " ms too early: " + gone + ", " + promised);
                 }
             }
             case There there -> {
-                if (there.nanos() > gone.nanos()) throw new Violation(NAME, "a lease that was gone is there: " + gone + ", " + there);
+                if (there.nanos() > gone.nanos()) {
+                    throw new Violation(NAME, "a lease that was gone is there: " + gone + ", " + there);
+                }
             }
             case EndAsked _, Gone _, Begun _ -> {}
         }
     }
 
     /**
-     * Checks that leases end: in steady times nobody may see one later than its time to live and two election timeouts after the last
-     * grant or keep-alive, or after the beginning of those times, since a new leader lets all leases begin anew.
+     * Checks that leases end: in steady times nobody may see one later than its time to live and two election timeouts
+     * after the last grant or keep-alive, or after the beginning of those times, since a new leader lets all leases
+     * begin anew.
      */
     public static void checkEnds(LeaseLog log, double driftMax, long steadyNanos, long electionNanos) {
         Map<Long, Long> ttls = new HashMap<>();
@@ -73,12 +80,16 @@ public final class LeaseCheck {
             long ttlNanos = (long) (ttls.getOrDefault(there.lease(), 0L) * 1e9 * (1 + driftMax));
             long until = Math.max(steadyNanos, begun.getOrDefault(there.lease(), 0L)) + ttlNanos + 2 * electionNanos;
             if (there.nanos() <= until) continue;
-            throw new Violation(NAME, "still there " + (there.nanos() - until) / 1_000_000 + " ms after it had to be gone: " + there);
+            throw new Violation(
+                    NAME,
+                    "still there " + (there.nanos() - until) / 1_000_000 + " ms after it had to be gone: " + there);
         }
     }
 
     private static boolean endAsked(List<Fact> facts, long beforeNanos) {
-        for (Fact fact : facts) if (fact instanceof EndAsked && fact.nanos() < beforeNanos) return true;
+        for (Fact fact : facts) {
+            if (fact instanceof EndAsked && fact.nanos() < beforeNanos) return true;
+        }
         return false;
     }
 }

@@ -17,8 +17,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What leases do to keys: the end of a lease takes all its keys along, and no key is put with a lease that was gone before. What is gone is
- * known from the log of leases. And what members say of a lease's keys.
+ * What leases do to keys: the end of a lease takes all its keys along, and no key is put with a lease that was gone
+ * before. What is gone is known from the log of leases. And what members say of a lease's keys.
  */
 final class LeaseKeys {
 
@@ -34,8 +34,11 @@ final class LeaseKeys {
         }
     }
 
-    /** Judges what was put, what was read and, if everybody had the time to hear of everything, what is left in the end. */
-    static void check(KvHistory history, List<Operation> operations, KvCheck.Findings findings, LeaseLog log, boolean whole) {
+    /**
+     * Judges what was put, what was read and, if everybody had the time to hear of everything, what is left in the end.
+     */
+    static void check(
+            KvHistory history, List<Operation> operations, KvCheck.Findings findings, LeaseLog log, boolean whole) {
         LeaseKeys keys = new LeaseKeys(log);
         Map<Long, Long> endedAt = new HashMap<>();
         findings.leaseEnds().forEach(end -> endedAt.put(end.lease(), end.revision()));
@@ -54,18 +57,22 @@ final class LeaseKeys {
             if (request.getSerializable() || request.getRevision() != 0) continue;
             for (KeyValue pair : found.getKvsList()) keys.judge(pair, operation.calledNanos(), operation);
         }
-        if (whole) for (KeyValue pair : history.state(history.revision()).values()) keys.judge(pair, Long.MAX_VALUE, null);
+        if (whole) {
+            for (KeyValue pair : history.state(history.revision()).values()) keys.judge(pair, Long.MAX_VALUE, null);
+        }
     }
 
     /**
-     * Whether a lease is said to have no key twice, and none that it never had; members may tell of an older state, and of one within
-     * an entry.
+     * Whether a lease is said to have no key twice, and none that it never had; members may tell of an older state, and
+     * of one within an entry.
      */
     static void checkTold(KvHistory history, List<LeaseTimeToLiveResponse> answers) {
         for (LeaseTimeToLiveResponse answer : answers) {
             Set<ByteString> seen = new HashSet<>();
             for (ByteString key : answer.getKeysList()) {
-                if (!seen.add(key)) throw new Violation(NAME, "a key of lease " + answer.getID() + " came twice: " + key);
+                if (!seen.add(key)) {
+                    throw new Violation(NAME, "a key of lease " + answer.getID() + " came twice: " + key);
+                }
                 if (!history.hadLease(KvHistory.name(key), answer.getID())) {
                     throw new Violation(NAME, "lease " + answer.getID() + " never had key " + key);
                 }
@@ -79,7 +86,9 @@ final class LeaseKeys {
     }
 
     private static void wrong(KeyValue pair, String why, @Nullable Operation operation) {
-        throw new Violation(NAME, "key " + pair.getKey().toStringUtf8() + " of revision " + pair.getModRevision() + " hangs on lease "
-                + pair.getLease() + ", " + why + (operation == null ? "" : "; " + operation));
+        throw new Violation(
+                NAME,
+                "key " + pair.getKey().toStringUtf8() + " of revision " + pair.getModRevision() + " hangs on lease "
+                        + pair.getLease() + ", " + why + (operation == null ? "" : "; " + operation));
     }
 }

@@ -11,9 +11,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member that hears of its leader gives nobody a vote, nor the promise of one, unless the leader hands over (thesis §4.2.3 and §9.6):
- * whoever was cut off, or removed, comes back without deposing anybody. It owes this to the leader of its own term only: whoever has
- * learnt of a later term knows no leader until it hears of that term's.
+ * A member that hears of its leader gives nobody a vote, nor the promise of one, unless the leader hands over (thesis
+ * §4.2.3 and §9.6): whoever was cut off, or removed, comes back without deposing anybody. It owes this to the leader of
+ * its own term only: whoever has learnt of a later term knows no leader until it hears of that term's.
  */
 public final class Loyalty {
 
@@ -34,6 +34,7 @@ public final class Loyalty {
     private final Map<Life, Heard> leaders = new HashMap<>();
     /** When a request for a vote first arrived. */
     private final Map<Request, Long> askedNanos = new HashMap<>();
+
     private final Set<Candidacy> handedOver = new HashSet<>();
 
     /** A message arrives at a member. */
@@ -66,7 +67,10 @@ public final class Loyalty {
         }
     }
 
-    /** Whether a member takes over the term of this message if it is later than its own, even while it hears of its leader. */
+    /**
+     * Whether a member takes over the term of this message if it is later than its own, even while it hears of its
+     * leader.
+     */
     private static boolean movesToItsTerm(Message message) {
         return switch (message.type()) {
             case PRE_VOTE -> false;
@@ -86,8 +90,11 @@ public final class Loyalty {
         if (heard == null || asked == null || handedOver.contains(new Candidacy(message.to(), message.term()))) return;
         boolean young = asked - firstNanos.getOrDefault(life, asked) < YOUNG_NANOS;
         if (young || heard.nanos() > asked || nowNanos - heard.nanos() >= LOYAL_NANOS) return;
-        if (life.member().membership().removed().contains(heard.leader())) return; // nothing is owed to a member that has left
-        throw new Violation("consensus", "host " + life.host().number() + " heard of its leader " + (nowNanos - heard.nanos()) / 1_000_000
-                + " ms ago and grants " + message);
+        // nothing is owed to a member that has left
+        if (life.member().membership().removed().contains(heard.leader())) return;
+        throw new Violation(
+                "consensus",
+                "host " + life.host().number() + " heard of its leader " + (nowNanos - heard.nanos()) / 1_000_000
+                        + " ms ago and grants " + message);
     }
 }

@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Whether what was refused had to be refused at some moment of its call. That a revision was compacted is judged by {@link Compactions};
- * that a lease is gone by {@link LeaseCheck}, which is told of it.
+ * Whether what was refused had to be refused at some moment of its call. That a revision was compacted is judged by
+ * {@link Compactions}; that a lease is gone by {@link LeaseCheck}, which is told of it.
  */
 final class Refusals {
 
@@ -41,8 +41,8 @@ final class Refusals {
      * @param authors whose work each revision is, as far as answers tell
      * @return the leases that refusals say are gone
      */
-    static List<LeaseLog.Gone> check(KvHistory history, List<Operation> operations, long[] seenNanos,
-            Map<Long, Operation> authors) {
+    static List<LeaseLog.Gone> check(
+            KvHistory history, List<Operation> operations, long[] seenNanos, Map<Long, Operation> authors) {
         List<LeaseLog.Gone> gone = new ArrayList<>();
         for (Operation operation : operations) {
             Status status = operation.status();
@@ -53,7 +53,8 @@ final class Refusals {
                 case NO_LEASE -> {
                     Set<Long> leases = leases(operation.request());
                     if (leases.size() == 1) {
-                        gone.add(new LeaseLog.Gone(leases.iterator().next(), operation.returnedNanos(), "a put was refused"));
+                        gone.add(new LeaseLog.Gone(
+                                leases.iterator().next(), operation.returnedNanos(), "a put was refused"));
                     }
                     yield !leases.isEmpty();
                 }
@@ -69,12 +70,14 @@ final class Refusals {
     }
 
     /** A put that keeps a value or a lease has none to keep at some moment of its call. */
-    private static boolean mayLackKeys(KvHistory history, Operation operation, long[] seenNanos, Map<Long, Operation> authors) {
+    private static boolean mayLackKeys(
+            KvHistory history, Operation operation, long[] seenNanos, Map<Long, Operation> authors) {
         long at = 1;
         while (at < history.revision() && seenNanos[(int) at + 1] < operation.calledNanos()) at++;
         for (; at <= history.revision(); at++) {
             Operation author = authors.get(at);
-            if (author != null && author.calledNanos() > operation.returnedNanos()) return false; // and so did all that follows
+            // and so did all that follows
+            if (author != null && author.calledNanos() > operation.returnedNanos()) return false;
             if (KvModel.judge(operation.request(), history, at).response() == null) return true;
         }
         return false;
@@ -85,7 +88,9 @@ final class Refusals {
         boolean alone = operation.request() instanceof HashKVRequest
                 || (operation.request() instanceof RangeRequest range && range.getSerializable());
         for (long revision : revisions(operation.request())) {
-            if (alone || revision >= seenNanos.length || seenNanos[(int) revision] >= operation.calledNanos()) return true;
+            if (alone || revision >= seenNanos.length || seenNanos[(int) revision] >= operation.calledNanos()) {
+                return true;
+            }
         }
         return false;
     }
@@ -99,8 +104,11 @@ final class Refusals {
             case CompactionRequest compaction -> revisions.add(compaction.getRevision());
             case TxnRequest txn -> {
                 for (RequestOp op : operations(txn)) {
-                    if (op.hasRequestRange()) revisions.add(op.getRequestRange().getRevision());
-                    else if (op.hasRequestTxn()) revisions.addAll(revisions(op.getRequestTxn()));
+                    if (op.hasRequestRange()) {
+                        revisions.add(op.getRequestRange().getRevision());
+                    } else if (op.hasRequestTxn()) {
+                        revisions.addAll(revisions(op.getRequestTxn()));
+                    }
                 }
             }
             default -> {}
@@ -116,8 +124,11 @@ final class Refusals {
             case PutRequest put -> leases.add(put.getLease());
             case TxnRequest txn -> {
                 for (RequestOp op : operations(txn)) {
-                    if (op.hasRequestPut()) leases.add(op.getRequestPut().getLease());
-                    else if (op.hasRequestTxn()) leases.addAll(leases(op.getRequestTxn()));
+                    if (op.hasRequestPut()) {
+                        leases.add(op.getRequestPut().getLease());
+                    } else if (op.hasRequestTxn()) {
+                        leases.addAll(leases(op.getRequestTxn()));
+                    }
                 }
             }
             default -> {}

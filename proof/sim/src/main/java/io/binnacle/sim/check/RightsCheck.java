@@ -11,8 +11,8 @@ import io.binnacle.sim.world.Violation;
 import java.util.List;
 
 /**
- * Whether a user can do nothing once the loss of a right was answered, neither at once nor by a request under way, and can do it all once
- * the right was given.
+ * Whether a user can do nothing once the loss of a right was answered, neither at once nor by a request under way, and
+ * can do it all once the right was given.
  */
 public final class RightsCheck {
 
@@ -25,7 +25,8 @@ public final class RightsCheck {
         for (Period period : log.periods()) {
             if (!period.had()) unchanged(history, period);
             for (Operation operation : operations) {
-                boolean within = operation.calledNanos() > period.fromNanos() && operation.returnedNanos() < period.untilNanos();
+                boolean within =
+                        operation.calledNanos() > period.fromNanos() && operation.returnedNanos() < period.untilNanos();
                 if (within && needsRight(operation)) judge(operation, period);
             }
         }
@@ -35,7 +36,8 @@ public final class RightsCheck {
         for (long revision = period.afterRevision() + 1; revision <= period.lastRevision(); revision++) {
             for (Event event : history.changes(revision)) {
                 if (!event.getKv().getKey().toStringUtf8().startsWith(RightsLog.KEYS)) continue;
-                throw new Violation(NAME, "revision " + revision + " was written without the right to it, in " + period);
+                throw new Violation(
+                        NAME, "revision " + revision + " was written without the right to it, in " + period);
             }
         }
     }

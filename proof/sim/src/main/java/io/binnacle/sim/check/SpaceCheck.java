@@ -21,7 +21,9 @@ public final class SpaceCheck {
         for (Operation operation : operations) {
             switch (operation.request()) {
                 case RangeRequest _, DeleteRangeRequest _, CompactionRequest _ -> {
-                    if (operation.lacksSpace()) throw new Violation(NAME, "refused though it takes no space: " + operation);
+                    if (operation.lacksSpace()) {
+                        throw new Violation(NAME, "refused though it takes no space: " + operation);
+                    }
                 }
                 case PutRequest _ -> judge(operation, log);
                 default -> {} // a transaction may hold puts, or only pass by them

@@ -7,7 +7,10 @@ import io.binnacle.sim.world.Violation;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Whether a watcher heard every change of its range once, in order, whole revisions at a time, and no progress ahead of changes. */
+/**
+ * Whether a watcher heard every change of its range once, in order, whole revisions at a time, and no progress ahead of
+ * changes.
+ */
 final class WatchCheck {
 
     private static final String NAME = "watch";
@@ -17,6 +20,7 @@ final class WatchCheck {
     private final WatchLog log;
     /** The next change to be heard of: a revision and a place in it; all before it have been. */
     private long revision;
+
     private int place;
     private int heard;
     private boolean unfinished; // an answer was in parts, and the last one has not come
@@ -40,7 +44,9 @@ final class WatchCheck {
                 case WatchLog.Events events -> check.hear(events);
                 case WatchLog.Progress(long upTo) -> check.progress(upTo);
                 case WatchLog.Compacted(long compacted) -> {
-                    if (compacted <= compactedAt) check.wrong("compaction " + compacted + " after " + compactedAt, null);
+                    if (compacted <= compactedAt) {
+                        check.wrong("compaction " + compacted + " after " + compactedAt, null);
+                    }
                     compactedAt = compacted;
                     check.skipTo(compacted);
                 }
@@ -49,7 +55,10 @@ final class WatchCheck {
         if (check.next() != null) check.wrong("it never heard of", check.next());
     }
 
-    /** Who lost its stream between the parts of an answer asks for the last revision that it heard of once more, and hears of all of it. */
+    /**
+     * Who lost its stream between the parts of an answer asks for the last revision that it heard of once more, and
+     * hears of all of it.
+     */
     private void goOn(long from) {
         if (unfinished && from <= revision) {
             revision = from;
@@ -64,14 +73,18 @@ final class WatchCheck {
             if (expected == null || !matches(expected, event)) {
                 wrong("it heard of " + text(event) + " instead of", expected);
             }
-            if (events.headerRevision() < revision) wrong("header revision " + events.headerRevision() + " below", expected);
+            if (events.headerRevision() < revision) {
+                wrong("header revision " + events.headerRevision() + " below", expected);
+            }
             place++;
             seek();
         }
         unfinished = events.fragment();
         Event following = next();
         boolean within = revision == events.events().getLast().getKv().getModRevision();
-        if (within && following != null && !events.fragment()) wrong("an answer ends within a revision before", following);
+        if (within && following != null && !events.fragment()) {
+            wrong("an answer ends within a revision before", following);
+        }
     }
 
     private boolean matches(Event expected, Event heard) {
@@ -97,7 +110,9 @@ final class WatchCheck {
     private void seek() {
         while (revision <= history.revision()) {
             List<Event> changes = history.changes(revision);
-            for (; place < changes.size(); place++) if (wants(changes.get(place))) return;
+            for (; place < changes.size(); place++) {
+                if (wants(changes.get(place))) return;
+            }
             revision++;
             place = 0;
         }
@@ -119,18 +134,25 @@ final class WatchCheck {
     }
 
     private void wrong(String what, @Nullable Event expected) {
-        throw new Violation(NAME, log.name() + " [" + log.key().toStringUtf8() + ", " + log.rangeEnd().toStringUtf8() + "): " + what + " "
-                + (expected == null ? "nothing" : text(expected)) + " (revision " + revision + "), having heard " + lately());
+        throw new Violation(
+                NAME,
+                log.name() + " [" + log.key().toStringUtf8() + ", "
+                        + log.rangeEnd().toStringUtf8() + "): " + what + " "
+                        + (expected == null ? "nothing" : text(expected)) + " (revision " + revision
+                        + "), having heard " + lately());
     }
 
     /** The last of what was heard, shortly. */
     private String lately() {
         StringBuilder text = new StringBuilder();
         for (WatchLog.Heard one : log.heard().subList(Math.max(0, heard - SHOWN), heard)) {
-            text.append(one instanceof WatchLog.Events events
-                    ? "Events[" + events.events().getFirst().getKv().getModRevision() + ".."
-                            + events.events().getLast().getKv().getModRevision() + "]"
-                    : one.toString()).append(' ');
+            text.append(
+                            one instanceof WatchLog.Events events
+                                    ? "Events["
+                                            + events.events().getFirst().getKv().getModRevision() + ".."
+                                            + events.events().getLast().getKv().getModRevision() + "]"
+                                    : one.toString())
+                    .append(' ');
         }
         return text.toString();
     }

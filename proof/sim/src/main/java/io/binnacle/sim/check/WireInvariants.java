@@ -8,8 +8,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What must hold of the messages between members (thesis §3.2): one leader and one vote a term, logs that agree on an entry's
- * content where they agree on its term, and committed entries that never change and that every later leader has.
+ * What must hold of the messages between members (thesis §3.2): one leader and one vote a term, logs that agree on an
+ * entry's content where they agree on its term, and committed entries that never change and that every later leader
+ * has.
  */
 public final class WireInvariants {
 
@@ -49,14 +50,16 @@ public final class WireInvariants {
     private void vote(long term, long voter, long candidate) {
         Long before = votes.putIfAbsent(new Ballot(term, voter), candidate);
         if (before != null && before != candidate) {
-            throw new Violation(NAME, "member %x votes for %x and %x in term %d".formatted(voter, before, candidate, term));
+            throw new Violation(
+                    NAME, "member %x votes for %x and %x in term %d".formatted(voter, before, candidate, term));
         }
     }
 
     private void leads(Message message) {
         Long before = leaders.putIfAbsent(message.term(), message.from());
         if (before != null && before != message.from()) {
-            throw new Violation(NAME, "members %x and %x lead in term %d".formatted(before, message.from(), message.term()));
+            throw new Violation(
+                    NAME, "members %x and %x lead in term %d".formatted(before, message.from(), message.term()));
         }
     }
 
@@ -91,7 +94,9 @@ public final class WireInvariants {
     }
 
     private static void lost(long index, Committed known, Message message) {
-        throw new Violation(NAME, "entry " + index + " of term " + known.term() + " was committed, and the leader of term "
-                + message.term() + " has another: " + message);
+        throw new Violation(
+                NAME,
+                "entry " + index + " of term " + known.term() + " was committed, and the leader of term "
+                        + message.term() + " has another: " + message);
     }
 }

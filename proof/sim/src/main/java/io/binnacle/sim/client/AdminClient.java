@@ -36,9 +36,16 @@ final class AdminClient {
     private final SplittableRandom random;
     /** Up to here the history is known, so that it may be compacted. */
     private final LongSupplier knownRevision;
+
     private final HashBook hashes;
 
-    AdminClient(World world, Addresses addresses, Records records, int number, LongSupplier knownRevision, HashBook hashes) {
+    AdminClient(
+            World world,
+            Addresses addresses,
+            Records records,
+            int number,
+            LongSupplier knownRevision,
+            HashBook hashes) {
         this.world = world;
         this.rpc = new Rpc(world);
         this.addresses = addresses;
@@ -60,7 +67,8 @@ final class AdminClient {
             case 0, 1, 2 -> compact(host);
             case 3 -> defragment(host);
             case 4 -> snapshot(host);
-            default -> hash(host, random.nextBoolean() ? 0 : Math.max(1, knownRevision.getAsLong() - random.nextInt(20)));
+            default ->
+                hash(host, random.nextBoolean() ? 0 : Math.max(1, knownRevision.getAsLong() - random.nextInt(20)));
         }
     }
 
@@ -70,10 +78,19 @@ final class AdminClient {
             next();
             return;
         }
-        CompactionRequest request = CompactionRequest.newBuilder().setRevision(revision).setPhysical(random.nextInt(4) == 0).build();
+        CompactionRequest request = CompactionRequest.newBuilder()
+                .setRevision(revision)
+                .setPhysical(random.nextInt(4) == 0)
+                .build();
         Operation operation = new Operation(number, request, world.now());
         records.add(operation);
-        rpc.unary(host, addresses.link(number, host), "/etcdserverpb.KV/Compact", request, CompactionResponse.parser(), TIMEOUT_NANOS,
+        rpc.unary(
+                host,
+                addresses.link(number, host),
+                "/etcdserverpb.KV/Compact",
+                request,
+                CompactionResponse.parser(),
+                TIMEOUT_NANOS,
                 answer -> {
                     switch (answer) {
                         case Rpc.Answered<CompactionResponse>(var response) -> {
@@ -87,8 +104,14 @@ final class AdminClient {
     }
 
     private void defragment(Host host) {
-        rpc.unary(host, addresses.link(number, host), "/etcdserverpb.Maintenance/Defragment", DefragmentRequest.getDefaultInstance(),
-                DefragmentResponse.parser(), TIMEOUT_NANOS, answer -> {
+        rpc.unary(
+                host,
+                addresses.link(number, host),
+                "/etcdserverpb.Maintenance/Defragment",
+                DefragmentRequest.getDefaultInstance(),
+                DefragmentResponse.parser(),
+                TIMEOUT_NANOS,
+                answer -> {
                     if (answer instanceof Rpc.Answered<DefragmentResponse>) records.completed(ClientKind.UPKEEP);
                     next();
                 });
@@ -97,8 +120,14 @@ final class AdminClient {
     private void hash(Host host, long revision) {
         HashKVRequest request = HashKVRequest.newBuilder().setRevision(revision).build();
         Operation operation = new Operation(number, request, world.now());
-        rpc.unary(host, addresses.link(number, host), "/etcdserverpb.Maintenance/HashKV", request, HashKVResponse.parser(),
-                TIMEOUT_NANOS, answer -> {
+        rpc.unary(
+                host,
+                addresses.link(number, host),
+                "/etcdserverpb.Maintenance/HashKV",
+                request,
+                HashKVResponse.parser(),
+                TIMEOUT_NANOS,
+                answer -> {
                     switch (answer) {
                         case Rpc.Answered<HashKVResponse>(var response) -> {
                             records.completed(ClientKind.UPKEEP);
@@ -115,7 +144,11 @@ final class AdminClient {
 
     private void snapshot(Host host) {
         Saving saving = new Saving(host);
-        ClientCall call = host.call(addresses.link(number, host), "/etcdserverpb.Maintenance/Snapshot", Metadata.EMPTY, TIMEOUT_NANOS,
+        ClientCall call = host.call(
+                addresses.link(number, host),
+                "/etcdserverpb.Maintenance/Snapshot",
+                Metadata.EMPTY,
+                TIMEOUT_NANOS,
                 saving);
         if (call == null) return; // the receiver hears of the end
         call.send(Bytes.of(SnapshotRequest.getDefaultInstance().toByteArray()));
@@ -154,8 +187,11 @@ final class AdminClient {
             if (over) return;
             over = true;
             Endings.judge(host, "/etcdserverpb.Maintenance/Snapshot", status);
-            if (status.ok()) check();
-            else next();
+            if (status.ok()) {
+                check();
+            } else {
+                next();
+            }
         }
 
         private void check() {

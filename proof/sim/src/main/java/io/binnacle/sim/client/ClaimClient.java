@@ -27,8 +27,8 @@ import io.binnacle.sim.world.World;
 import java.util.SplittableRandom;
 
 /**
- * Takes a lock or campaigns, with a lease of its own each time, holds what it got for a while and lets go in one way or the other. Now and
- * then it neglects its lease, which then ends while the client waits or holds.
+ * Takes a lock or campaigns, with a lease of its own each time, holds what it got for a while and lets go in one way or
+ * the other. Now and then it neglects its lease, which then ends while the client waits or holds.
  */
 final class ClaimClient {
 
@@ -36,6 +36,7 @@ final class ClaimClient {
     private static final long TIMEOUT_NANOS = 3 * SECOND;
     /** Sorts before all that others read and write. */
     private static final ByteString LOCK = ByteString.copyFromUtf8("claim/lock");
+
     private static final ByteString ELECTION = ByteString.copyFromUtf8("claim/election");
 
     private final World world;
@@ -64,7 +65,8 @@ final class ClaimClient {
     }
 
     /** Asks; the answer is null where there is none, and the next question goes to another host. */
-    private <T extends Message> void ask(String path, Message request, Parser<T> parser, long timeoutNanos, Heard<T> then) {
+    private <T extends Message> void ask(
+            String path, Message request, Parser<T> parser, long timeoutNanos, Heard<T> then) {
         Host host = addresses.hosts().get(at % addresses.hosts().size());
         rpc.unary(host, addresses.link(number, host), path, request, parser, timeoutNanos, answer -> {
             switch (answer) {
@@ -84,7 +86,10 @@ final class ClaimClient {
         if (records.stopping()) return;
         long id = number * 100_000L + ++made;
         long sent = world.now();
-        LeaseGrantRequest request = LeaseGrantRequest.newBuilder().setID(id).setTTL(2 + random.nextInt(3)).build();
+        LeaseGrantRequest request = LeaseGrantRequest.newBuilder()
+                .setID(id)
+                .setTTL(2 + random.nextInt(3))
+                .build();
         ask("/etcdserverpb.Lease/LeaseGrant", request, LeaseGrantResponse.parser(), TIMEOUT_NANOS, granted -> {
             records.leases().add(new LeaseLog.Begun(id, world.now()));
             if (granted == null) {
@@ -95,8 +100,11 @@ final class ClaimClient {
             records.leaseLives(id, true);
             renewed = random.nextInt(3) == 0 ? 0 : id;
             renewLater(id, granted.getTTL());
-            if (random.nextBoolean()) lock(id);
-            else campaign(id);
+            if (random.nextBoolean()) {
+                lock(id);
+            } else {
+                campaign(id);
+            }
         });
     }
 
@@ -108,7 +116,8 @@ final class ClaimClient {
 
     private void renew(long id, long ttlSeconds) {
         long sent = world.now();
-        LeaseKeepAliveRequest request = LeaseKeepAliveRequest.newBuilder().setID(id).build();
+        LeaseKeepAliveRequest request =
+                LeaseKeepAliveRequest.newBuilder().setID(id).build();
         ask("/etcdserverpb.Lease/LeaseKeepAlive", request, LeaseKeepAliveResponse.parser(), SECOND, kept -> {
             records.leases().add(new LeaseLog.Begun(id, world.now()));
             if (kept != null && kept.getTTL() > 0) records.leases().add(new LeaseLog.Promised(id, sent, kept.getTTL()));
@@ -119,7 +128,11 @@ final class ClaimClient {
     /** Either service puts a key, once, and deletes it if the client leaves or lets go. */
     private ByteString enter(ByteString name, long lease, ByteString value) {
         ByteString key = name.concat(ByteString.copyFromUtf8("/" + Long.toHexString(lease)));
-        mayHappen(PutRequest.newBuilder().setKey(key).setValue(value).setLease(lease).build());
+        mayHappen(PutRequest.newBuilder()
+                .setKey(key)
+                .setValue(value)
+                .setLease(lease)
+                .build());
         mayHappen(DeleteRangeRequest.newBuilder().setKey(key).build());
         return key;
     }
@@ -134,22 +147,34 @@ final class ClaimClient {
 
     private void lock(long lease) {
         ByteString key = enter(LOCK, lease, ByteString.EMPTY);
-        LockRequest request = LockRequest.newBuilder().setName(LOCK).setLease(lease).build();
+        LockRequest request =
+                LockRequest.newBuilder().setName(LOCK).setLease(lease).build();
         ask("/v3lockpb.Lock/Lock", request, LockResponse.parser(), patience(), locked -> {
             if (locked == null) {
                 letGo(lease);
                 return;
             }
-            UnlockRequest unlock = UnlockRequest.newBuilder().setKey(locked.getKey()).build();
-            hold(new ClaimLog.Claim("lock", key, lease, locked.getHeader().getRevision(), world.now()), () ->
-                    ask("/v3lockpb.Lock/Unlock", unlock, UnlockResponse.parser(), TIMEOUT_NANOS, _ -> letGo(lease)));
+            UnlockRequest unlock =
+                    UnlockRequest.newBuilder().setKey(locked.getKey()).build();
+            hold(
+                    new ClaimLog.Claim("lock", key, lease, locked.getHeader().getRevision(), world.now()),
+                    () -> ask(
+                            "/v3lockpb.Lock/Unlock",
+                            unlock,
+                            UnlockResponse.parser(),
+                            TIMEOUT_NANOS,
+                            _ -> letGo(lease)));
         });
     }
 
     private void campaign(long lease) {
         ByteString value = ByteString.copyFromUtf8("c" + number);
         ByteString key = enter(ELECTION, lease, value);
-        CampaignRequest request = CampaignRequest.newBuilder().setName(ELECTION).setLease(lease).setValue(value).build();
+        CampaignRequest request = CampaignRequest.newBuilder()
+                .setName(ELECTION)
+                .setLease(lease)
+                .setValue(value)
+                .build();
         ask("/v3electionpb.Election/Campaign", request, CampaignResponse.parser(), patience(), won -> {
             if (won == null) {
                 letGo(lease);
@@ -157,8 +182,14 @@ final class ClaimClient {
             }
             LeaderKey leader = won.getLeader();
             ResignRequest resign = ResignRequest.newBuilder().setLeader(leader).build();
-            hold(new ClaimLog.Claim("lead", key, lease, 0, world.now()), () ->
-                    ask("/v3electionpb.Election/Resign", resign, ResignResponse.parser(), TIMEOUT_NANOS, _ -> letGo(lease)));
+            hold(
+                    new ClaimLog.Claim("lead", key, lease, 0, world.now()),
+                    () -> ask(
+                            "/v3electionpb.Election/Resign",
+                            resign,
+                            ResignResponse.parser(),
+                            TIMEOUT_NANOS,
+                            _ -> letGo(lease)));
         });
     }
 
@@ -170,8 +201,11 @@ final class ClaimClient {
                 return;
             }
             claim.released(world.now());
-            if (random.nextBoolean()) release.run();
-            else letGo(claim.lease());
+            if (random.nextBoolean()) {
+                release.run();
+            } else {
+                letGo(claim.lease());
+            }
         });
     }
 
@@ -183,19 +217,27 @@ final class ClaimClient {
     private void letGo(long lease) {
         renewed = 0;
         records.leases().add(new LeaseLog.EndAsked(lease, world.now()));
-        LeaseRevokeRequest request = LeaseRevokeRequest.newBuilder().setID(lease).build();
+        LeaseRevokeRequest request =
+                LeaseRevokeRequest.newBuilder().setID(lease).build();
         ask("/etcdserverpb.Lease/LeaseRevoke", request, LeaseRevokeResponse.parser(), TIMEOUT_NANOS, revoked -> {
-            if (revoked == null) look(lease);
-            else gone(lease, "revoke");
+            if (revoked == null) {
+                look(lease);
+            } else {
+                gone(lease, "revoke");
+            }
         });
     }
 
     /** Asks until the lease is gone. */
     private void look(long lease) {
-        LeaseTimeToLiveRequest request = LeaseTimeToLiveRequest.newBuilder().setID(lease).build();
+        LeaseTimeToLiveRequest request =
+                LeaseTimeToLiveRequest.newBuilder().setID(lease).build();
         ask("/etcdserverpb.Lease/LeaseTimeToLive", request, LeaseTimeToLiveResponse.parser(), TIMEOUT_NANOS, left -> {
-            if (left != null && left.getGrantedTTL() == 0) gone(lease, "time-to-live");
-            else world.after(SECOND / 4 + random.nextLong(SECOND / 2), () -> look(lease));
+            if (left != null && left.getGrantedTTL() == 0) {
+                gone(lease, "time-to-live");
+            } else {
+                world.after(SECOND / 4 + random.nextLong(SECOND / 2), () -> look(lease));
+            }
         });
     }
 

@@ -69,7 +69,8 @@ public final class ClaimLog {
         @Override
         public String toString() {
             return name + " by " + key.toStringUtf8() + " from " + fromNanos / 1e9
-                    + (untilNanos == Long.MAX_VALUE ? "" : " to " + untilNanos / 1e9) + (revision == 0 ? "" : ", revision " + revision);
+                    + (untilNanos == Long.MAX_VALUE ? "" : " to " + untilNanos / 1e9)
+                    + (revision == 0 ? "" : ", revision " + revision);
         }
     }
 

@@ -22,8 +22,11 @@ public final class HashBook {
         if (before == null) return;
         if (before.host() != host) compared++;
         if (before.hash() == response.getHash()) return;
-        throw new Violation("convergence", "hash " + response.getHash() + " of host " + host + " and " + before.hash() + " of host "
-                + before.host() + " at revision " + place.revision() + " above compaction " + place.compactRevision());
+        throw new Violation(
+                "convergence",
+                "hash " + response.getHash() + " of host " + host + " and " + before.hash() + " of host "
+                        + before.host() + " at revision " + place.revision() + " above compaction "
+                        + place.compactRevision());
     }
 
     /** How often the hashes of two hosts were compared. */

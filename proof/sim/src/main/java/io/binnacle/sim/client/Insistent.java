@@ -14,7 +14,10 @@ import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Violation;
 import io.binnacle.sim.world.World;
 
-/** A client that knows one member only and asks it, again and again, for what a member can't answer without most of the others. */
+/**
+ * A client that knows one member only and asks it, again and again, for what a member can't answer without most of the
+ * others.
+ */
 public final class Insistent {
 
     private static final long TIMEOUT_NANOS = 1_000_000_000L;
@@ -43,9 +46,17 @@ public final class Insistent {
     public void next() {
         if (over) return;
         switch (asked++ % 3) {
-            case 0 -> ask("KV/DeleteRange", DeleteRangeRequest.newBuilder().setKey(NO_KEY).build(), DeleteRangeResponse.parser());
+            case 0 ->
+                ask(
+                        "KV/DeleteRange",
+                        DeleteRangeRequest.newBuilder().setKey(NO_KEY).build(),
+                        DeleteRangeResponse.parser());
             case 1 -> ask("KV/Range", RangeRequest.newBuilder().setKey(NO_KEY).build(), RangeResponse.parser());
-            default -> ask("Lease/LeaseTimeToLive", LeaseTimeToLiveRequest.newBuilder().setID(1).build(), LeaseTimeToLiveResponse.parser());
+            default ->
+                ask(
+                        "Lease/LeaseTimeToLive",
+                        LeaseTimeToLiveRequest.newBuilder().setID(1).build(),
+                        LeaseTimeToLiveResponse.parser());
         }
     }
 
@@ -71,7 +82,9 @@ public final class Insistent {
         over = true;
         world.note("host " + host.number() + " was silent for " + silenceNanosMax / 1_000_000 + " ms at most");
         if (silenceNanosMax <= silenceNanosAllowed) return;
-        throw new Violation("liveness", "host " + host.number() + " gave no answer for " + silenceNanosMax / 1_000_000
-                + " ms, though most members work and reach each other");
+        throw new Violation(
+                "liveness",
+                "host " + host.number() + " gave no answer for " + silenceNanosMax / 1_000_000
+                        + " ms, though most members work and reach each other");
     }
 }

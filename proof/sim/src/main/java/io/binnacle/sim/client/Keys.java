@@ -4,7 +4,10 @@ import com.google.protobuf.ByteString;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 
-/** The keys that all clients fight over, in their order: of one cluster few, of another more than some leaves of an index hold. */
+/**
+ * The keys that all clients fight over, in their order: of one cluster few, of another more than some leaves of an
+ * index hold.
+ */
 final class Keys {
 
     private static final int HOT = 6;
@@ -30,7 +33,9 @@ final class Keys {
         if (kind != 1) random.nextBytes(more);
         if (kind == 4) more[0] |= (byte) 0x80; // what clients of other kinds write lies before all ranges of these keys
         ByteString any = ByteString.copyFrom(more);
-        return kind == 4 ? any.concat(word) : ByteString.copyFromUtf8("k0").concat(any).concat(word);
+        return kind == 4
+                ? any.concat(word)
+                : ByteString.copyFromUtf8("k0").concat(any).concat(word);
     }
 
     /** A half-open range of keys. */

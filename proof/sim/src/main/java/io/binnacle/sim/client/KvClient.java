@@ -26,13 +26,21 @@ final class KvClient {
     private final Pace pace;
     /** Whom a leader that has lost its followers, and does not know it yet, could go on answering. */
     private final boolean onlyReads;
+
     private final SplittableRandom random;
     private final Mixture mixture;
     private final Requests requests;
     private int at;
     private long lastModRevision;
 
-    KvClient(World world, Addresses addresses, Records records, int number, Pace pace, boolean onlyReads, Keys keys,
+    KvClient(
+            World world,
+            Addresses addresses,
+            Records records,
+            int number,
+            Pace pace,
+            boolean onlyReads,
+            Keys keys,
             Mixture mixture) {
         this.world = world;
         this.rpc = new Rpc(world);
@@ -58,12 +66,21 @@ final class KvClient {
         int dice = onlyReads ? mixture.puts() + random.nextInt(mixture.reads()) : random.nextInt(Mixture.WHOLE);
         int reads = dice - mixture.puts();
         int deletes = reads - mixture.reads();
-        if (reads < 0) send("Put", requests.put(), PutResponse.parser(), put -> put);
-        else if (deletes < 0 && reads % 4 > 0) send("Range", requests.range(false), RangeResponse.parser(), range -> range);
-        else if (deletes < 0) send("RangeStream", requests.range(true), RangeStreamResponse.parser(),
-                RangeStreamResponse::getRangeResponse);
-        else if (deletes < mixture.deletes()) send("DeleteRange", requests.delete(), DeleteRangeResponse.parser(), delete -> delete);
-        else send("Txn", requests.txn(lastModRevision), TxnResponse.parser(), txn -> txn);
+        if (reads < 0) {
+            send("Put", requests.put(), PutResponse.parser(), put -> put);
+        } else if (deletes < 0 && reads % 4 > 0) {
+            send("Range", requests.range(false), RangeResponse.parser(), range -> range);
+        } else if (deletes < 0) {
+            send(
+                    "RangeStream",
+                    requests.range(true),
+                    RangeStreamResponse.parser(),
+                    RangeStreamResponse::getRangeResponse);
+        } else if (deletes < mixture.deletes()) {
+            send("DeleteRange", requests.delete(), DeleteRangeResponse.parser(), delete -> delete);
+        } else {
+            send("Txn", requests.txn(lastModRevision), TxnResponse.parser(), txn -> txn);
+        }
     }
 
     /** Asks, and writes down what the answer holds. */
@@ -72,22 +89,24 @@ final class KvClient {
         records.add(operation);
         Host host = addresses.hosts().get(at % addresses.hosts().size());
         long timeout = random.nextLong(TIMEOUT_NANOS_MIN, TIMEOUT_NANOS_MAX);
-        rpc.unary(host, addresses.link(number, host), "/etcdserverpb.KV/" + method, request, parser, timeout, answer -> {
-            switch (answer) {
-                case Rpc.Answered<T>(T answered) -> {
-                    Message response = held.apply(answered);
-                    operation.done(response, world.now());
-                    records.completed(operation);
-                    if (response instanceof RangeResponse range && range.getKvsCount() > 0) {
-                        lastModRevision = range.getKvs(range.getKvsCount() - 1).getModRevision();
+        rpc.unary(
+                host, addresses.link(number, host), "/etcdserverpb.KV/" + method, request, parser, timeout, answer -> {
+                    switch (answer) {
+                        case Rpc.Answered<T>(T answered) -> {
+                            Message response = held.apply(answered);
+                            operation.done(response, world.now());
+                            records.completed(operation);
+                            if (response instanceof RangeResponse range && range.getKvsCount() > 0) {
+                                lastModRevision =
+                                        range.getKvs(range.getKvsCount() - 1).getModRevision();
+                            }
+                        }
+                        case Rpc.Failed<T>(var status) -> {
+                            operation.failed(status, world.now());
+                            if (operation.outcome() == Operation.Outcome.UNKNOWN) at++;
+                        }
                     }
-                }
-                case Rpc.Failed<T>(var status) -> {
-                    operation.failed(status, world.now());
-                    if (operation.outcome() == Operation.Outcome.UNKNOWN) at++;
-                }
-            }
-            next();
-        });
+                    next();
+                });
     }
 }

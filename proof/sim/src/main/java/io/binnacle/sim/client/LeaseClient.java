@@ -49,10 +49,19 @@ final class LeaseClient {
     private void grant() {
         if (records.stopping()) return;
         long id = number * 100_000L + ++made;
-        LeaseGrantRequest request = LeaseGrantRequest.newBuilder().setID(id).setTTL(2 + random.nextInt(4)).build();
+        LeaseGrantRequest request = LeaseGrantRequest.newBuilder()
+                .setID(id)
+                .setTTL(2 + random.nextInt(4))
+                .build();
         long sent = world.now();
-        rpc.unary(host(), addresses.link(number, host()), "/etcdserverpb.Lease/LeaseGrant", request, LeaseGrantResponse.parser(),
-                TIMEOUT_NANOS, answer -> {
+        rpc.unary(
+                host(),
+                addresses.link(number, host()),
+                "/etcdserverpb.Lease/LeaseGrant",
+                request,
+                LeaseGrantResponse.parser(),
+                TIMEOUT_NANOS,
+                answer -> {
                     records.leases().add(new LeaseLog.Begun(id, world.now()));
                     if (answer instanceof Rpc.Answered<LeaseGrantResponse>(var granted)) {
                         records.completed(ClientKind.LEASES);
@@ -70,17 +79,28 @@ final class LeaseClient {
     private void hold(long id, long ttlSeconds, int times) {
         long third = ttlSeconds * 1_000_000_000L / 3;
         world.after(third / 2 + random.nextLong(third), () -> {
-            if (times > 0 && !records.stopping()) keepAlive(id, ttlSeconds, times);
-            else if (random.nextBoolean()) revoke(id);
-            else look(id);
+            if (times > 0 && !records.stopping()) {
+                keepAlive(id, ttlSeconds, times);
+            } else if (random.nextBoolean()) {
+                revoke(id);
+            } else {
+                look(id);
+            }
         });
     }
 
     private void keepAlive(long id, long ttlSeconds, int times) {
         long sent = world.now();
-        LeaseKeepAliveRequest request = LeaseKeepAliveRequest.newBuilder().setID(id).build();
-        rpc.unary(host(), addresses.link(number, host()), "/etcdserverpb.Lease/LeaseKeepAlive", request,
-                LeaseKeepAliveResponse.parser(), TIMEOUT_NANOS, answer -> {
+        LeaseKeepAliveRequest request =
+                LeaseKeepAliveRequest.newBuilder().setID(id).build();
+        rpc.unary(
+                host(),
+                addresses.link(number, host()),
+                "/etcdserverpb.Lease/LeaseKeepAlive",
+                request,
+                LeaseKeepAliveResponse.parser(),
+                TIMEOUT_NANOS,
+                answer -> {
                     records.leases().add(new LeaseLog.Begun(id, world.now()));
                     if (answer instanceof Rpc.Answered<LeaseKeepAliveResponse>(var kept)) {
                         records.completed(ClientKind.LEASES);
@@ -100,14 +120,21 @@ final class LeaseClient {
     private void revoke(long id) {
         records.leases().add(new LeaseLog.EndAsked(id, world.now()));
         LeaseRevokeRequest request = LeaseRevokeRequest.newBuilder().setID(id).build();
-        rpc.unary(host(), addresses.link(number, host()), "/etcdserverpb.Lease/LeaseRevoke", request,
-                LeaseRevokeResponse.parser(), TIMEOUT_NANOS, answer -> {
+        rpc.unary(
+                host(),
+                addresses.link(number, host()),
+                "/etcdserverpb.Lease/LeaseRevoke",
+                request,
+                LeaseRevokeResponse.parser(),
+                TIMEOUT_NANOS,
+                answer -> {
                     switch (answer) {
                         case Rpc.Answered<LeaseRevokeResponse> _ -> {
                             records.completed(ClientKind.LEASES);
                             gone(id, "revoke");
                         }
-                        case Rpc.Failed<LeaseRevokeResponse>(var status) when status.code() == Code.NOT_FOUND -> gone(id, "a refused revoke");
+                        case Rpc.Failed<LeaseRevokeResponse>(var status)
+                        when status.code() == Code.NOT_FOUND -> gone(id, "a refused revoke");
                         case Rpc.Failed<LeaseRevokeResponse> _ -> {
                             at++;
                             look(id);
@@ -119,12 +146,20 @@ final class LeaseClient {
     /** Asks until the lease is gone. */
     private void look(long id) {
         long sent = world.now();
-        LeaseTimeToLiveRequest request = LeaseTimeToLiveRequest.newBuilder().setID(id).build();
-        rpc.unary(host(), addresses.link(number, host()), "/etcdserverpb.Lease/LeaseTimeToLive", request,
-                LeaseTimeToLiveResponse.parser(), TIMEOUT_NANOS, answer -> {
+        LeaseTimeToLiveRequest request =
+                LeaseTimeToLiveRequest.newBuilder().setID(id).build();
+        rpc.unary(
+                host(),
+                addresses.link(number, host()),
+                "/etcdserverpb.Lease/LeaseTimeToLive",
+                request,
+                LeaseTimeToLiveResponse.parser(),
+                TIMEOUT_NANOS,
+                answer -> {
                     if (answer instanceof Rpc.Answered<LeaseTimeToLiveResponse>(var left)) {
                         records.completed(ClientKind.LEASES);
-                        if (left.getGrantedTTL() == 0) { // one whose time is over and that is still there has less than no time left
+                        // one whose time is over and that is still there has less than no time left
+                        if (left.getGrantedTTL() == 0) {
                             gone(id, "time-to-live");
                             return;
                         }

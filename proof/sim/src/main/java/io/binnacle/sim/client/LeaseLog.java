@@ -15,7 +15,10 @@ public final class LeaseLog {
         long nanos();
     }
 
-    /** A grant or keep-alive that was sent at {@code nanos} has been acknowledged: the lease lives for that long from then on. */
+    /**
+     * A grant or keep-alive that was sent at {@code nanos} has been acknowledged: the lease lives for that long from
+     * then on.
+     */
     public record Promised(long lease, long nanos, long ttlSeconds) implements Fact {}
 
     /** A grant or keep-alive has ended, well or not: until now its time may have begun anew. */

@@ -41,9 +41,16 @@ final class LeaseReader {
 
     private void list() {
         Host host = host();
-        rpc.unary(host, addresses.link(number, host), "/etcdserverpb.Lease/LeaseLeases", LeaseLeasesRequest.getDefaultInstance(),
-                LeaseLeasesResponse.parser(), TIMEOUT_NANOS, answer -> {
-                    if (answer instanceof Rpc.Answered<LeaseLeasesResponse>(var listed) && listed.getLeasesCount() > 0) {
+        rpc.unary(
+                host,
+                addresses.link(number, host),
+                "/etcdserverpb.Lease/LeaseLeases",
+                LeaseLeasesRequest.getDefaultInstance(),
+                LeaseLeasesResponse.parser(),
+                TIMEOUT_NANOS,
+                answer -> {
+                    if (answer instanceof Rpc.Answered<LeaseLeasesResponse>(var listed)
+                            && listed.getLeasesCount() > 0) {
                         records.completed(ClientKind.LEASES);
                         keys(listed.getLeases(random.nextInt(listed.getLeasesCount())));
                     } else {
@@ -54,9 +61,18 @@ final class LeaseReader {
 
     private void keys(LeaseStatus lease) {
         Host host = host();
-        LeaseTimeToLiveRequest request = LeaseTimeToLiveRequest.newBuilder().setID(lease.getID()).setKeys(true).build();
-        rpc.unary(host, addresses.link(number, host), "/etcdserverpb.Lease/LeaseTimeToLive", request, LeaseTimeToLiveResponse.parser(),
-                TIMEOUT_NANOS, answer -> {
+        LeaseTimeToLiveRequest request = LeaseTimeToLiveRequest.newBuilder()
+                .setID(lease.getID())
+                .setKeys(true)
+                .build();
+        rpc.unary(
+                host,
+                addresses.link(number, host),
+                "/etcdserverpb.Lease/LeaseTimeToLive",
+                request,
+                LeaseTimeToLiveResponse.parser(),
+                TIMEOUT_NANOS,
+                answer -> {
                     if (answer instanceof Rpc.Answered<LeaseTimeToLiveResponse>(var keys)) {
                         records.completed(ClientKind.LEASES);
                         records.leaseKeys().add(keys);

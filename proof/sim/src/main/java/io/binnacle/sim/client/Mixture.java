@@ -19,7 +19,9 @@ record Mixture(int puts, int reads, int deletes, long pauseNanosMax, int manyEve
     static Mixture draw(SplittableRandom random) {
         int puts = 5 + random.nextInt(40);
         int reads = 5 + random.nextInt(40);
-        int deletes = random.nextInt(6) == 0 ? 10 + random.nextInt(WHOLE - puts - reads - 10) : random.nextInt(WHOLE - puts - reads) / 2;
+        int deletes = random.nextInt(6) == 0
+                ? 10 + random.nextInt(WHOLE - puts - reads - 10)
+                : random.nextInt(WHOLE - puts - reads) / 2;
         return new Mixture(puts, reads, deletes, 80_000_000L << random.nextInt(4), 10 << random.nextInt(6));
     }
 }

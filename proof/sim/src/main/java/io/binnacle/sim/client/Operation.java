@@ -45,10 +45,21 @@ public final class Operation {
         returnedNanos = nanos;
         outcome = switch (why.code()) {
             case INVALID_ARGUMENT, NOT_FOUND, OUT_OF_RANGE, FAILED_PRECONDITION, RESOURCE_EXHAUSTED -> Outcome.REFUSED;
-            case OK, CANCELLED, UNKNOWN, DEADLINE_EXCEEDED, ALREADY_EXISTS, PERMISSION_DENIED, ABORTED, UNIMPLEMENTED, INTERNAL,
-                    UNAVAILABLE, DATA_LOSS, UNAUTHENTICATED -> Outcome.UNKNOWN;
+            case OK,
+                    CANCELLED,
+                    UNKNOWN,
+                    DEADLINE_EXCEEDED,
+                    ALREADY_EXISTS,
+                    PERMISSION_DENIED,
+                    ABORTED,
+                    UNIMPLEMENTED,
+                    INTERNAL,
+                    UNAVAILABLE,
+                    DATA_LOSS,
+                    UNAUTHENTICATED -> Outcome.UNKNOWN;
         };
-        if (lacksSpace()) outcome = Outcome.UNKNOWN; // a write that finds the database full is carried out all the same, by etcd too
+        // a write that finds the database full is carried out all the same, by etcd too
+        if (lacksSpace()) outcome = Outcome.UNKNOWN;
     }
 
     /** Whether it ended because the database is full. */
@@ -93,9 +104,13 @@ public final class Operation {
 
     @Override
     public String toString() {
-        String asked = request.getClass().getSimpleName() + "{" + request.toString().replaceAll("\\s+", " ").strip() + "}";
-        String heard = response == null ? String.valueOf(status) : response.toString().replaceAll("\\s+", " ").strip();
-        return "client " + client + " at " + calledNanos / 1e9 + ".." + (outcome == Outcome.UNKNOWN ? "?" : returnedNanos / 1e9) + " "
-                + asked + " -> " + outcome + " " + heard;
+        String asked = request.getClass().getSimpleName() + "{"
+                + request.toString().replaceAll("\\s+", " ").strip() + "}";
+        String heard = response == null
+                ? String.valueOf(status)
+                : response.toString().replaceAll("\\s+", " ").strip();
+        return "client " + client + " at " + calledNanos / 1e9 + ".."
+                + (outcome == Outcome.UNKNOWN ? "?" : returnedNanos / 1e9) + " " + asked + " -> " + outcome + " "
+                + heard;
     }
 }

@@ -125,8 +125,11 @@ public final class Records {
     }
 
     void leaseLives(long id, boolean lives) {
-        if (lives) liveLeases.add(id);
-        else liveLeases.remove(Long.valueOf(id));
+        if (lives) {
+            liveLeases.add(id);
+        } else {
+            liveLeases.remove(Long.valueOf(id));
+        }
     }
 
     /** Whether some lease may still be there. */

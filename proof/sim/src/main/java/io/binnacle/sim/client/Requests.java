@@ -15,8 +15,13 @@ final class Requests {
 
     /** What a transaction may hold, less a few. */
     private static final int MANY_MAX = 120;
-    private static final Compare.CompareResult[] RESULTS = {Compare.CompareResult.EQUAL, Compare.CompareResult.GREATER,
-        Compare.CompareResult.LESS, Compare.CompareResult.NOT_EQUAL};
+
+    private static final Compare.CompareResult[] RESULTS = {
+        Compare.CompareResult.EQUAL,
+        Compare.CompareResult.GREATER,
+        Compare.CompareResult.LESS,
+        Compare.CompareResult.NOT_EQUAL
+    };
 
     private final Records records;
     private final Keys keys;
@@ -120,7 +125,8 @@ final class Requests {
         int first = random.nextInt(keys.count());
         int count = Math.min(keys.count(), 1 + random.nextInt(MANY_MAX));
         for (int at = 0; at < count; at++) {
-            PutRequest.Builder put = PutRequest.newBuilder().setKey(keys.at(first + at))
+            PutRequest.Builder put = PutRequest.newBuilder()
+                    .setKey(keys.at(first + at))
                     .setValue(ByteString.copyFromUtf8("m" + client + "-" + values++));
             txn.addSuccess(RequestOp.newBuilder().setRequestPut(put));
         }
@@ -135,10 +141,14 @@ final class Requests {
         }
         switch (random.nextInt(8)) {
             case 0, 1 -> compare.setTarget(Compare.CompareTarget.MOD).setModRevision(modRevision);
-            case 2, 3 -> compare.setTarget(Compare.CompareTarget.CREATE).setCreateRevision(random.nextBoolean() ? 0 : revision());
+            case 2, 3 ->
+                compare.setTarget(Compare.CompareTarget.CREATE)
+                        .setCreateRevision(random.nextBoolean() ? 0 : revision());
             case 4 -> compare.setTarget(Compare.CompareTarget.VERSION).setVersion(random.nextInt(4));
             case 5 -> compare.setTarget(Compare.CompareTarget.LEASE).setLease(records.someLease(random));
-            default -> compare.setTarget(Compare.CompareTarget.VALUE).setValue(ByteString.copyFromUtf8("c" + random.nextInt(1, 30)));
+            default ->
+                compare.setTarget(Compare.CompareTarget.VALUE)
+                        .setValue(ByteString.copyFromUtf8("c" + random.nextInt(1, 30)));
         }
         return compare.setResult(RESULTS[random.nextInt(RESULTS.length)]).build();
     }
@@ -146,24 +156,40 @@ final class Requests {
     /** A transaction within another, on a key of its own: what comes before it must not decide its comparison. */
     private TxnRequest inner(ByteString key) {
         return TxnRequest.newBuilder()
-                .addCompare(Compare.newBuilder().setKey(key).setTarget(Compare.CompareTarget.CREATE).setCreateRevision(0))
+                .addCompare(Compare.newBuilder()
+                        .setKey(key)
+                        .setTarget(Compare.CompareTarget.CREATE)
+                        .setCreateRevision(0))
                 .addSuccess(RequestOp.newBuilder().setRequestPut(put(key)))
-                .addFailure(RequestOp.newBuilder().setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(key)))
+                .addFailure(RequestOp.newBuilder()
+                        .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(key)))
                 .build();
     }
 
     /** Operations that do not touch a key twice, which etcd refuses. */
     private void addOps(boolean readsOnly, int place, Consumer<RequestOp> to) {
         if (readsOnly || random.nextBoolean()) {
-            to.accept(RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(keys.at(place))).build());
+            to.accept(RequestOp.newBuilder()
+                    .setRequestRange(RangeRequest.newBuilder().setKey(keys.at(place)))
+                    .build());
         }
         if (readsOnly) return;
         int puts = 1 + random.nextInt(3);
-        for (int put = 0; put < puts; put++) to.accept(RequestOp.newBuilder().setRequestPut(put(keys.at(place + put))).build());
+        for (int put = 0; put < puts; put++) {
+            to.accept(RequestOp.newBuilder()
+                    .setRequestPut(put(keys.at(place + put)))
+                    .build());
+        }
         if (random.nextInt(4) == 0) {
-            DeleteRangeRequest other = DeleteRangeRequest.newBuilder().setKey(keys.at(place + puts)).build();
+            DeleteRangeRequest other = DeleteRangeRequest.newBuilder()
+                    .setKey(keys.at(place + puts))
+                    .build();
             to.accept(RequestOp.newBuilder().setRequestDeleteRange(other).build());
         }
-        if (random.nextInt(6) == 0) to.accept(RequestOp.newBuilder().setRequestTxn(inner(keys.at(place + puts + 1))).build());
+        if (random.nextInt(6) == 0) {
+            to.accept(RequestOp.newBuilder()
+                    .setRequestTxn(inner(keys.at(place + puts + 1)))
+                    .build());
+        }
     }
 }

@@ -29,8 +29,11 @@ final class RightsClient {
 
     private static final long SECOND = 1_000_000_000L;
     private static final long TIMEOUT_NANOS = 4 * SECOND;
-    /** How long after its client has given up a request may still be carried out, by a host that was paused meanwhile. */
+    /**
+     * How long after its client has given up a request may still be carried out, by a host that was paused meanwhile.
+     */
     private static final long LATE_NANOS_MAX = 15 * SECOND;
+
     private static final String ROLE = "writer";
     private static final ByteString FROM = ByteString.copyFromUtf8(RightsLog.KEYS);
     private static final ByteString TO = ByteString.copyFromUtf8("allowed0"); // '/' + 1
@@ -54,19 +57,46 @@ final class RightsClient {
 
     /** Begins with the users, in the order in which an operator must make them. */
     void begin() {
-        add("root", () -> role("root", "root", () -> add("guest", () ->
-                must("RoleAdd", AuthRoleAddRequest.newBuilder().setName(ROLE).build(), AuthRoleAddResponse.parser(), () ->
-                        role("guest", ROLE, () ->
-                                must("AuthEnable", AuthEnableRequest.getDefaultInstance(), AuthEnableResponse.parser(), this::grant))))));
+        add(
+                "root",
+                () -> role(
+                        "root",
+                        "root",
+                        () -> add(
+                                "guest",
+                                () -> must(
+                                        "RoleAdd",
+                                        AuthRoleAddRequest.newBuilder()
+                                                .setName(ROLE)
+                                                .build(),
+                                        AuthRoleAddResponse.parser(),
+                                        () -> role(
+                                                "guest",
+                                                ROLE,
+                                                () -> must(
+                                                        "AuthEnable",
+                                                        AuthEnableRequest.getDefaultInstance(),
+                                                        AuthEnableResponse.parser(),
+                                                        this::grant))))));
     }
 
     private void add(String user, Runnable then) {
         UserAddOptions options = UserAddOptions.newBuilder().setNoPassword(true).build();
-        must("UserAdd", AuthUserAddRequest.newBuilder().setName(user).setOptions(options).build(), AuthUserAddResponse.parser(), then);
+        must(
+                "UserAdd",
+                AuthUserAddRequest.newBuilder()
+                        .setName(user)
+                        .setOptions(options)
+                        .build(),
+                AuthUserAddResponse.parser(),
+                then);
     }
 
     private void role(String user, String role, Runnable then) {
-        AuthUserGrantRoleRequest request = AuthUserGrantRoleRequest.newBuilder().setUser(user).setRole(role).build();
+        AuthUserGrantRoleRequest request = AuthUserGrantRoleRequest.newBuilder()
+                .setUser(user)
+                .setRole(role)
+                .build();
         must("UserGrantRole", request, AuthUserGrantRoleResponse.parser(), then);
     }
 
@@ -82,41 +112,78 @@ final class RightsClient {
         });
     }
 
-    private <T extends Message> void ask(String method, Message request, Parser<T> parser, Consumer<T> then, Consumer<String> otherwise) {
+    private <T extends Message> void ask(
+            String method, Message request, Parser<T> parser, Consumer<T> then, Consumer<String> otherwise) {
         Host host = addresses.hosts().get(random.nextInt(addresses.hosts().size()));
-        rpc.unary(host, addresses.link(number, host), "/etcdserverpb." + method, request, parser, TIMEOUT_NANOS, answer -> {
-            switch (answer) {
-                case Rpc.Answered<T>(T response) -> then.accept(response);
-                case Rpc.Failed<T>(var status) -> otherwise.accept(status.message());
-            }
-        });
+        rpc.unary(
+                host,
+                addresses.link(number, host),
+                "/etcdserverpb." + method,
+                request,
+                parser,
+                TIMEOUT_NANOS,
+                answer -> {
+                    switch (answer) {
+                        case Rpc.Answered<T>(T response) -> then.accept(response);
+                        case Rpc.Failed<T>(var status) -> otherwise.accept(status.message());
+                    }
+                });
     }
 
     private void grant() {
         if (records.stopping()) return;
-        Permission permission = Permission.newBuilder().setPermType(Permission.Type.READWRITE).setKey(FROM).setRangeEnd(TO).build();
-        must("RoleGrantPermission", AuthRoleGrantPermissionRequest.newBuilder().setName(ROLE).setPerm(permission).build(),
-                AuthRoleGrantPermissionResponse.parser(), () -> lasts(true, this::revoke));
+        Permission permission = Permission.newBuilder()
+                .setPermType(Permission.Type.READWRITE)
+                .setKey(FROM)
+                .setRangeEnd(TO)
+                .build();
+        must(
+                "RoleGrantPermission",
+                AuthRoleGrantPermissionRequest.newBuilder()
+                        .setName(ROLE)
+                        .setPerm(permission)
+                        .build(),
+                AuthRoleGrantPermissionResponse.parser(),
+                () -> lasts(true, this::revoke));
     }
 
     private void revoke() {
         if (records.stopping()) return;
-        AuthRoleRevokePermissionRequest request =
-                AuthRoleRevokePermissionRequest.newBuilder().setRole(ROLE).setKey(FROM).setRangeEnd(TO).build();
-        must("RoleRevokePermission", request, AuthRoleRevokePermissionResponse.parser(), () -> lasts(false, this::grant));
+        AuthRoleRevokePermissionRequest request = AuthRoleRevokePermissionRequest.newBuilder()
+                .setRole(ROLE)
+                .setKey(FROM)
+                .setRangeEnd(TO)
+                .build();
+        must(
+                "RoleRevokePermission",
+                request,
+                AuthRoleRevokePermissionResponse.parser(),
+                () -> lasts(false, this::grant));
     }
 
     /** The right stays as it is for a while; a read says where in the history that begins. */
     private void lasts(boolean had, Runnable then) {
         long from = world.now();
-        RangeRequest read = RangeRequest.newBuilder().setKey(FROM).setCountOnly(true).build();
-        ask("KV/Range", read, RangeResponse.parser(), found -> world.after(SECOND / 5 + random.nextLong(3 * SECOND), () -> {
-            if (from > doubtUntilNanos) {
-                records.rights().add(new RightsLog.Period(had, from, world.now(), found.getHeader().getRevision(), records.seenRevision()));
-            }
-            then.run();
-        }), _ -> {
-            if (!records.stopping()) world.after(SECOND / 10, () -> lasts(had, then));
-        });
+        RangeRequest read =
+                RangeRequest.newBuilder().setKey(FROM).setCountOnly(true).build();
+        ask(
+                "KV/Range",
+                read,
+                RangeResponse.parser(),
+                found -> world.after(SECOND / 5 + random.nextLong(3 * SECOND), () -> {
+                    if (from > doubtUntilNanos) {
+                        records.rights()
+                                .add(new RightsLog.Period(
+                                        had,
+                                        from,
+                                        world.now(),
+                                        found.getHeader().getRevision(),
+                                        records.seenRevision()));
+                    }
+                    then.run();
+                }),
+                _ -> {
+                    if (!records.stopping()) world.after(SECOND / 10, () -> lasts(had, then));
+                });
     }
 }

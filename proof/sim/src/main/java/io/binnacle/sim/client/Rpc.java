@@ -38,7 +38,13 @@ public final class Rpc {
     }
 
     /** Calls a method; the answer comes once, after the time limit at the latest. */
-    public <T extends Message> void unary(Host host, ClientLink link, String path, Message request, Parser<T> parser, long timeoutNanos,
+    public <T extends Message> void unary(
+            Host host,
+            ClientLink link,
+            String path,
+            Message request,
+            Parser<T> parser,
+            long timeoutNanos,
             Consumer<Answer<T>> then) {
         Pending<T> pending = new Pending<>(host, path, link.user() == User.GUEST, parser, then);
         ClientCall call = host.call(link, path, Metadata.EMPTY, timeoutNanos, pending);
@@ -58,6 +64,7 @@ public final class Rpc {
         private final String path;
         /** One who may lack a right. */
         private final boolean guest;
+
         private final Parser<T> parser;
         private final Consumer<Answer<T>> then;
         private final ByteArrayOutputStream whole = new ByteArrayOutputStream();
@@ -75,7 +82,8 @@ public final class Rpc {
         @Override
         public long message(Bytes message) {
             try {
-                whole.writeBytes(message.toByteArray()); // the bytes of messages, one after the other, are those of the merged one
+                // the bytes of messages, one after the other, are those of the merged one
+                whole.writeBytes(message.toByteArray());
                 response = parser.parseFrom(whole.toByteArray());
             } catch (InvalidProtocolBufferException malformed) {
                 throw new IllegalStateException("an answer that does not parse", malformed);
@@ -88,9 +96,14 @@ public final class Rpc {
             if (over) return;
             over = true;
             if (status.code() != Code.PERMISSION_DENIED || !guest) Endings.judge(host, path, status);
-            if (!status.ok()) then.accept(new Failed<>(status));
-            else if (response != null) then.accept(new Answered<>(response));
-            else throw new Violation("answers", "host " + host.number() + " ended " + path + " well and has answered nothing");
+            if (!status.ok()) {
+                then.accept(new Failed<>(status));
+            } else if (response != null) {
+                then.accept(new Answered<>(response));
+            } else {
+                throw new Violation(
+                        "answers", "host " + host.number() + " ended " + path + " well and has answered nothing");
+            }
         }
     }
 }

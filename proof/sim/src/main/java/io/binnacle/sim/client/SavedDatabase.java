@@ -22,7 +22,10 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 
-/** A snapshot that a client has saved: whole by its digest, and a database that opens and holds the keys of its revision. */
+/**
+ * A snapshot that a client has saved: whole by its digest, and a database that opens and holds the keys of its
+ * revision.
+ */
 final class SavedDatabase {
 
     private static final int DIGEST_BYTES = 32;
@@ -35,7 +38,8 @@ final class SavedDatabase {
     static HashKVResponse hash(byte[] saved) {
         int length = saved.length - DIGEST_BYTES;
         if (length <= 0 || length % SECTOR_BYTES != 0) {
-            throw new Violation("snapshot", "a saved snapshot ended well after " + saved.length + " bytes, without its digest");
+            throw new Violation(
+                    "snapshot", "a saved snapshot ended well after " + saved.length + " bytes, without its digest");
         }
         Bytes database = Bytes.of(saved).slice(0, length);
         if (!Arrays.equals(sha256(database.toByteArray()), Arrays.copyOfRange(saved, length, saved.length))) {
@@ -60,15 +64,22 @@ final class SavedDatabase {
     }
 
     private static HashKVResponse hash(SimDisk disk) throws IOException, InterruptedException {
-        BackendConfig config = BackendConfig.defaults(() -> {}, () -> {}, _ -> {}).withFile(0, false); // nothing is written
+        // nothing is written
+        BackendConfig config =
+                BackendConfig.defaults(() -> {}, () -> {}, _ -> {}).withFile(0, false);
         try (BoltBackend backend = BoltBackend.open(disk, PATH, config, new SimClock(new SimTime(), 0), () -> {})) {
             MvccStore store = MvccStore.restore(backend, MvccConfig.DEFAULT, (_, _) -> {});
             MvccView view = store.view();
             try {
                 return switch (store.hash(view, 0)) {
                     case HashAnswer.Hash(int hash, long revision, long compacted, long _) ->
-                            HashKVResponse.newBuilder().setHash(hash).setHashRevision(revision).setCompactRevision(compacted).build();
-                    case HashAnswer.Refused(var why) -> throw new IllegalStateException("no hash of the newest revision: " + why);
+                        HashKVResponse.newBuilder()
+                                .setHash(hash)
+                                .setHashRevision(revision)
+                                .setCompactRevision(compacted)
+                                .build();
+                    case HashAnswer.Refused(var why) ->
+                        throw new IllegalStateException("no hash of the newest revision: " + why);
                 };
             } finally {
                 view.release();

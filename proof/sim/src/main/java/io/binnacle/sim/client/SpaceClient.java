@@ -22,7 +22,10 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/** Fills the database until the cluster takes no more, then makes room as etcd's manual says: delete, compact, defragment, disarm. */
+/**
+ * Fills the database until the cluster takes no more, then makes room as etcd's manual says: delete, compact,
+ * defragment, disarm.
+ */
 final class SpaceClient {
 
     private static final long SECOND = 1_000_000_000L;
@@ -43,6 +46,7 @@ final class SpaceClient {
     private final LongSupplier knownRevision;
     /** Whether a request to disarm may still be on its way, of which nobody heard what became. */
     private boolean stray;
+
     private int values;
     private int rounds;
 
@@ -70,31 +74,47 @@ final class SpaceClient {
 
     /** Asks; the answer is null where there is none. */
     private <T extends Message> void ask(Host host, String method, Message request, Parser<T> parser, Heard<T> then) {
-        rpc.unary(host, addresses.link(number, host), "/etcdserverpb." + method, request, parser, TIMEOUT_NANOS,
+        rpc.unary(
+                host,
+                addresses.link(number, host),
+                "/etcdserverpb." + method,
+                request,
+                parser,
+                TIMEOUT_NANOS,
                 answer -> then.of(answer instanceof Rpc.Answered<T>(T response) ? response : null));
     }
 
     /** The same of what the history has to explain. */
-    private <T extends Message> void change(String method, Message request, Parser<T> parser, Consumer<Operation> then) {
+    private <T extends Message> void change(
+            String method, Message request, Parser<T> parser, Consumer<Operation> then) {
         Operation operation = new Operation(number, request, world.now());
         records.add(operation);
         Host host = anybody();
-        rpc.unary(host, addresses.link(number, host), "/etcdserverpb.KV/" + method, request, parser, TIMEOUT_NANOS, answer -> {
-            switch (answer) {
-                case Rpc.Answered<T>(T response) -> {
-                    operation.done(response, world.now());
-                    records.completed(operation);
-                }
-                case Rpc.Failed<T>(var status) -> operation.failed(status, world.now());
-            }
-            then.accept(operation);
-        });
+        rpc.unary(
+                host,
+                addresses.link(number, host),
+                "/etcdserverpb.KV/" + method,
+                request,
+                parser,
+                TIMEOUT_NANOS,
+                answer -> {
+                    switch (answer) {
+                        case Rpc.Answered<T>(T response) -> {
+                            operation.done(response, world.now());
+                            records.completed(operation);
+                        }
+                        case Rpc.Failed<T>(var status) -> operation.failed(status, world.now());
+                    }
+                    then.accept(operation);
+                });
     }
 
     private void fill() {
         String value = number + "-" + values++ + "-" + "x".repeat(random.nextInt(VALUE_BYTES));
-        PutRequest put = PutRequest.newBuilder().setKey(FROM.concat(ByteString.copyFromUtf8(String.valueOf(random.nextInt(30)))))
-                .setValue(ByteString.copyFromUtf8(value)).build();
+        PutRequest put = PutRequest.newBuilder()
+                .setKey(FROM.concat(ByteString.copyFromUtf8(String.valueOf(random.nextInt(30)))))
+                .setValue(ByteString.copyFromUtf8(value))
+                .build();
         change("Put", put, PutResponse.parser(), done -> {
             if (done.outcome() == Operation.Outcome.DONE) rounds = 0;
             if (!done.lacksSpace()) {
@@ -107,29 +127,41 @@ final class SpaceClient {
     }
 
     private void alarms(Consumer<AlarmResponse> then) {
-        AlarmRequest request = AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.GET).build();
+        AlarmRequest request = AlarmRequest.newBuilder()
+                .setAction(AlarmRequest.AlarmAction.GET)
+                .build();
         ask(anybody(), "Maintenance/Alarm", request, AlarmResponse.parser(), alarms -> {
-            if (alarms == null) later(() -> alarms(then));
-            else then.accept(alarms);
+            if (alarms == null) {
+                later(() -> alarms(then));
+            } else {
+                then.accept(alarms);
+            }
         });
     }
 
     private void makeRoom(AlarmResponse alarms) {
-        if (alarms.getAlarmsCount() == 0) { // asked of a member that does not know yet, or the alarm did not come through
+        // asked of a member that does not know yet, or the alarm did not come through
+        if (alarms.getAlarmsCount() == 0) {
             records.spaces().full(false);
             next();
             return;
         }
-        if (++rounds > ROUNDS_MAX) throw new Violation("quota", "there is no room though all was done for it " + ROUNDS_MAX + " times");
+        if (++rounds > ROUNDS_MAX) {
+            throw new Violation("quota", "there is no room though all was done for it " + ROUNDS_MAX + " times");
+        }
         long knownNanos = world.now();
         later(() -> delete(knownNanos));
     }
 
     private void delete(long knownNanos) {
-        DeleteRangeRequest request = DeleteRangeRequest.newBuilder().setKey(FROM).setRangeEnd(TO).build();
+        DeleteRangeRequest request =
+                DeleteRangeRequest.newBuilder().setKey(FROM).setRangeEnd(TO).build();
         change("DeleteRange", request, DeleteRangeResponse.parser(), deleted -> {
-            if (deleted.outcome() == Operation.Outcome.DONE) later(() -> compact(knownNanos, Records.revision(deleted)));
-            else later(() -> delete(knownNanos));
+            if (deleted.outcome() == Operation.Outcome.DONE) {
+                later(() -> compact(knownNanos, Records.revision(deleted)));
+            } else {
+                later(() -> delete(knownNanos));
+            }
         });
     }
 
@@ -139,10 +171,16 @@ final class SpaceClient {
             later(() -> compact(knownNanos, from));
             return;
         }
-        CompactionRequest request = CompactionRequest.newBuilder().setRevision(revision).setPhysical(true).build();
+        CompactionRequest request = CompactionRequest.newBuilder()
+                .setRevision(revision)
+                .setPhysical(true)
+                .build();
         change("Compact", request, CompactionResponse.parser(), compacted -> {
             boolean done = compacted.outcome() != Operation.Outcome.UNKNOWN; // refused where others have compacted more
-            later(done ? () -> defragment(knownNanos, new ArrayDeque<>(addresses.hosts())) : () -> compact(knownNanos, from));
+            later(
+                    done
+                            ? () -> defragment(knownNanos, new ArrayDeque<>(addresses.hosts()))
+                            : () -> compact(knownNanos, from));
         });
     }
 
@@ -153,8 +191,12 @@ final class SpaceClient {
             disarm();
             return;
         }
-        ask(host, "Maintenance/Defragment", DefragmentRequest.getDefaultInstance(), DefragmentResponse.parser(), _ ->
-                later(() -> defragment(knownNanos, remaining)));
+        ask(
+                host,
+                "Maintenance/Defragment",
+                DefragmentRequest.getDefaultInstance(),
+                DefragmentResponse.parser(),
+                _ -> later(() -> defragment(knownNanos, remaining)));
     }
 
     /** Disarms every alarm that is raised by now; whoever raises another has no room still. */
@@ -168,11 +210,17 @@ final class SpaceClient {
             alarms(this::makeRoom);
             return;
         }
-        AlarmRequest request = AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.DEACTIVATE).setAlarm(alarm.getAlarm())
-                .setMemberID(alarm.getMemberID()).build();
+        AlarmRequest request = AlarmRequest.newBuilder()
+                .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
+                .setAlarm(alarm.getAlarm())
+                .setMemberID(alarm.getMemberID())
+                .build();
         ask(anybody(), "Maintenance/Alarm", request, AlarmResponse.parser(), disarmed -> {
-            if (disarmed == null) stray = true;
-            else remaining.remove();
+            if (disarmed == null) {
+                stray = true;
+            } else {
+                remaining.remove();
+            }
             later(() -> disarm(remaining));
         });
     }

@@ -26,7 +26,10 @@ final class WatchClient {
 
     private static final long RETRY_NANOS_MAX = 400_000_000L;
     private static final long LIFE_NANOS_MAX = 20_000_000_000L;
-    /** How long progress may be asked for in vain where nothing goes wrong: a report is left out while some watcher is behind. */
+    /**
+     * How long progress may be asked for in vain where nothing goes wrong: a report is left out while some watcher is
+     * behind.
+     */
     private static final long PROGRESS_NANOS_MAX = 6_000_000_000L;
 
     private final World world;
@@ -38,10 +41,17 @@ final class WatchClient {
     private final long slowNanosMax;
     /** Whether its watchers want the whole history, or what happens from now on. */
     private final boolean fromBeginning;
+
     private final SplittableRandom random;
     private int streams;
 
-    WatchClient(World world, Addresses addresses, Records records, int number, List<WatchLog> logs, long slowNanosMax,
+    WatchClient(
+            World world,
+            Addresses addresses,
+            Records records,
+            int number,
+            List<WatchLog> logs,
+            long slowNanosMax,
             boolean fromBeginning) {
         this.world = world;
         this.addresses = addresses;
@@ -58,7 +68,8 @@ final class WatchClient {
         Host host = addresses.hosts().get((number + attempt) % addresses.hosts().size());
         Metadata headers = random.nextInt(3) == 0 ? Metadata.of("hasleader", "true") : Metadata.EMPTY;
         Stream stream = new Stream(host);
-        stream.call = host.call(addresses.link(number, host), "/etcdserverpb.Watch/Watch", headers, Long.MAX_VALUE, stream);
+        stream.call =
+                host.call(addresses.link(number, host), "/etcdserverpb.Watch/Watch", headers, Long.MAX_VALUE, stream);
         if (stream.call == null) return; // the stream hears of its end
         logs.forEach(stream::create);
         if (!records.stopping()) world.after(1 + random.nextLong(LIFE_NANOS_MAX), stream::leave);
@@ -68,15 +79,22 @@ final class WatchClient {
     private final class Stream implements Replies {
         private final Host host;
         private @Nullable ClientCall call;
-        /** By the ids that this client chose; an id is never used twice, since that of a compacted watcher stays taken. */
+        /**
+         * By the ids that this client chose; an id is never used twice, since that of a compacted watcher stays taken.
+         */
         private final Map<Long, WatchLog> asked = new HashMap<>();
+
         private final Set<WatchLog> created = new LinkedHashSet<>();
         private long lastId;
         private boolean over;
         /** Since when progress has been asked for in vain, in good times; 0 if it is not. */
         private long askedNanos;
-        /** From where the last of the watchers begins: like etcd, a member tells a stream of no progress before it has got there. */
+        /**
+         * From where the last of the watchers begins: like etcd, a member tells a stream of no progress before it has
+         * got there.
+         */
         private long startRevision;
+
         private long heardRevision;
 
         Stream(Host host) {
@@ -86,8 +104,13 @@ final class WatchClient {
         void create(WatchLog log) {
             int at = logs.indexOf(log);
             asked.put(++lastId, log);
-            WatchCreateRequest.Builder create = WatchCreateRequest.newBuilder().setKey(log.key()).setRangeEnd(log.rangeEnd())
-                    .setWatchId(lastId).setPrevKv(log.prevKv()).setProgressNotify(at % 2 == 0).setFragment(at % 3 == 2);
+            WatchCreateRequest.Builder create = WatchCreateRequest.newBuilder()
+                    .setKey(log.key())
+                    .setRangeEnd(log.rangeEnd())
+                    .setWatchId(lastId)
+                    .setPrevKv(log.prevKv())
+                    .setProgressNotify(at % 2 == 0)
+                    .setFragment(at % 3 == 2);
             if (log.noPuts()) create.addFilters(WatchCreateRequest.FilterType.NOPUT);
             if (log.noDeletes()) create.addFilters(WatchCreateRequest.FilterType.NODELETE);
             long start = log.nextRevision();
@@ -103,14 +126,19 @@ final class WatchClient {
         void askProgress() {
             if (over) return;
             if (askedNanos != 0 && world.now() - askedNanos > PROGRESS_NANOS_MAX) {
-                throw new Violation("watch", "host " + host.number() + " has told client " + number + " of no progress for "
-                        + (world.now() - askedNanos) / 1_000_000 + " ms after it was asked");
+                throw new Violation(
+                        "watch",
+                        "host " + host.number() + " has told client " + number + " of no progress for "
+                                + (world.now() - askedNanos) / 1_000_000 + " ms after it was asked");
             }
             boolean readsOn = slowNanosMax == 0 || records.stopping();
             boolean hasBegun = !created.isEmpty() && heardRevision >= startRevision;
             if (askedNanos == 0 && records.calm() && readsOn && hasBegun) askedNanos = world.now();
-            send(WatchRequest.newBuilder().setProgressRequest(WatchProgressRequest.getDefaultInstance()).build());
-            long pause = records.calm() ? 100_000_000L : 1_000_000_000L; // one that comes while a watcher catches up is not answered
+            send(WatchRequest.newBuilder()
+                    .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+                    .build());
+            // one that comes while a watcher catches up is not answered
+            long pause = records.calm() ? 100_000_000L : 1_000_000_000L;
             world.after(pause + random.nextLong(3 * pause), this::askProgress);
         }
 
@@ -153,7 +181,9 @@ final class WatchClient {
                 throw new Violation("watch", "an answer for watcher " + id + " that was not created: " + response);
             } else if (response.getCanceled()) {
                 created.remove(log);
-                if (response.getCompactRevision() == 0) throw new Violation("watch", "a watcher was cancelled for no reason: " + response);
+                if (response.getCompactRevision() == 0) {
+                    throw new Violation("watch", "a watcher was cancelled for no reason: " + response);
+                }
                 log.add(new WatchLog.Compacted(response.getCompactRevision()));
                 create(log);
             } else if (response.getEventsCount() == 0) {
@@ -168,7 +198,9 @@ final class WatchClient {
         public void ended(Status status) {
             if (over) return;
             Endings.judge(host, "/etcdserverpb.Watch/Watch", status);
-            if (status.ok()) throw new Violation("watch", "host " + host.number() + " has ended a stream for no reason");
+            if (status.ok()) {
+                throw new Violation("watch", "host " + host.number() + " has ended a stream for no reason");
+            }
             openAnew();
         }
 

@@ -34,7 +34,8 @@ public final class WatchLog {
     private long fromRevision;
 
     /** Of a watcher on a range. */
-    public WatchLog(String name, ByteString key, ByteString rangeEnd, boolean noPuts, boolean noDeletes, boolean prevKv) {
+    public WatchLog(
+            String name, ByteString key, ByteString rangeEnd, boolean noPuts, boolean noDeletes, boolean prevKv) {
         this.name = name;
         this.key = key;
         this.rangeEnd = rangeEnd;

@@ -52,20 +52,28 @@ public final class Workload {
         for (int client = 0; client < READERS; client++) kvClient(steady, true, keys, mixture);
         Pace rushes = Pace.rushes(random);
         for (int client = 0; client < CROWD; client++) kvClient(rushes, false, keys, mixture);
-        for (int client = 0; client < LEASE_CLIENTS; client++) new LeaseClient(world, addresses, records, clients++).next();
+        for (int client = 0; client < LEASE_CLIENTS; client++) {
+            new LeaseClient(world, addresses, records, clients++).next();
+        }
         new LeaseReader(world, addresses, records, clients++).next();
-        for (int client = 0; client < CLAIM_CLIENTS; client++) new ClaimClient(world, addresses, records, clients++).next();
+        for (int client = 0; client < CLAIM_CLIENTS; client++) {
+            new ClaimClient(world, addresses, records, clients++).next();
+        }
         for (int client = 0; client < WATCH_CLIENTS; client++) {
             List<WatchLog> logs = new ArrayList<>();
             for (int at = 0; at < WATCHERS; at++) logs.add(watcher(clients + "." + at, keys, random));
             records.watches().addAll(logs);
             long slow = client == 0 ? 600_000_000L : 0;
-            WatchClient watching = new WatchClient(world, addresses, records, clients++, logs, slow, random.nextInt(3) == 0);
+            WatchClient watching =
+                    new WatchClient(world, addresses, records, clients++, logs, slow, random.nextInt(3) == 0);
             world.after(1 + random.nextLong(10_000_000_000L), watching::open);
         }
         if (world.stream("users").nextInt(3) == 0) {
-            for (int client = 0; client < GUESTS; client++) new GuestClient(world, addresses, records, clients++).next();
-            world.after(1 + random.nextLong(5_000_000_000L), new RightsClient(world, addresses, records, clients++)::begin);
+            for (int client = 0; client < GUESTS; client++) {
+                new GuestClient(world, addresses, records, clients++).next();
+            }
+            world.after(
+                    1 + random.nextLong(5_000_000_000L), new RightsClient(world, addresses, records, clients++)::begin);
         }
         if (fillsUp) new SpaceClient(world, addresses, records, clients++, this::knownRevision).next();
         new AdminClient(world, addresses, records, clients++, this::knownRevision, hashes).next();
@@ -79,8 +87,13 @@ public final class Workload {
         boolean one = random.nextBoolean();
         Keys.Range range = keys.range(random);
         int filter = random.nextInt(6);
-        return new WatchLog("watch-" + name, one ? keys.key(random) : range.from(), one ? ByteString.EMPTY : range.to(), filter == 0,
-                filter == 1, random.nextBoolean());
+        return new WatchLog(
+                "watch-" + name,
+                one ? keys.key(random) : range.from(),
+                one ? ByteString.EMPTY : range.to(),
+                filter == 0,
+                filter == 1,
+                random.nextBoolean());
     }
 
     /** Whether a client writes until there is no more room, so that members need a quota. */

@@ -18,8 +18,9 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bit of a log segment that is not what was written, while nobody runs. Whoever opens the log then either finds all that was in it
- * (the bit does not matter) or refuses by name and leaves the files as they are: so it must be whole again once the bit is turned back.
+ * A bit of a log segment that is not what was written, while nobody runs. Whoever opens the log then either finds all
+ * that was in it (the bit does not matter) or refuses by name and leaves the files as they are: so it must be whole
+ * again once the bit is turned back.
  *
  * @param member whose log it is
  * @param at the snapshot above which the log was read
@@ -35,14 +36,17 @@ record BitFlip(Path path, long position, int bit, long member, WalSnapshot at, W
         try {
             if (!disk.exists(LOG)) return null;
             List<Path> segments = new ArrayList<>();
-            for (String name : disk.list(LOG)) if (name.endsWith(".wal")) segments.add(LOG.resolve(name));
+            for (String name : disk.list(LOG)) {
+                if (name.endsWith(".wal")) segments.add(LOG.resolve(name));
+            }
             List<WalSnapshot> snapshots = WalReading.validSnapshots(disk, LOG);
             if (segments.isEmpty() || snapshots.isEmpty()) return null;
             WalContents before = WalReading.readOnly(disk, LOG, snapshots.getLast());
             Path path = segments.get(random.nextInt(segments.size()));
             long written = written(disk, path);
             if (written == 0) return null;
-            BitFlip flip = new BitFlip(path, random.nextLong(written), random.nextInt(8), member, snapshots.getLast(), before);
+            BitFlip flip =
+                    new BitFlip(path, random.nextLong(written), random.nextInt(8), member, snapshots.getLast(), before);
             disk.flipBit(flip.path(), flip.position(), flip.bit());
             return flip;
         } catch (IOException failed) {
@@ -59,7 +63,9 @@ record BitFlip(Path path, long position, int bit, long member, WalSnapshot at, W
                 byte[] chunk = new byte[CHUNK_BYTES];
                 file.read(at, ByteBuffer.wrap(chunk));
                 if (Arrays.equals(chunk, zeros)) return written;
-                for (int index = 0; index < CHUNK_BYTES; index++) if (chunk[index] != 0) written = at + index + 1;
+                for (int index = 0; index < CHUNK_BYTES; index++) {
+                    if (chunk[index] != 0) written = at + index + 1;
+                }
             }
         }
         return written;
@@ -75,10 +81,14 @@ record BitFlip(Path path, long position, int bit, long member, WalSnapshot at, W
         try {
             WalContents now = WalReading.readOnly(disk, LOG, at);
             if (now.entries().equals(before.entries()) && java.util.Objects.equals(now.state(), before.state())) return;
-            throw new Violation("log", "after " + this + " a log was opened that holds " + now.entries().size() + " entries and "
-                    + now.state() + ", where there were " + before.entries().size() + " and " + before.state());
+            throw new Violation(
+                    "log",
+                    "after " + this + " a log was opened that holds "
+                            + now.entries().size() + " entries and " + now.state() + ", where there were "
+                            + before.entries().size() + " and " + before.state());
         } catch (IOException failed) {
-            throw new Violation("log", "after " + this + " a log was opened that cannot be read: " + failed.getMessage(), failed);
+            throw new Violation(
+                    "log", "after " + this + " a log was opened that cannot be read: " + failed.getMessage(), failed);
         }
     }
 

@@ -13,7 +13,8 @@ public interface Cluster {
     List<Host> hosts();
 
     /** The host whose member leads; null if nobody knows one. */
-    @Nullable Host leader();
+    @Nullable
+    Host leader();
 
     /** Starts a host's process again as its member. */
     void restart(Host host);

@@ -23,6 +23,7 @@ final class DiskTrouble implements DiskFault.Plan {
     private int remaining;
     /** What has failed since the last healing; null if nothing has. */
     private @Nullable DiskFault struck;
+
     private @Nullable BitFlip flipped;
     private @Nullable BitFlip unjudged;
 
@@ -31,7 +32,8 @@ final class DiskTrouble implements DiskFault.Plan {
     }
 
     /** The bit that is turned at present; null if none is. */
-    @Nullable BitFlip flipped() {
+    @Nullable
+    BitFlip flipped() {
         return flipped;
     }
 
@@ -45,7 +47,8 @@ final class DiskTrouble implements DiskFault.Plan {
     }
 
     /** What the next start is judged by; null if nothing was turned since the last one. */
-    @Nullable BitFlip unjudged() {
+    @Nullable
+    BitFlip unjudged() {
         return unjudged;
     }
 
@@ -103,7 +106,9 @@ final class DiskTrouble implements DiskFault.Plan {
         return struck != null;
     }
 
-    /** Whether a process ended by what was done to this disk since the last healing: what it ended with must name that. */
+    /**
+     * Whether a process ended by what was done to this disk since the last healing: what it ended with must name that.
+     */
     boolean explains(Throwable why) {
         return switch (struck) {
             case DiskFault.PowerLoss _ -> says(why, "power lost");
@@ -120,7 +125,10 @@ final class DiskTrouble implements DiskFault.Plan {
         return false;
     }
 
-    /** Whether the machine goes off with the process; else the next process finds what the cache shows, be it on the disk or not. */
+    /**
+     * Whether the machine goes off with the process; else the next process finds what the cache shows, be it on the
+     * disk or not.
+     */
     boolean losesCache() {
         return powerFails;
     }
@@ -141,12 +149,19 @@ final class DiskTrouble implements DiskFault.Plan {
     }
 
     private @Nullable DiskFault failure(DiskOperation.Kind kind) {
-        boolean concerned = (powerFails || processDies) ? kind.mutates()
-                : unreadable ? kind == DiskOperation.Kind.READ || kind == DiskOperation.Kind.PAGE_READ
-                : syncFails ? kind == DiskOperation.Kind.SYNC
-                : full && (kind == DiskOperation.Kind.WRITE || kind == DiskOperation.Kind.ALLOCATE || kind == DiskOperation.Kind.CREATE);
+        boolean concerned = (powerFails || processDies)
+                ? kind.mutates()
+                : unreadable
+                        ? kind == DiskOperation.Kind.READ || kind == DiskOperation.Kind.PAGE_READ
+                        : syncFails
+                                ? kind == DiskOperation.Kind.SYNC
+                                : full
+                                        && (kind == DiskOperation.Kind.WRITE
+                                                || kind == DiskOperation.Kind.ALLOCATE
+                                                || kind == DiskOperation.Kind.CREATE);
         if (!concerned || remaining-- > 0) return null;
-        if (powerFails || processDies) return new DiskFault.PowerLoss(); // nothing runs on; what is lost is decided afterwards
+        // nothing runs on; what is lost is decided afterwards
+        if (powerFails || processDies) return new DiskFault.PowerLoss();
         return syncFails || unreadable ? new DiskFault.IoError() : new DiskFault.NoSpace();
     }
 }

@@ -8,7 +8,10 @@ public enum FaultKind {
     POWER_LOSS,
     /** The same at the very moment of a chosen disk operation. */
     POWER_LOSS_AT_WRITE,
-    /** A process dies at a chosen disk operation, another goes on from what the cache shows, and the power fails at a later one. */
+    /**
+     * A process dies at a chosen disk operation, another goes on from what the cache shows, and the power fails at a
+     * later one.
+     */
     KILL_AT_WRITE,
     /** A process is asked to end. */
     STOP,
@@ -20,7 +23,10 @@ public enum FaultKind {
     STANDSTILL,
     /** A disk has no free block left. */
     DISK_FULL,
-    /** Syncs fail: the cache goes on to show what was never written. As after {@link #KILL_AT_WRITE}, the power fails later. */
+    /**
+     * Syncs fail: the cache goes on to show what was never written. As after {@link #KILL_AT_WRITE}, the power fails
+     * later.
+     */
     FAILED_SYNC,
     /** A disk is slow for a while. */
     SLOW_DISK,

@@ -22,16 +22,49 @@ public final class Faults {
     private static final long SECOND = 1_000_000_000L;
     /** Changes of a disk, those of the start included, that the next process makes at most before the power fails. */
     private static final int OPERATIONS_ON_CACHE_MAX = 80;
+
     private static final double DRIFT_MAX = 0.04;
-    private static final List<FaultKind> OF_MANY_HOSTS = List.of(FaultKind.CUT, FaultKind.ONE_WAY_CUT, FaultKind.PARTITION,
-            FaultKind.PARTITION, FaultKind.ISOLATION, FaultKind.ISOLATION, FaultKind.LOSS, FaultKind.DELAY, FaultKind.DUPLICATION,
-            FaultKind.REORDERING, FaultKind.TRANSFER, FaultKind.TRANSFER, FaultKind.REPLACEMENT, FaultKind.REPLACEMENT,
-            FaultKind.RESHAPING, FaultKind.RESHAPING);
-    private static final List<FaultKind> OF_ONE_HOST = List.of(FaultKind.KILL, FaultKind.KILL, FaultKind.POWER_LOSS,
-            FaultKind.POWER_LOSS, FaultKind.POWER_LOSS_AT_WRITE, FaultKind.POWER_LOSS_AT_WRITE, FaultKind.KILL_AT_WRITE,
-            FaultKind.KILL_AT_WRITE, FaultKind.LONG_SYNC, FaultKind.UNREADABLE, FaultKind.STOP, FaultKind.BLACKOUT,
-            FaultKind.PAUSE, FaultKind.STANDSTILL, FaultKind.STANDSTILL, FaultKind.DISK_FULL, FaultKind.FAILED_SYNC, FaultKind.SLOW_DISK, FaultKind.DRIFT, FaultKind.CLOCK_JUMP,
-            FaultKind.CLIENT_CUT, FaultKind.BIT_FLIP, FaultKind.RESHAPING);
+    private static final List<FaultKind> OF_MANY_HOSTS = List.of(
+            FaultKind.CUT,
+            FaultKind.ONE_WAY_CUT,
+            FaultKind.PARTITION,
+            FaultKind.PARTITION,
+            FaultKind.ISOLATION,
+            FaultKind.ISOLATION,
+            FaultKind.LOSS,
+            FaultKind.DELAY,
+            FaultKind.DUPLICATION,
+            FaultKind.REORDERING,
+            FaultKind.TRANSFER,
+            FaultKind.TRANSFER,
+            FaultKind.REPLACEMENT,
+            FaultKind.REPLACEMENT,
+            FaultKind.RESHAPING,
+            FaultKind.RESHAPING);
+    private static final List<FaultKind> OF_ONE_HOST = List.of(
+            FaultKind.KILL,
+            FaultKind.KILL,
+            FaultKind.POWER_LOSS,
+            FaultKind.POWER_LOSS,
+            FaultKind.POWER_LOSS_AT_WRITE,
+            FaultKind.POWER_LOSS_AT_WRITE,
+            FaultKind.KILL_AT_WRITE,
+            FaultKind.KILL_AT_WRITE,
+            FaultKind.LONG_SYNC,
+            FaultKind.UNREADABLE,
+            FaultKind.STOP,
+            FaultKind.BLACKOUT,
+            FaultKind.PAUSE,
+            FaultKind.STANDSTILL,
+            FaultKind.STANDSTILL,
+            FaultKind.DISK_FULL,
+            FaultKind.FAILED_SYNC,
+            FaultKind.SLOW_DISK,
+            FaultKind.DRIFT,
+            FaultKind.CLOCK_JUMP,
+            FaultKind.CLIENT_CUT,
+            FaultKind.BIT_FLIP,
+            FaultKind.RESHAPING);
 
     private final World world;
     private final Cluster cluster;
@@ -40,10 +73,12 @@ public final class Faults {
     private final Map<Host, DiskTrouble> troubles = new HashMap<>();
     /** Hosts whose members are taken out because their logs are damaged; they do not start again. */
     private final Set<Host> broken = new HashSet<>();
+
     private final Map<FaultKind, Integer> counts = new EnumMap<>(FaultKind.class);
     private final Weather weather;
     /** Null where the cluster begins on data of its own release. */
     private final @Nullable OlderData older;
+
     private boolean over;
     private boolean replacing;
     private long replaceUntilNanos;
@@ -108,7 +143,8 @@ public final class Faults {
     public List<Host> breakMinority(long nanos) {
         if (cluster.hosts().size() < 3) return cluster.hosts();
         counts.merge(FaultKind.BROKEN_MINORITY, 1, Integer::sum);
-        return new BrokenMinority(world, net, random).begin(cluster.hosts(), host -> trouble(host).slow(true), nanos);
+        return new BrokenMinority(world, net, random)
+                .begin(cluster.hosts(), host -> trouble(host).slow(true), nanos);
     }
 
     /** Nothing new happens, and what is wrong is put right. */
@@ -121,7 +157,9 @@ public final class Faults {
             trouble(host).slow(false);
             host.resume();
             host.clock().drift(1);
-            for (int client = 1; client <= cluster.clients(); client++) cluster.link(client, host).cut(false);
+            for (int client = 1; client <= cluster.clients(); client++) {
+                cluster.link(client, host).cut(false);
+            }
             if (host.life() == null && !broken.contains(host)) cluster.restart(host);
         }
     }
@@ -283,7 +321,8 @@ public final class Faults {
     }
 
     private long duration() {
-        return SECOND / 5 + random.nextLong(random.nextInt(3) == 0 ? 3 * weather.lastsNanosMax() : weather.lastsNanosMax());
+        return SECOND / 5
+                + random.nextLong(random.nextInt(3) == 0 ? 3 * weather.lastsNanosMax() : weather.lastsNanosMax());
     }
 
     private Host other(Host host) {
@@ -303,7 +342,9 @@ public final class Faults {
     }
 
     private boolean isolate(Host host) {
-        for (Host other : cluster.hosts()) if (other != host) cut(host, other, true);
+        for (Host other : cluster.hosts()) {
+            if (other != host) cut(host, other, true);
+        }
         return true;
     }
 
@@ -333,17 +374,33 @@ public final class Faults {
 
     /** One at a time, and not so late that it could not be over before everything must be calm. */
     private boolean replace(Host host) {
-        if (replacing || host.life() == null || cluster.hosts().size() < 3 || world.now() > replaceUntilNanos) return false;
+        if (replacing || host.life() == null || cluster.hosts().size() < 3 || world.now() > replaceUntilNanos) {
+            return false;
+        }
         replacing = true;
-        new Replacement(world, cluster, world.stream("replacement-" + host.number()), host, host.life().member().id(), () -> replacing = false).begin();
+        new Replacement(
+                        world,
+                        cluster,
+                        world.stream("replacement-" + host.number()),
+                        host,
+                        host.life().member().id(),
+                        () -> replacing = false)
+                .begin();
         return true;
     }
 
     private boolean reshape(Host host) {
         if (replacing || host.life() == null || world.now() > replaceUntilNanos) return false;
         replacing = true;
-        new Reshaping(world, cluster, world.stream("reshaping-" + world.now()), host, host.life().member().id(),
-                this::aloneWithLeader, () -> replacing = false).begin();
+        new Reshaping(
+                        world,
+                        cluster,
+                        world.stream("reshaping-" + world.now()),
+                        host,
+                        host.life().member().id(),
+                        this::aloneWithLeader,
+                        () -> replacing = false)
+                .begin();
         return true;
     }
 
@@ -374,8 +431,10 @@ public final class Faults {
 
     /** A process could not even start; the answer is whether a fault explains it. */
     public boolean notStarted(Host host, Throwable why) {
-        boolean unanswered = String.valueOf(why.getMessage()).endsWith("could not retrieve cluster information from the given URLs");
-        boolean joinsNobody = unanswered && cluster.hosts().stream().allMatch(other -> other == host || other.life() == null);
+        boolean unanswered =
+                String.valueOf(why.getMessage()).endsWith("could not retrieve cluster information from the given URLs");
+        boolean joinsNobody =
+                unanswered && cluster.hosts().stream().allMatch(other -> other == host || other.life() == null);
         return explained(host, why) || joinsNobody;
     }
 
@@ -402,24 +461,43 @@ public final class Faults {
             flip.turnBack(host.disk());
             trouble.turnedBack();
         }
-        if (over) world.after(SECOND, () -> cluster.restart(host));
-        else restartLater(host);
+        if (over) {
+            world.after(SECOND, () -> cluster.restart(host));
+        } else {
+            restartLater(host);
+        }
         return explained;
     }
 
-    /** Half of the damaged members give way to new ones, where there is time for that; the others get their bit back. */
+    /**
+     * Half of the damaged members give way to new ones, where there is time for that; the others get their bit back.
+     */
     private boolean replaceBroken(Host host, BitFlip flip) {
-        if (over || replacing || cluster.hosts().size() < 3 || world.now() > replaceUntilNanos || random.nextBoolean()) return false;
+        if (over
+                || replacing
+                || cluster.hosts().size() < 3
+                || world.now() > replaceUntilNanos
+                || random.nextBoolean()) {
+            return false;
+        }
         broken.add(host);
         replacing = true;
-        new Replacement(world, cluster, world.stream("replacement-" + host.number()), host, flip.member(), () -> replacing = false).begin();
+        new Replacement(
+                        world,
+                        cluster,
+                        world.stream("replacement-" + host.number()),
+                        host,
+                        flip.member(),
+                        () -> replacing = false)
+                .begin();
         return true;
     }
 
     /** The kinds that happened and how often, for people. */
     public static String text(Map<FaultKind, Integer> counts) {
         List<String> parts = new ArrayList<>();
-        counts.forEach((kind, count) -> parts.add(kind.name().toLowerCase(java.util.Locale.ROOT).replace('_', '-') + " " + count));
+        counts.forEach((kind, count) ->
+                parts.add(kind.name().toLowerCase(java.util.Locale.ROOT).replace('_', '-') + " " + count));
         return String.join(", ", parts);
     }
 }

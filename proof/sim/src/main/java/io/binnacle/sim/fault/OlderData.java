@@ -13,8 +13,8 @@ import java.util.SplittableRandom;
 import java.util.function.Predicate;
 
 /**
- * Members that begin on data of the release before: an operator has the cluster leave its directories as that release wants them, ends
- * all members, and after they have started on these directories lets the cluster's version rise again.
+ * Members that begin on data of the release before: an operator has the cluster leave its directories as that release
+ * wants them, ends all members, and after they have started on these directories lets the cluster's version rise again.
  */
 final class OlderData {
 
@@ -65,9 +65,18 @@ final class OlderData {
     /** An answer says little: a refusal may mean that it is so already, a success that a member knew no better. */
     private void ask(DowngradeAction action, Runnable then) {
         Host host = cluster.hosts().get(random.nextInt(cluster.hosts().size()));
-        DowngradeRequest request = DowngradeRequest.newBuilder().setAction(action).setVersion(OLDER.toString()).build();
-        rpc.unary(host, cluster.link(cluster.clients() + 1, host), "/etcdserverpb.Maintenance/Downgrade", request,
-                DowngradeResponse.parser(), TIMEOUT_NANOS, answer -> then.run());
+        DowngradeRequest request = DowngradeRequest.newBuilder()
+                .setAction(action)
+                .setVersion(OLDER.toString())
+                .build();
+        rpc.unary(
+                host,
+                cluster.link(cluster.clients() + 1, host),
+                "/etcdserverpb.Maintenance/Downgrade",
+                request,
+                DowngradeResponse.parser(),
+                TIMEOUT_NANOS,
+                answer -> then.run());
     }
 
     private boolean all(Predicate<LocalMember> holds) {
@@ -83,7 +92,9 @@ final class OlderData {
             ask(DowngradeAction.CANCEL, () -> later(this::untilAllAreBack));
         } else if (all(member -> member.storageVersion().isSameMinor(OLDER))) {
             stopAll.run();
-            world.after(random.nextLong(10 * SECOND), () -> ask(DowngradeAction.CANCEL, () -> later(this::untilAllAreBack)));
+            world.after(
+                    random.nextLong(10 * SECOND),
+                    () -> ask(DowngradeAction.CANCEL, () -> later(this::untilAllAreBack)));
         } else if (all(member -> !member.membership().downgrade().enabled())) {
             begin();
         } else {

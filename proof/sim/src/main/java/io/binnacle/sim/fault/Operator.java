@@ -22,8 +22,8 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
 /**
- * Somebody who changes the membership with etcd's calls, asking whatever member comes to mind. A step of unknown outcome is tried again
- * until an answer shows that it is done.
+ * Somebody who changes the membership with etcd's calls, asking whatever member comes to mind. A step of unknown
+ * outcome is tried again until an answer shows that it is done.
  */
 final class Operator {
 
@@ -60,8 +60,11 @@ final class Operator {
         };
         MemberRemoveRequest request = MemberRemoveRequest.newBuilder().setID(id).build();
         ask("MemberRemove", request, MemberRemoveResponse.parser(), answer -> removed.run(), why -> {
-            if (why.message().contains("member not found")) removed.run();
-            else later(() -> tryToRemove(host, id, then));
+            if (why.message().contains("member not found")) {
+                removed.run();
+            } else {
+                later(() -> tryToRemove(host, id, then));
+            }
         });
     }
 
@@ -72,22 +75,35 @@ final class Operator {
 
     /** One that was added unnoticed is refused for its URL, and then found. */
     private void add(Host host, boolean learner, Joined then) {
-        MemberAddRequest request = MemberAddRequest.newBuilder().addPeerURLs(cluster.peerUrl(host)).setIsLearner(learner).build();
-        ask("MemberAdd", request, MemberAddResponse.parser(), added -> join(host, added.getMember().getID(), added.getMembersList(), then),
+        MemberAddRequest request = MemberAddRequest.newBuilder()
+                .addPeerURLs(cluster.peerUrl(host))
+                .setIsLearner(learner)
+                .build();
+        ask(
+                "MemberAdd",
+                request,
+                MemberAddResponse.parser(),
+                added -> join(host, added.getMember().getID(), added.getMembersList(), then),
                 why -> later(() -> look(host, learner, then)));
     }
 
     /** Not linearizable: the newcomer may be needed for a quorum. */
     private void look(Host host, boolean learner, Joined then) {
-        MemberListRequest request = MemberListRequest.newBuilder().setLinearizable(false).build();
-        ask("MemberList", request, MemberListResponse.parser(), list -> {
-            for (Member member : list.getMembersList()) {
-                if (!member.getPeerURLsList().contains(cluster.peerUrl(host))) continue;
-                join(host, member.getID(), list.getMembersList(), then);
-                return;
-            }
-            add(host, learner, then);
-        }, why -> later(() -> look(host, learner, then)));
+        MemberListRequest request =
+                MemberListRequest.newBuilder().setLinearizable(false).build();
+        ask(
+                "MemberList",
+                request,
+                MemberListResponse.parser(),
+                list -> {
+                    for (Member member : list.getMembersList()) {
+                        if (!member.getPeerURLsList().contains(cluster.peerUrl(host))) continue;
+                        join(host, member.getID(), list.getMembersList(), then);
+                        return;
+                    }
+                    add(host, learner, then);
+                },
+                why -> later(() -> look(host, learner, then)));
     }
 
     private void join(Host host, long id, List<Member> members, Joined then) {
@@ -96,8 +112,11 @@ final class Operator {
     }
 
     private void awaitReady(Host host, long id, Joined then) {
-        if (host.life() != null && host.life().member().isReady()) then.as(host, id);
-        else later(() -> awaitReady(host, id, then));
+        if (host.life() != null && host.life().member().isReady()) {
+            then.as(host, id);
+        } else {
+            later(() -> awaitReady(host, id, then));
+        }
     }
 
     /** Gives a learner its vote. */
@@ -106,19 +125,32 @@ final class Operator {
     }
 
     private void promote(Host host, long id, Runnable then) {
-        MemberPromoteRequest request = MemberPromoteRequest.newBuilder().setID(id).build();
+        MemberPromoteRequest request =
+                MemberPromoteRequest.newBuilder().setID(id).build();
         ask(host, "MemberPromote", request, MemberPromoteResponse.parser(), promoted -> then.run(), why -> {
             Host leader = cluster.leader();
-            if (why.message().endsWith("can only promote a learner member")) then.run();
-            else if (why.message().endsWith("not leader") && leader != null) later(() -> promote(leader, id, then));
-            else later(() -> promote(id, then));
+            if (why.message().endsWith("can only promote a learner member")) {
+                then.run();
+            } else if (why.message().endsWith("not leader") && leader != null) {
+                later(() -> promote(leader, id, then));
+            } else {
+                later(() -> promote(id, then));
+            }
         });
     }
 
     /** Has a member reached at these URLs from now on. */
     void move(long id, List<String> peerUrls, Runnable then) {
-        MemberUpdateRequest request = MemberUpdateRequest.newBuilder().setID(id).addAllPeerURLs(peerUrls).build();
-        ask("MemberUpdate", request, MemberUpdateResponse.parser(), moved -> then.run(), why -> later(() -> move(id, peerUrls, then)));
+        MemberUpdateRequest request = MemberUpdateRequest.newBuilder()
+                .setID(id)
+                .addAllPeerURLs(peerUrls)
+                .build();
+        ask(
+                "MemberUpdate",
+                request,
+                MemberUpdateResponse.parser(),
+                moved -> then.run(),
+                why -> later(() -> move(id, peerUrls, then)));
     }
 
     private void later(Runnable step) {
@@ -129,13 +161,20 @@ final class Operator {
         return cluster.hosts().get(random.nextInt(cluster.hosts().size()));
     }
 
-    private <T extends Message> void ask(String method, Message request, Parser<T> parser, Consumer<T> then, Consumer<Status> otherwise) {
+    private <T extends Message> void ask(
+            String method, Message request, Parser<T> parser, Consumer<T> then, Consumer<Status> otherwise) {
         ask(anybody(), method, request, parser, then, otherwise);
     }
 
-    private <T extends Message> void ask(Host host, String method, Message request, Parser<T> parser, Consumer<T> then,
-            Consumer<Status> otherwise) {
-        rpc.unary(host, cluster.link(cluster.clients() + 1, host), "/etcdserverpb.Cluster/" + method, request, parser, TIMEOUT_NANOS,
+    private <T extends Message> void ask(
+            Host host, String method, Message request, Parser<T> parser, Consumer<T> then, Consumer<Status> otherwise) {
+        rpc.unary(
+                host,
+                cluster.link(cluster.clients() + 1, host),
+                "/etcdserverpb.Cluster/" + method,
+                request,
+                parser,
+                TIMEOUT_NANOS,
                 answer -> {
                     switch (answer) {
                         case Rpc.Answered<T>(T response) -> then.accept(response);

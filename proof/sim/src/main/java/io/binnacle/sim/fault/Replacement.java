@@ -4,7 +4,10 @@ import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.World;
 import java.util.SplittableRandom;
 
-/** A member is taken out, and a new one comes in on a machine of its own: as a learner that is promoted, or with a vote at once. */
+/**
+ * A member is taken out, and a new one comes in on a machine of its own: as a learner that is promoted, or with a vote
+ * at once.
+ */
 final class Replacement {
 
     private final World world;
@@ -24,10 +27,16 @@ final class Replacement {
     }
 
     void begin() {
-        operator.remove(old, oldId, () -> operator.add(learner, (fresh, id) -> {
-            if (learner) operator.promote(id, () -> replacedBy(fresh));
-            else replacedBy(fresh);
-        }));
+        operator.remove(
+                old,
+                oldId,
+                () -> operator.add(learner, (fresh, id) -> {
+                    if (learner) {
+                        operator.promote(id, () -> replacedBy(fresh));
+                    } else {
+                        replacedBy(fresh);
+                    }
+                }));
     }
 
     private void replacedBy(Host fresh) {

@@ -8,14 +8,20 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
 /**
- * The cluster gets another shape: it grows or shrinks by a member, or from three to one, a learner comes and goes, or a member moves.
+ * The cluster gets another shape: it grows or shrinks by a member, or from three to one, a learner comes and goes, or a
+ * member moves.
  */
 final class Reshaping {
 
     private static final long SECOND = 1_000_000_000L;
     private static final int MEMBERS_MAX = 5;
 
-    private enum Kind { GROWS, SHRINKS, LEARNER, MOVES }
+    private enum Kind {
+        GROWS,
+        SHRINKS,
+        LEARNER,
+        MOVES
+    }
 
     private final World world;
     private final Cluster cluster;
@@ -32,7 +38,14 @@ final class Reshaping {
      * @param host has the member {@code id} and is the one that leaves or moves, if any does
      * @param aloneWithLeader has the leader and a learner lose all others for a while
      */
-    Reshaping(World world, Cluster cluster, SplittableRandom random, Host host, long id, Consumer<Host> aloneWithLeader, Runnable done) {
+    Reshaping(
+            World world,
+            Cluster cluster,
+            SplittableRandom random,
+            Host host,
+            long id,
+            Consumer<Host> aloneWithLeader,
+            Runnable done) {
         this.world = world;
         this.cluster = cluster;
         this.random = random;
@@ -53,27 +66,35 @@ final class Reshaping {
         switch (kind) {
             case GROWS -> grow(random.nextBoolean());
             case SHRINKS -> operator.remove(host, id, members == 3 && random.nextBoolean() ? this::removeLeader : done);
-            case LEARNER -> operator.add(true, (learner, learnerId) -> {
-                if (random.nextInt(3) > 0) aloneWithLeader.accept(learner);
-                world.after(random.nextLong(8 * SECOND), () -> operator.remove(learner, learnerId, done));
-            });
+            case LEARNER ->
+                operator.add(true, (learner, learnerId) -> {
+                    if (random.nextInt(3) > 0) aloneWithLeader.accept(learner);
+                    world.after(random.nextLong(8 * SECOND), () -> operator.remove(learner, learnerId, done));
+                });
             case MOVES -> {
                 String url = cluster.peerUrl(host);
-                operator.move(id, List.of(url, url.replace("10.0.", "10.1.")), () -> operator.move(id, List.of(url), done));
+                operator.move(
+                        id, List.of(url, url.replace("10.0.", "10.1.")), () -> operator.move(id, List.of(url), done));
             }
         }
     }
 
     private void removeLeader() {
         Host leader = cluster.leader();
-        if (leader == null || leader.life() == null) world.after(SECOND, this::removeLeader);
-        else operator.remove(leader, leader.life().member().id(), done);
+        if (leader == null || leader.life() == null) {
+            world.after(SECOND, this::removeLeader);
+        } else {
+            operator.remove(leader, leader.life().member().id(), done);
+        }
     }
 
     private void grow(boolean learner) {
         operator.add(learner, (_, fresh) -> {
-            if (learner) operator.promote(fresh, done);
-            else done.run();
+            if (learner) {
+                operator.promote(fresh, done);
+            } else {
+                done.run();
+            }
         });
     }
 }

@@ -25,7 +25,10 @@ record Weather(List<FaultKind> ofMany, List<FaultKind> ofOne, long gapNanosMax, 
             return new Weather(kind == 1 ? List.of() : many, kind == 2 ? List.of() : one, 4 * SECOND, 8 * SECOND);
         }
         int hundredth = 40 + random.nextInt(100); // from 100 on all of them
-        return new Weather(some(ofMany, hundredth, random), some(ofOne, hundredth, random), SECOND / 2 + random.nextLong(5 * SECOND),
+        return new Weather(
+                some(ofMany, hundredth, random),
+                some(ofOne, hundredth, random),
+                SECOND / 2 + random.nextLong(5 * SECOND),
                 4 * SECOND);
     }
 

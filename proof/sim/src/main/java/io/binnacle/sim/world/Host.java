@@ -88,7 +88,8 @@ public final class Host {
     }
 
     /** Null if each process has others. */
-    @Nullable Bounds bounds() {
+    @Nullable
+    Bounds bounds() {
         return bounds;
     }
 
@@ -136,8 +137,11 @@ public final class Host {
         Life dying = life;
         life = null;
         if (dying != null) dying.end(power ? 4_000_000_000L : 2_000_000L);
-        if (power) disk.powerLoss(random);
-        else disk.processCrash();
+        if (power) {
+            disk.powerLoss(random);
+        } else {
+            disk.processCrash();
+        }
     }
 
     /** The process is asked to end, and does. */
@@ -160,7 +164,8 @@ public final class Host {
     }
 
     /** Writes a received database to a file of its own, not to the disk yet; null if that refuses. */
-    @Nullable Path write(byte[] database) {
+    @Nullable
+    Path write(byte[] database) {
         Path file = SNAPSHOTS.resolve("tmp" + ++received);
         try (DiskFile out = disk.open(file, Disk.Open.CREATE_OR_TRUNCATE)) {
             out.write(0, ByteBuffer.wrap(database));
@@ -189,7 +194,8 @@ public final class Host {
     }
 
     /** Begins a call to the process here; it may be over at once. */
-    public @Nullable ClientCall call(ClientLink link, String path, Metadata headers, long timeoutNanos, Replies replies) {
+    public @Nullable ClientCall call(
+            ClientLink link, String path, Metadata headers, long timeoutNanos, Replies replies) {
         if (life != null && !link.isCut()) return life.call(link, path, headers, timeoutNanos, replies);
         Status gone = new Status(Code.UNAVAILABLE, link.isCut() ? "connection timed out" : "connection refused");
         world.after(link.delayNanos() + (link.isCut() ? 500_000_000L : 0), () -> replies.ended(gone));

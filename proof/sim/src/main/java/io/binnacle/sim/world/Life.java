@@ -68,11 +68,13 @@ public final class Life {
     private static final long WATCH_PROGRESS_NANOS = 4_000_000_000L;
     /** Between two rounds of the checks of versions and hashes. */
     private static final long CHECK_NANOS = 5_000_000_000L;
+
     private static final long OFFLOAD_NANOS_MAX = 3_000_000;
     private static final int SEGMENT_BYTES_MIN = 16 << 10;
     private static final int LOG_BUFFER_BYTES = 64 << 10;
     /** So little that watchers fall behind, are caught up in many rounds and get their answers in fragments. */
-    private static final WatchLimits TIGHT = new WatchLimits(8, 32 << 10, 4, 16 << 10, 4, 8 << 10, 3, 40, 16 << 10, 7, 2 << 10, 3, 5_000_000);
+    private static final WatchLimits TIGHT =
+            new WatchLimits(8, 32 << 10, 4, 16 << 10, 4, 8 << 10, 3, 40, 16 << 10, 7, 2 << 10, 3, 5_000_000);
 
     private final World world;
     private final Host host;
@@ -95,6 +97,7 @@ public final class Life {
     private boolean ended;
     /** Whether a large entry lets time pass. */
     private boolean waiting;
+
     private int callsBegun;
 
     Life(World world, Host host, PeerNet net, MemberSetup setup, LifeWatcher watcher, SplittableRandom random)
@@ -109,9 +112,20 @@ public final class Life {
         BackendConfig backend = BackendConfig.defaults(() -> wake(committer), coreWaker, this::failed)
                 .withBytes(bounds.uncommittedBytes(), 64 << 10, 128 << 10)
                 .withFile(0, false);
-        MemberWorld around = new MemberWorld(host.disk(), host.clock(), random.split(), RaftLogger.SILENT, coreWaker, backend,
-                logConfig(random), this::offload, ReadAhead.BY_TURNS, (id, cluster) -> net.transport(this, id), net.remote(),
-                bounds.member(), this::meanwhile);
+        MemberWorld around = new MemberWorld(
+                host.disk(),
+                host.clock(),
+                random.split(),
+                RaftLogger.SILENT,
+                coreWaker,
+                backend,
+                logConfig(random),
+                this::offload,
+                ReadAhead.BY_TURNS,
+                (id, cluster) -> net.transport(this, id),
+                net.remote(),
+                bounds.member(),
+                this::meanwhile);
         this.member = new MemberStart(setup, around).start();
         member.onRemoved(() -> failed(new Removed()));
         this.peerRoutes = serve(net);
@@ -119,7 +133,9 @@ public final class Life {
 
     /** Most logs have segments so short that new ones are begun and old ones deleted. */
     private static WalConfig logConfig(SplittableRandom random) {
-        return random.nextInt(4) == 0 ? WalConfig.DEFAULT : new WalConfig(SEGMENT_BYTES_MIN + random.nextInt(SEGMENT_BYTES_MIN * 7), LOG_BUFFER_BYTES);
+        return random.nextInt(4) == 0
+                ? WalConfig.DEFAULT
+                : new WalConfig(SEGMENT_BYTES_MIN + random.nextInt(SEGMENT_BYTES_MIN * 7), LOG_BUFFER_BYTES);
     }
 
     /** What a member ends with that was removed from its cluster. */
@@ -128,10 +144,12 @@ public final class Life {
     }
 
     private void offload(Runnable work) {
-        world.after(random.nextLong(OFFLOAD_NANOS_MAX), () -> step(null, () -> {
-            work.run();
-            return 1;
-        }));
+        world.after(
+                random.nextLong(OFFLOAD_NANOS_MAX),
+                () -> step(null, () -> {
+                    work.run();
+                    return 1;
+                }));
     }
 
     /** A process that ended in the middle of an entry: nothing of it runs on. */
@@ -157,7 +175,12 @@ public final class Life {
         Identities identities = new Identities(member, new TokenScheme.Simple(random.split()), true);
         Services services = new Services(member, identities, REQUEST_BYTES_MAX, TXN_OPS_MAX);
         Seat[] watch = new Seat[1];
-        WatchService watches = new WatchService(services, loops, WATCH_PROGRESS_NANOS, () -> wake(watch[0]), random.split(),
+        WatchService watches = new WatchService(
+                services,
+                loops,
+                WATCH_PROGRESS_NANOS,
+                () -> wake(watch[0]),
+                random.split(),
                 random.nextInt(3) == 0 ? WatchLimits.defaults(REQUEST_BYTES_MAX) : TIGHT);
         member.changeListener(new ApplyLoop.ChangeListener() {
             @Override
@@ -197,7 +220,8 @@ public final class Life {
         member.segmentPipeline().wakenBy(segments);
         watch[0] = seat(List.of(watches.catchUp()));
         for (SimLoop loop : loops) loopSeats.add(seat(List.of(loop)));
-        return new PeerHttp(member, changes, why -> RefusalStatus.of(why).message(), services::mayAdminister, this::offload)
+        return new PeerHttp(
+                        member, changes, why -> RefusalStatus.of(why).message(), services::mayAdminister, this::offload)
                 .routes(exchange -> exchange.respond(404, Metadata.EMPTY, Bytes.EMPTY));
     }
 
@@ -268,7 +292,10 @@ public final class Life {
         int run() throws Exception;
     }
 
-    /** Runs something of this process. What fails meanwhile ends the process afterwards, and so does the end of its machine's power. */
+    /**
+     * Runs something of this process. What fails meanwhile ends the process afterwards, and so does the end of its
+     * machine's power.
+     */
     int step(@Nullable Seat seat, Step step) {
         if (ended) return 0;
         running = seat;
@@ -280,18 +307,23 @@ public final class Life {
             throw found;
         } catch (Ended _) {
             work = 1;
-        } catch (Exception failed) { // the way in which an agent, or what it has others do, says that its member must stop
+        } catch (Exception failed) {
+            // the way in which an agent, or what it has others do, says that its member must stop
             failed(failed);
         }
         running = null;
         inside = false;
-        if (host.disk().isOff()) failed(new PowerLost("a machine"));
-        else if (failure != null && !ended) die(failure);
+        if (host.disk().isOff()) {
+            failed(new PowerLost("a machine"));
+        } else if (failure != null && !ended) {
+            die(failure);
+        }
         return work;
     }
 
     /** Writes a received database and says where; null if that fails. */
-    @Nullable Path receive(byte[] database, Consumer<Path> arrived) {
+    @Nullable
+    Path receive(byte[] database, Consumer<Path> arrived) {
         AtomicReference<@Nullable Path> written = new AtomicReference<>();
         step(null, () -> {
             Path file = host.write(database);
@@ -360,7 +392,8 @@ public final class Life {
     }
 
     /** Begins a call of a method, or ends it at once. */
-    @Nullable ClientCall call(ClientLink link, String path, Metadata headers, long timeoutNanos, Replies replies) {
+    @Nullable
+    ClientCall call(ClientLink link, String path, Metadata headers, long timeoutNanos, Replies replies) {
         RpcMethod method = methods.get(path);
         if (method == null || !member.isReady()) {
             Status refused = method == null

@@ -20,7 +20,8 @@ public final class Links {
 
     /** The link between a client and a host. */
     public ClientLink client(int client, Host host) {
-        return links.computeIfAbsent(new Ends(client, host.number()),
+        return links.computeIfAbsent(
+                new Ends(client, host.number()),
                 ends -> new ClientLink(client, user, world.stream("link-" + ends.client() + "-" + ends.host())));
     }
 }

@@ -26,7 +26,10 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What lies between hosts: carries messages in order and soon, unless told to lose, delay, double or reorder them, or to be cut. */
+/**
+ * What lies between hosts: carries messages in order and soon, unless told to lose, delay, double or reorder them, or
+ * to be cut.
+ */
 public final class PeerNet {
 
     private static final long DELAY_NANOS_MIN = 100_000;
@@ -129,7 +132,9 @@ public final class PeerNet {
             @Override
             public @Nullable Found members(List<String> peerUrls, long timeoutNanos) {
                 LocalMember one = member(peerUrls);
-                return one == null ? null : new Found(one.clusterId(), one.membership().members());
+                return one == null
+                        ? null
+                        : new Found(one.clusterId(), one.membership().members());
             }
 
             @Override
@@ -138,7 +143,9 @@ public final class PeerNet {
                 if (one == null) return null;
                 SemVer cluster = one.membership().clusterVersion();
                 // Where none is decided it is as good as that: all members are of this release.
-                return new Versions(SemVer.SERVER.toString(), (cluster == null ? SemVer.SERVER : cluster).minorOnly().toString());
+                return new Versions(
+                        SemVer.SERVER.toString(),
+                        (cluster == null ? SemVer.SERVER : cluster).minorOnly().toString());
             }
 
             @Override
@@ -175,12 +182,15 @@ public final class PeerNet {
                 return;
             }
             if (way(from.host().number(), to.host().number()).cut) return; // nobody answers
-            world.after(delay, () -> to.peerRequest(method, path, headers, body, (status, fields, answer) -> {
-                boolean arrives = !way(to.host().number(), from.host().number()).cut;
-                if (!arrives) return;
-                world.after(random.nextLong(DELAY_NANOS_MIN, DELAY_NANOS_MAX),
-                        () -> finish(new PeerAnswer.Answered(status, fields, answer)));
-            }));
+            world.after(
+                    delay,
+                    () -> to.peerRequest(method, path, headers, body, (status, fields, answer) -> {
+                        boolean arrives = !way(to.host().number(), from.host().number()).cut;
+                        if (!arrives) return;
+                        world.after(
+                                random.nextLong(DELAY_NANOS_MIN, DELAY_NANOS_MAX),
+                                () -> finish(new PeerAnswer.Answered(status, fields, answer)));
+                    }));
         }
 
         private void finish(PeerAnswer answer) {
@@ -206,7 +216,10 @@ public final class PeerNet {
             LocalMember member = port.life().member();
             Member self = member.membership().member(member.id());
             if (self == null || Collections.disjoint(self.peerUrls(), peerUrls)) continue;
-            if (best == null || member.published().appliedIndex() > best.published().appliedIndex()) best = member;
+            if (best == null
+                    || member.published().appliedIndex() > best.published().appliedIndex()) {
+                best = member;
+            }
         }
         return best;
     }
@@ -248,7 +261,9 @@ public final class PeerNet {
 
         private void send(Message message) {
             Port receiver = port(message.to());
-            Way way = receiver == null ? null : way(life.host().number(), receiver.life().host().number());
+            Way way = receiver == null
+                    ? null
+                    : way(life.host().number(), receiver.life().host().number());
             if (way == null || way.cut) {
                 if (random.nextInt(3) == 0) later(() -> tell().unreachable(message.to()));
                 return;
@@ -256,7 +271,8 @@ public final class PeerNet {
             if (random.nextDouble() < loss) return;
             Bytes bytes = PeerWire.encode(message);
             deliver(way, message.to(), bytes);
-            // A forwarded proposal that came twice would be carried out twice, in etcd too: its channels, on TCP, do not do that.
+            // A forwarded proposal that came twice would be carried out twice, in etcd too: its channels, on TCP, do
+            // not do that.
             if (message.type() != MessageType.PROP && random.nextDouble() < doubling) deliver(way, message.to(), bytes);
         }
 
@@ -323,17 +339,23 @@ public final class PeerNet {
 
         private void arrive(Message message, byte[] database) {
             Port receiver = port(message.to());
-            boolean open = receiver != null && known.contains(message.to())
-                    && !way(life.host().number(), receiver.life().host().number()).cut && random.nextDouble() >= loss;
+            boolean open = receiver != null
+                    && known.contains(message.to())
+                    && !way(life.host().number(), receiver.life().host().number()).cut
+                    && random.nextDouble() >= loss;
             long index = message.snapshot() == null ? 0 : message.snapshot().index();
             Path file = open && receiver != null
-                    ? receiver.life().receive(database, written -> receiver.inbox().arrived(index, written)) : null;
+                    ? receiver.life()
+                            .receive(database, written -> receiver.inbox().arrived(index, written))
+                    : null;
             if (file == null || receiver == null) {
                 later(() -> tell().snapshotSent(message.to(), false));
                 return;
             }
             boolean kept = random.nextInt(8) != 0;
-            world.after(random.nextLong(SYNC_NANOS_MAX), () -> stored(message, receiver, receiver.life().keep(file, index, kept)));
+            world.after(
+                    random.nextLong(SYNC_NANOS_MAX),
+                    () -> stored(message, receiver, receiver.life().keep(file, index, kept)));
         }
 
         private void stored(Message message, Port receiver, boolean durable) {
@@ -341,7 +363,8 @@ public final class PeerNet {
                 Bytes bytes = PeerWire.encode(message);
                 receiver.inbox().received(PeerWire.decode(bytes));
                 snapshots++;
-                world.note("snapshot " + bytes.length() + " to host " + receiver.life().host().number());
+                world.note("snapshot " + bytes.length() + " to host "
+                        + receiver.life().host().number());
             }
             later(() -> tell().snapshotSent(message.to(), durable));
         }

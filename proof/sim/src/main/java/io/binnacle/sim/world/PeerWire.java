@@ -21,23 +21,45 @@ final class PeerWire {
     private PeerWire() {}
 
     static Bytes encode(Message message) {
-        List<io.binnacle.api.raftpb.Entry> entries = new ArrayList<>(message.entries().size());
+        List<io.binnacle.api.raftpb.Entry> entries =
+                new ArrayList<>(message.entries().size());
         for (int at = 0; at < message.entries().size(); at++) {
             Entry entry = message.entries().get(at);
-            entries.add(new io.binnacle.api.raftpb.Entry(entry.type().number(), entry.typeSet(), entry.term(), entry.index(),
-                    entry.data()));
+            entries.add(new io.binnacle.api.raftpb.Entry(
+                    entry.type().number(), entry.typeSet(), entry.term(), entry.index(), entry.data()));
         }
         Snapshot snapshot = message.snapshot();
-        return new io.binnacle.api.raftpb.Message(message.type().number(), message.to(), message.from(), message.term(),
-                message.logTerm(), message.index(), entries, message.commit(), snapshot == null ? null : encoded(snapshot),
-                message.reject(), message.rejectHint(), message.context(), message.vote()).encoded();
+        return new io.binnacle.api.raftpb.Message(
+                        message.type().number(),
+                        message.to(),
+                        message.from(),
+                        message.term(),
+                        message.logTerm(),
+                        message.index(),
+                        entries,
+                        message.commit(),
+                        snapshot == null ? null : encoded(snapshot),
+                        message.reject(),
+                        message.rejectHint(),
+                        message.context(),
+                        message.vote())
+                .encoded();
     }
 
     private static io.binnacle.api.raftpb.Snapshot encoded(Snapshot snapshot) {
         ConfState conf = snapshot.meta().confState();
-        return new io.binnacle.api.raftpb.Snapshot(snapshot.data(), new io.binnacle.api.raftpb.SnapshotMetadata(
-                new io.binnacle.api.raftpb.ConfState(conf.voters(), conf.learners(), conf.votersOutgoing(), conf.learnersNext(),
-                        conf.autoLeave(), conf.autoLeaveSet()), snapshot.index(), snapshot.term()));
+        return new io.binnacle.api.raftpb.Snapshot(
+                snapshot.data(),
+                new io.binnacle.api.raftpb.SnapshotMetadata(
+                        new io.binnacle.api.raftpb.ConfState(
+                                conf.voters(),
+                                conf.learners(),
+                                conf.votersOutgoing(),
+                                conf.learnersNext(),
+                                conf.autoLeave(),
+                                conf.autoLeaveSet()),
+                        snapshot.index(),
+                        snapshot.term()));
     }
 
     static Message decode(Bytes bytes) {
@@ -45,19 +67,42 @@ final class PeerWire {
         Entry[] entries = new Entry[message.entries().size()];
         for (int at = 0; at < entries.length; at++) {
             io.binnacle.api.raftpb.Entry entry = message.entries().get(at);
-            entries[at] = new Entry(ENTRY_TYPES[entry.type()], entry.typeSet(), entry.term(), entry.index(), entry.data());
+            entries[at] =
+                    new Entry(ENTRY_TYPES[entry.type()], entry.typeSet(), entry.term(), entry.index(), entry.data());
         }
         io.binnacle.api.raftpb.Snapshot snapshot = message.snapshot();
-        return new Message(Objects.requireNonNull(MessageType.ofNumber(message.type())), message.to(), message.from(),
-                message.term(), message.logTerm(), message.index(), EntrySlice.of(entries), message.commit(),
-                snapshot == null ? null : decoded(snapshot), message.reject(), message.rejectHint(), message.context(),
-                message.vote(), List.of());
+        return new Message(
+                Objects.requireNonNull(MessageType.ofNumber(message.type())),
+                message.to(),
+                message.from(),
+                message.term(),
+                message.logTerm(),
+                message.index(),
+                EntrySlice.of(entries),
+                message.commit(),
+                snapshot == null ? null : decoded(snapshot),
+                message.reject(),
+                message.rejectHint(),
+                message.context(),
+                message.vote(),
+                List.of());
     }
 
     private static Snapshot decoded(io.binnacle.api.raftpb.Snapshot snapshot) {
-        io.binnacle.api.raftpb.ConfState conf = Objects.requireNonNull(snapshot.metadata().confState());
-        ConfState members = new ConfState(conf.voters(), conf.learners(), conf.votersOutgoing(), conf.learnersNext(),
-                conf.autoLeave(), conf.autoLeaveSet());
-        return new Snapshot(new SnapshotMeta(members, snapshot.metadata().index(), snapshot.metadata().term()), snapshot.data());
+        io.binnacle.api.raftpb.ConfState conf =
+                Objects.requireNonNull(snapshot.metadata().confState());
+        ConfState members = new ConfState(
+                conf.voters(),
+                conf.learners(),
+                conf.votersOutgoing(),
+                conf.learnersNext(),
+                conf.autoLeave(),
+                conf.autoLeaveSet());
+        return new Snapshot(
+                new SnapshotMeta(
+                        members,
+                        snapshot.metadata().index(),
+                        snapshot.metadata().term()),
+                snapshot.data());
     }
 }

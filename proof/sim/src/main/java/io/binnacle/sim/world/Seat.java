@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * A thread of a process: agents that take turns when woken, when they had work, or when their time has come. A turn costs a little
- * time, one with a slow disk more; now and then only one agent gets a turn, so that hand-overs are seen half done. An agent can be held
- * up while the others go on.
+ * A thread of a process: agents that take turns when woken, when they had work, or when their time has come. A turn
+ * costs a little time, one with a slow disk more; now and then only one agent gets a turn, so that hand-overs are seen
+ * half done. An agent can be held up while the others go on.
  */
 final class Seat implements Waker {
 
@@ -25,6 +25,7 @@ final class Seat implements Waker {
     private final long[] heldUntilNanos;
     /** The turn that counts; earlier ones that are still queued are void. */
     private long ticket;
+
     private long dueNanos = Long.MAX_VALUE;
     private long busyUntilNanos;
     private boolean inTurn;
@@ -80,8 +81,11 @@ final class Seat implements Waker {
         inTurn = false;
         if (life.ended()) return;
         world.trace().event(world.now(), number, work, life.host().number());
-        if (work > 0) wake();
-        else due(Math.max(deadline(), busyUntilNanos));
+        if (work > 0) {
+            wake();
+        } else {
+            due(Math.max(deadline(), busyUntilNanos));
+        }
         life.turned();
     }
 
@@ -105,8 +109,11 @@ final class Seat implements Waker {
         long earliest = Long.MAX_VALUE;
         long released = Long.MAX_VALUE;
         for (int at = 0; at < agents.size(); at++) {
-            if (isHeld(at)) released = Math.min(released, heldUntilNanos[at]);
-            else earliest = Math.min(earliest, agents.get(at).nextDeadlineNanos());
+            if (isHeld(at)) {
+                released = Math.min(released, heldUntilNanos[at]);
+            } else {
+                earliest = Math.min(earliest, agents.get(at).nextDeadlineNanos());
+            }
         }
         return Math.min(released, life.host().clock().trueNanosOf(earliest));
     }

@@ -20,8 +20,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call: the service's side of it, and through {@link ClientSide} the client's. Messages of one direction keep their order; each
- * takes the time of the link between client and host. What the client has not taken yet closes the window.
+ * One call: the service's side of it, and through {@link ClientSide} the client's. Messages of one direction keep their
+ * order; each takes the time of the link between client and host. What the client has not taken yet closes the window.
  */
 final class SimCall implements Call {
 
@@ -51,7 +51,14 @@ final class SimCall implements Call {
     private long toClientNanos;
     private long toServiceNanos;
 
-    SimCall(World world, Life life, SimLoop loop, RpcMethod method, Metadata headers, long timeoutNanos, ClientLink link,
+    SimCall(
+            World world,
+            Life life,
+            SimLoop loop,
+            RpcMethod method,
+            Metadata headers,
+            long timeoutNanos,
+            ClientLink link,
             Replies replies) {
         this.world = world;
         this.life = life;
@@ -96,7 +103,8 @@ final class SimCall implements Call {
             allowed = method.kind().clientStreams() ? 0 : 1;
             receiver = method.handler().start(this);
             if (!ended && deadlineNanos != Long.MAX_VALUE) {
-                loop.schedule(() -> end(new Status(Code.DEADLINE_EXCEEDED, "context deadline exceeded")),
+                loop.schedule(
+                        () -> end(new Status(Code.DEADLINE_EXCEEDED, "context deadline exceeded")),
                         deadlineNanos - loop.nanoTime());
             }
             deliver();
@@ -109,7 +117,10 @@ final class SimCall implements Call {
         world.at(toServiceNanos, () -> loop.execute(() -> served(task)));
     }
 
-    /** A server answers INTERNAL where a service throws, and goes on; only the end of the machine or a database that it cannot read excuses that. */
+    /**
+     * A server answers INTERNAL where a service throws, and goes on; only the end of the machine or a database that it
+     * cannot read excuses that.
+     */
     private void served(Runnable task) {
         try {
             task.run();
@@ -162,7 +173,9 @@ final class SimCall implements Call {
         });
     }
 
-    /** Whether what arrives now is lost: a connection that lost something to a cut link has nothing behind it either. */
+    /**
+     * Whether what arrives now is lost: a connection that lost something to a cut link has nothing behind it either.
+     */
     private boolean lost() {
         broken |= link.isCut();
         return broken;
@@ -315,8 +328,11 @@ final class SimCall implements Call {
         if (ended) return;
         ended = true;
         life.forget(this);
-        if (pulling) finishing = status;
-        else tell(status);
+        if (pulling) {
+            finishing = status;
+        } else {
+            tell(status);
+        }
     }
 
     @Override

@@ -78,8 +78,11 @@ final class SimExchange implements HttpExchange {
     @Override
     public void readAll(int bytesMax, Consumer<Bytes> whole, Runnable tooLong) {
         loop.execute(() -> {
-            if (body.length() > bytesMax) tooLong.run();
-            else whole.accept(body);
+            if (body.length() > bytesMax) {
+                tooLong.run();
+            } else {
+                whole.accept(body);
+            }
         });
     }
 

@@ -53,9 +53,11 @@ final class SimLoop implements Loop, Agent {
     public Timer schedule(Runnable task, long delayNanos) {
         boolean[] cancelled = new boolean[1];
         long due = life.host().clock().trueNanosOf(nanoTime() + Math.max(0, delayNanos));
-        world.at(due, () -> execute(() -> {
-            if (!cancelled[0]) task.run();
-        }));
+        world.at(
+                due,
+                () -> execute(() -> {
+                    if (!cancelled[0]) task.run();
+                }));
         return () -> cancelled[0] = true;
     }
 

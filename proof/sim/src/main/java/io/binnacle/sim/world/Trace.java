@@ -3,7 +3,10 @@ package io.binnacle.sim.world;
 import java.io.PrintStream;
 import org.jspecify.annotations.Nullable;
 
-/** A running hash over everything that happens, which two runs of one seed must agree on; shown line by line where wanted. */
+/**
+ * A running hash over everything that happens, which two runs of one seed must agree on; shown line by line where
+ * wanted.
+ */
 public final class Trace {
 
     private static final long PRIME = 0x9E3779B97F4A7C15L;

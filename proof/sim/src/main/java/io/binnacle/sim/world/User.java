@@ -13,28 +13,28 @@ public enum User {
     NOBODY(""),
     /** May do everything. */
     ROOT("""
-            -----BEGIN CERTIFICATE-----
-            MIIBLjCB4aADAgECAhQybJ4MgwS99FuubpBVJ1mRopSAjDAFBgMrZXAwDzENMAsG
-            A1UEAwwEcm9vdDAgFw0yNjEyMjExNDU4NTFaGA8yMTI2MTEyNzE0NTg1MVowDzEN
-            MAsGA1UEAwwEcm9vdDAqMAUGAytlcAMhAMFl4HwZ6F6u05f//vtxpjMONi4zGRsY
-            44DK6Ynl9YPPo00wSzAdBgNVHQ4EFgQUMtmO1tdN6ohBbQqI9q1//U3dHaYwHwYD
-            VR0jBBgwFoAUMtmO1tdN6ohBbQqI9q1//U3dHaYwCQYDVR0TBAIwADAFBgMrZXAD
-            QQDOJ2Z5AeQoUc5/QgK3bTq1zXMrmLBgq7I5zLcdmOFuyGLZZVhvrIlSX7eTT+oC
-            FsL/nWyFGLqxbapRXsZo7T4F
-            -----END CERTIFICATE-----
-            """),
+        -----BEGIN CERTIFICATE-----
+        MIIBLjCB4aADAgECAhQybJ4MgwS99FuubpBVJ1mRopSAjDAFBgMrZXAwDzENMAsG
+        A1UEAwwEcm9vdDAgFw0yNjEyMjExNDU4NTFaGA8yMTI2MTEyNzE0NTg1MVowDzEN
+        MAsGA1UEAwwEcm9vdDAqMAUGAytlcAMhAMFl4HwZ6F6u05f//vtxpjMONi4zGRsY
+        44DK6Ynl9YPPo00wSzAdBgNVHQ4EFgQUMtmO1tdN6ohBbQqI9q1//U3dHaYwHwYD
+        VR0jBBgwFoAUMtmO1tdN6ohBbQqI9q1//U3dHaYwCQYDVR0TBAIwADAFBgMrZXAD
+        QQDOJ2Z5AeQoUc5/QgK3bTq1zXMrmLBgq7I5zLcdmOFuyGLZZVhvrIlSX7eTT+oC
+        FsL/nWyFGLqxbapRXsZo7T4F
+        -----END CERTIFICATE-----
+        """),
     /** May do what is granted. */
     GUEST("""
-            -----BEGIN CERTIFICATE-----
-            MIIBMDCB46ADAgECAhRc1Gw0oC8dPXbFqIj/Qxif64qQRjAFBgMrZXAwEDEOMAwG
-            A1UEAwwFZ3Vlc3QwIBcNMjYxMjIxMTQ1ODUzWhgPMjEyNjExMjcxNDU4NTNaMBAx
-            DjAMBgNVBAMMBWd1ZXN0MCowBQYDK2VwAyEAEt78FFcddG+26UQaIFmYSdraF25m
-            YTgSr1LdgZc+T1yjTTBLMB0GA1UdDgQWBBTC6thU48loo/D5ejpNTcVX1pDiozAf
-            BgNVHSMEGDAWgBTC6thU48loo/D5ejpNTcVX1pDiozAJBgNVHRMEAjAAMAUGAytl
-            cANBAFFYUNGBdd1UtShgAwz6Wi4cyAb6SQcvhohbaZZ6FppU2c3fTUhoR3wPquMi
-            rfCQ4I5aAuLE+x4Hdrg0LqygZwQ=
-            -----END CERTIFICATE-----
-            """);
+        -----BEGIN CERTIFICATE-----
+        MIIBMDCB46ADAgECAhRc1Gw0oC8dPXbFqIj/Qxif64qQRjAFBgMrZXAwEDEOMAwG
+        A1UEAwwFZ3Vlc3QwIBcNMjYxMjIxMTQ1ODUzWhgPMjEyNjExMjcxNDU4NTNaMBAx
+        DjAMBgNVBAMMBWd1ZXN0MCowBQYDK2VwAyEAEt78FFcddG+26UQaIFmYSdraF25m
+        YTgSr1LdgZc+T1yjTTBLMB0GA1UdDgQWBBTC6thU48loo/D5ejpNTcVX1pDiozAf
+        BgNVHSMEGDAWgBTC6thU48loo/D5ejpNTcVX1pDiozAJBgNVHRMEAjAAMAUGAytl
+        cANBAFFYUNGBdd1UtShgAwz6Wi4cyAb6SQcvhohbaZZ6FppU2c3fTUhoR3wPquMi
+        rfCQ4I5aAuLE+x4Hdrg0LqygZwQ=
+        -----END CERTIFICATE-----
+        """);
 
     @SuppressWarnings("ImmutableEnumChecker") // List.of gives one that cannot be changed
     private final List<X509Certificate> chain;

@@ -9,7 +9,10 @@ import io.binnacle.rpc.RpcMethod;
 import java.security.SecureRandom;
 import java.util.List;
 
-/** How members know users: by the certificate of {@link User}, so nobody has a password, and salts that no seed repeats are never drawn. */
+/**
+ * How members know users: by the certificate of {@link User}, so nobody has a password, and salts that no seed repeats
+ * are never drawn.
+ */
 final class Users {
 
     /** The least that there is. */

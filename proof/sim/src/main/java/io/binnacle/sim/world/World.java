@@ -81,7 +81,9 @@ public final class World {
             busySecond = second;
             busyEvents = 0;
         }
-        if (++busyEvents > EVENTS_PER_SECOND_MAX) throw new Violation("liveness", "somebody never rests: " + busyEvents + " events in one second");
+        if (++busyEvents > EVENTS_PER_SECOND_MAX) {
+            throw new Violation("liveness", "somebody never rests: " + busyEvents + " events in one second");
+        }
     }
 
     /** Runs everything that is due up to a time. */

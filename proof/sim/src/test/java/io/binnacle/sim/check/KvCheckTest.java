@@ -160,18 +160,28 @@ final class KvCheckTest {
     void aRevisionThatChangesNothingOrIsLeftOutIsFound() {
         KvHistory history = new KvHistory();
         assertThatThrownBy(() -> history.append(2, List.of())).hasMessageContaining("changed nothing");
-        assertThatThrownBy(() -> history.append(3, List.of(Event.getDefaultInstance()))).hasMessageContaining("was told of 3");
+        assertThatThrownBy(() -> history.append(3, List.of(Event.getDefaultInstance())))
+                .hasMessageContaining("was told of 3");
     }
 
     @Test
     void anEventWithAWrongVersionOrPreviousPairIsFound() {
         KvHistory history = new KvHistory();
-        KeyValue first = KeyValue.newBuilder().setKey(Story.bytes("a")).setModRevision(2).setCreateRevision(2).setVersion(2).build();
-        assertThatThrownBy(() -> history.append(2, List.of(Event.newBuilder().setKv(first).build()))).isInstanceOf(Violation.class);
+        KeyValue first = KeyValue.newBuilder()
+                .setKey(Story.bytes("a"))
+                .setModRevision(2)
+                .setCreateRevision(2)
+                .setVersion(2)
+                .build();
+        assertThatThrownBy(() -> history.append(
+                        2, List.of(Event.newBuilder().setKv(first).build())))
+                .isInstanceOf(Violation.class);
         KeyValue good = first.toBuilder().setVersion(1).build();
         history.append(2, List.of(Event.newBuilder().setKv(good).build()));
         KeyValue second = good.toBuilder().setModRevision(3).setVersion(2).build();
-        assertThatThrownBy(() -> history.append(3, List.of(Event.newBuilder().setKv(second).build()))).isInstanceOf(Violation.class);
+        assertThatThrownBy(() -> history.append(
+                        3, List.of(Event.newBuilder().setKv(second).build())))
+                .isInstanceOf(Violation.class);
     }
 
     @Test
@@ -184,7 +194,8 @@ final class KvCheckTest {
         story.operations.add(refused);
         finds("nobody has compacted");
 
-        Operation compaction = new Operation(2, CompactionRequest.newBuilder().setRevision(3).build(), 25);
+        Operation compaction =
+                new Operation(2, CompactionRequest.newBuilder().setRevision(3).build(), 25);
         compaction.done(CompactionResponse.getDefaultInstance(), 35);
         story.operations.add(compaction);
         story.check();
@@ -220,7 +231,12 @@ final class KvCheckTest {
         story.done(Story.put("a", "1"), 0, 10);
         RangeRequest read = Story.get("a").toBuilder().setRevision(2).build();
         refused(read, Code.OUT_OF_RANGE, "etcdserver: mvcc: required revision is a future revision", 5, 20);
-        refused(read.toBuilder().setSerializable(true).build(), Code.OUT_OF_RANGE, "etcdserver: mvcc: required revision is a future revision", 11, 20);
+        refused(
+                read.toBuilder().setSerializable(true).build(),
+                Code.OUT_OF_RANGE,
+                "etcdserver: mvcc: required revision is a future revision",
+                11,
+                20);
         story.check();
 
         refused(read, Code.OUT_OF_RANGE, "etcdserver: mvcc: required revision is a future revision", 11, 20);

@@ -24,17 +24,26 @@ final class KvModelTest {
     private final Story story = new Story();
 
     private static Compare.Builder compare(String from, String to, CompareTarget target, CompareResult result) {
-        return Compare.newBuilder().setKey(Story.bytes(from)).setRangeEnd(Story.bytes(to)).setTarget(target).setResult(result);
+        return Compare.newBuilder()
+                .setKey(Story.bytes(from))
+                .setRangeEnd(Story.bytes(to))
+                .setTarget(target)
+                .setResult(result);
     }
 
     private boolean holds(Compare.Builder compare) {
-        return ((TxnResponse) story.happens(TxnRequest.newBuilder().addCompare(compare).build())).getSucceeded();
+        return ((TxnResponse) story.happens(
+                        TxnRequest.newBuilder().addCompare(compare).build()))
+                .getSucceeded();
     }
 
     private List<String> keys(RangeRequest.Builder range) {
-        RangeResponse found = (RangeResponse) story.happens(range.setKey(Story.bytes("a")).setRangeEnd(Story.bytes("z")).build());
+        RangeResponse found = (RangeResponse) story.happens(
+                range.setKey(Story.bytes("a")).setRangeEnd(Story.bytes("z")).build());
         assertThat(found.getCount()).as("what is left out counts").isEqualTo(3);
-        return found.getKvsList().stream().map(pair -> pair.getKey().toStringUtf8()).toList();
+        return found.getKvsList().stream()
+                .map(pair -> pair.getKey().toStringUtf8())
+                .toList();
     }
 
     @Test
@@ -42,11 +51,21 @@ final class KvModelTest {
         story.happens(Story.put("a", "5", 7));
         story.happens(Story.put("b", "6", 7));
 
-        assertThat(holds(compare("a", "c", CompareTarget.VALUE, CompareResult.GREATER).setValue(Story.bytes("4")))).isTrue();
-        assertThat(holds(compare("a", "c", CompareTarget.VALUE, CompareResult.GREATER).setValue(Story.bytes("5")))).isFalse();
-        assertThat(holds(compare("a", "c", CompareTarget.LEASE, CompareResult.EQUAL).setLease(7))).isTrue();
-        assertThat(holds(compare("x", "", CompareTarget.VALUE, CompareResult.NOT_EQUAL).setValue(Story.bytes("5")))).isFalse();
-        assertThat(holds(compare("x", "z", CompareTarget.LEASE, CompareResult.EQUAL).setLease(0))).isTrue();
+        assertThat(holds(compare("a", "c", CompareTarget.VALUE, CompareResult.GREATER)
+                        .setValue(Story.bytes("4"))))
+                .isTrue();
+        assertThat(holds(compare("a", "c", CompareTarget.VALUE, CompareResult.GREATER)
+                        .setValue(Story.bytes("5"))))
+                .isFalse();
+        assertThat(holds(compare("a", "c", CompareTarget.LEASE, CompareResult.EQUAL)
+                        .setLease(7)))
+                .isTrue();
+        assertThat(holds(compare("x", "", CompareTarget.VALUE, CompareResult.NOT_EQUAL)
+                        .setValue(Story.bytes("5"))))
+                .isFalse();
+        assertThat(holds(compare("x", "z", CompareTarget.LEASE, CompareResult.EQUAL)
+                        .setLease(0)))
+                .isTrue();
     }
 
     @Test
@@ -56,22 +75,41 @@ final class KvModelTest {
         story.happens(Story.put("c", "1"));
 
         RangeRequest.Builder byValue = RangeRequest.newBuilder().setSortTarget(RangeRequest.SortTarget.VALUE);
-        assertThat(keys(byValue.clone().setSortOrder(RangeRequest.SortOrder.ASCEND).setLimit(2))).containsExactly("c", "a");
-        assertThat(keys(byValue.clone().setSortOrder(RangeRequest.SortOrder.DESCEND))).containsExactly("b", "a", "c");
-        assertThat(keys(RangeRequest.newBuilder().setMinModRevision(3).setMaxCreateRevision(3))).containsExactly("b");
+        assertThat(keys(byValue.clone()
+                        .setSortOrder(RangeRequest.SortOrder.ASCEND)
+                        .setLimit(2)))
+                .containsExactly("c", "a");
+        assertThat(keys(byValue.clone().setSortOrder(RangeRequest.SortOrder.DESCEND)))
+                .containsExactly("b", "a", "c");
+        assertThat(keys(RangeRequest.newBuilder().setMinModRevision(3).setMaxCreateRevision(3)))
+                .containsExactly("b");
     }
 
     @Test
     void aPutKeepsWhatItIgnoresAndIsRefusedWithAllOfItsTransactionWhereThereIsNothing() {
         story.happens(Story.put("a", "1", 7));
-        story.happens(PutRequest.newBuilder().setKey(Story.bytes("a")).setIgnoreValue(true).setLease(8).build());
-        story.happens(PutRequest.newBuilder().setKey(Story.bytes("a")).setIgnoreLease(true).setValue(Story.bytes("2")).build());
+        story.happens(PutRequest.newBuilder()
+                .setKey(Story.bytes("a"))
+                .setIgnoreValue(true)
+                .setLease(8)
+                .build());
+        story.happens(PutRequest.newBuilder()
+                .setKey(Story.bytes("a"))
+                .setIgnoreLease(true)
+                .setValue(Story.bytes("2"))
+                .build());
 
         KeyValue pair = story.history.state(4).get("a");
-        assertThat(pair).isNotNull().returns(Story.bytes("2"), KeyValue::getValue).returns(8L, KeyValue::getLease);
+        assertThat(pair)
+                .isNotNull()
+                .returns(Story.bytes("2"), KeyValue::getValue)
+                .returns(8L, KeyValue::getLease);
 
-        TxnRequest both = TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestPut(Story.put("b", "1")))
-                .addSuccess(RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder().setKey(Story.bytes("c")).setIgnoreValue(true)))
+        TxnRequest both = TxnRequest.newBuilder()
+                .addSuccess(RequestOp.newBuilder().setRequestPut(Story.put("b", "1")))
+                .addSuccess(RequestOp.newBuilder()
+                        .setRequestPut(
+                                PutRequest.newBuilder().setKey(Story.bytes("c")).setIgnoreValue(true)))
                 .build();
         KvModel.Effect refused = KvModel.judge(both, story.history, 4);
         assertThat(refused.response()).isNull();
@@ -86,7 +124,8 @@ final class KvModelTest {
         story.happens(Story.put("a", "1"));
         story.happens(Story.delete("a", "z"));
 
-        assertThat(KvModel.judge(Story.delete("a", "z"), story.history, 3).events()).hasSize(2);
+        assertThat(KvModel.judge(Story.delete("a", "z"), story.history, 3).events())
+                .hasSize(2);
         for (long revision : new long[] {4, 2, 3, 1, 4}) {
             assertThat(story.history.look(revision)).isEqualTo(story.history.state(revision));
         }
@@ -96,9 +135,12 @@ final class KvModelTest {
     void aKeyThatALeaseNeverHadIsFound() {
         story.happens(Story.put("a", "1", 7));
         story.happens(Story.put("a", "1"));
-        LeaseTimeToLiveResponse.Builder old = LeaseTimeToLiveResponse.newBuilder().setID(7).addKeys(Story.bytes("a"));
+        LeaseTimeToLiveResponse.Builder old =
+                LeaseTimeToLiveResponse.newBuilder().setID(7).addKeys(Story.bytes("a"));
         LeaseKeys.checkTold(story.history, List.of(old.build()));
 
-        assertThatThrownBy(() -> LeaseKeys.checkTold(story.history, List.of(old.setID(8).build()))).hasMessageContaining("never had");
+        assertThatThrownBy(() ->
+                        LeaseKeys.checkTold(story.history, List.of(old.setID(8).build())))
+                .hasMessageContaining("never had");
     }
 }

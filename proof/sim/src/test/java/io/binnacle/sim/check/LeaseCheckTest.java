@@ -71,6 +71,8 @@ final class LeaseCheckTest {
 
         log.add(new LeaseLog.There(1, 6 * SECOND + 1));
         LeaseCheck.checkEnds(log, 0, SECOND + 1, SECOND); // then a new leader had let it begin anew
-        assertThatThrownBy(() -> LeaseCheck.checkEnds(log, 0, 0, SECOND)).isInstanceOf(Violation.class).hasMessageContaining("had to be gone");
+        assertThatThrownBy(() -> LeaseCheck.checkEnds(log, 0, 0, SECOND))
+                .isInstanceOf(Violation.class)
+                .hasMessageContaining("had to be gone");
     }
 }

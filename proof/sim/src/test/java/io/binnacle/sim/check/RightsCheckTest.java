@@ -53,7 +53,9 @@ final class RightsCheckTest {
         story.happens(Story.put(KEY, "a"));
         story.unknown(Story.put(KEY, "a"), 9);
 
-        assertThatThrownBy(this::check).isInstanceOf(Violation.class).hasMessageContaining("revision 2 was written without the right");
+        assertThatThrownBy(this::check)
+                .isInstanceOf(Violation.class)
+                .hasMessageContaining("revision 2 was written without the right");
     }
 
     @Test

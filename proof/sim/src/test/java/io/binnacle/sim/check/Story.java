@@ -41,7 +41,10 @@ final class Story {
     }
 
     static DeleteRangeRequest delete(String from, String to) {
-        return DeleteRangeRequest.newBuilder().setKey(bytes(from)).setRangeEnd(bytes(to)).build();
+        return DeleteRangeRequest.newBuilder()
+                .setKey(bytes(from))
+                .setRangeEnd(bytes(to))
+                .build();
     }
 
     static RangeRequest get(String key) {
@@ -55,7 +58,8 @@ final class Story {
         List<Event> events = new ArrayList<>();
         for (Event event : effect.events()) {
             KeyValue before = history.at(KvHistory.name(event.getKv().getKey()), revision - 1);
-            events.add(before == null ? event : event.toBuilder().setPrevKv(before).build());
+            events.add(
+                    before == null ? event : event.toBuilder().setPrevKv(before).build());
         }
         if (!events.isEmpty()) history.append(revision, events);
         return Objects.requireNonNull(effect.response());
@@ -70,13 +74,18 @@ final class Story {
     /** A client says that it got this answer. */
     void answered(Message request, Message response, long revision, long called, long returned) {
         Operation operation = new Operation(1, request, called);
-        ResponseHeader header = ResponseHeader.newBuilder().setRevision(revision).build();
-        operation.done(switch (response) {
-            case PutResponse put -> put.toBuilder().setHeader(header).build();
-            case RangeResponse range -> range.toBuilder().setHeader(header).build();
-            case DeleteRangeResponse deleted -> deleted.toBuilder().setHeader(header).build();
-            default -> throw new IllegalArgumentException("no answer: " + response);
-        }, returned);
+        ResponseHeader header =
+                ResponseHeader.newBuilder().setRevision(revision).build();
+        operation.done(
+                switch (response) {
+                    case PutResponse put -> put.toBuilder().setHeader(header).build();
+                    case RangeResponse range ->
+                        range.toBuilder().setHeader(header).build();
+                    case DeleteRangeResponse deleted ->
+                        deleted.toBuilder().setHeader(header).build();
+                    default -> throw new IllegalArgumentException("no answer: " + response);
+                },
+                returned);
         operations.add(operation);
     }
 
@@ -89,7 +98,10 @@ final class Story {
 
     /** A client says that it read this pair. */
     static RangeResponse found(KeyValue... pairs) {
-        return RangeResponse.newBuilder().addAllKvs(Arrays.asList(pairs)).setCount(pairs.length).build();
+        return RangeResponse.newBuilder()
+                .addAllKvs(Arrays.asList(pairs))
+                .setCount(pairs.length)
+                .build();
     }
 
     List<KvCheck.LeaseEnd> check() {

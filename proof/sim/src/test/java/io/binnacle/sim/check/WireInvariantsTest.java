@@ -14,13 +14,16 @@ final class WireInvariantsTest {
 
     private final WireInvariants invariants = new WireInvariants();
 
-    private static Message append(long from, long term, long previousTerm, long previous, long entryTerm, String data, long commit) {
+    private static Message append(
+            long from, long term, long previousTerm, long previous, long entryTerm, String data, long commit) {
         Entry entry = Entry.proposed(Bytes.utf8(data)).at(entryTerm, previous + 1);
         return Message.append(9, from, term, previousTerm, previous, EntrySlice.of(entry), commit);
     }
 
     private void finds(Message message, String what) {
-        assertThatThrownBy(() -> invariants.sent(message)).isInstanceOf(Violation.class).hasMessageContaining(what);
+        assertThatThrownBy(() -> invariants.sent(message))
+                .isInstanceOf(Violation.class)
+                .hasMessageContaining(what);
     }
 
     @Test

@@ -19,14 +19,22 @@ class EndingsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(value = Code.class, names = {"INTERNAL", "DATA_LOSS", "UNIMPLEMENTED", "PERMISSION_DENIED", "UNAUTHENTICATED"})
+    @EnumSource(
+            value = Code.class,
+            names = {"INTERNAL", "DATA_LOSS", "UNIMPLEMENTED", "PERMISSION_DENIED", "UNAUTHENTICATED"})
     void whatNobodyAskedForIsAMembersFault(Code code) {
-        assertThatThrownBy(() -> ends(code, "etcdserver: request timed out")).isInstanceOf(Violation.class).hasMessageContaining(code.name());
+        assertThatThrownBy(() -> ends(code, "etcdserver: request timed out"))
+                .isInstanceOf(Violation.class)
+                .hasMessageContaining(code.name());
     }
 
     @ParameterizedTest
-    @CsvSource({"UNAVAILABLE,etcdserver: leader changed", "DEADLINE_EXCEEDED,client gave up", "UNKNOWN,raft proposal dropped",
-        "NOT_FOUND,etcdserver: requested lease not found"})
+    @CsvSource({
+        "UNAVAILABLE,etcdserver: leader changed",
+        "DEADLINE_EXCEEDED,client gave up",
+        "UNKNOWN,raft proposal dropped",
+        "NOT_FOUND,etcdserver: requested lease not found"
+    })
     void whatPassesAndWhatIsRefusedIsNot(Code code, String text) {
         assertThatCode(() -> ends(code, text)).doesNotThrowAnyException();
     }
@@ -38,20 +46,23 @@ class EndingsTest {
 
     @Test
     void aFounderIsNoLearner() {
-        assertThatThrownBy(() -> ends(Code.FAILED_PRECONDITION, "etcdserver: rpc not supported for learner")).isInstanceOf(Violation.class);
+        assertThatThrownBy(() -> ends(Code.FAILED_PRECONDITION, "etcdserver: rpc not supported for learner"))
+                .isInstanceOf(Violation.class);
     }
 
     @Test
     void whatCanAlwaysBeDoneIsNeverRefused() {
         Status refused = new Status(Code.FAILED_PRECONDITION, "etcdserver: lease already exists");
 
-        assertThatThrownBy(() -> Endings.judge(Silence.host(), "/etcdserverpb.Lease/LeaseGrant", refused)).isInstanceOf(Violation.class);
+        assertThatThrownBy(() -> Endings.judge(Silence.host(), "/etcdserverpb.Lease/LeaseGrant", refused))
+                .isInstanceOf(Violation.class);
     }
 
     @Test
     void aClusterMayLearnOfUsersWhileAnythingIsUnderWay() {
         Status refused = new Status(Code.INVALID_ARGUMENT, "etcdserver: user name is empty");
 
-        assertThatCode(() -> Endings.judge(Silence.host(), "/etcdserverpb.Lease/LeaseRevoke", refused)).doesNotThrowAnyException();
+        assertThatCode(() -> Endings.judge(Silence.host(), "/etcdserverpb.Lease/LeaseRevoke", refused))
+                .doesNotThrowAnyException();
     }
 }

@@ -9,12 +9,18 @@ class SavedDatabaseTest {
 
     @Test
     void aSnapshotThatEndedWellMustHaveItsDigest() {
-        assertThatThrownBy(() -> SavedDatabase.hash(new byte[64 << 10])).isInstanceOf(Violation.class).hasMessageContaining("without its digest");
-        assertThatThrownBy(() -> SavedDatabase.hash(new byte[0])).isInstanceOf(Violation.class).hasMessageContaining("without its digest");
+        assertThatThrownBy(() -> SavedDatabase.hash(new byte[64 << 10]))
+                .isInstanceOf(Violation.class)
+                .hasMessageContaining("without its digest");
+        assertThatThrownBy(() -> SavedDatabase.hash(new byte[0]))
+                .isInstanceOf(Violation.class)
+                .hasMessageContaining("without its digest");
     }
 
     @Test
     void andTheDigestMustBeItsOwn() {
-        assertThatThrownBy(() -> SavedDatabase.hash(new byte[(64 << 10) + 32])).isInstanceOf(Violation.class).hasMessageContaining("does not match");
+        assertThatThrownBy(() -> SavedDatabase.hash(new byte[(64 << 10) + 32]))
+                .isInstanceOf(Violation.class)
+                .hasMessageContaining("does not match");
     }
 }

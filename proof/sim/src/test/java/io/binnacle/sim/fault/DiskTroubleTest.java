@@ -13,13 +13,15 @@ import org.junit.jupiter.api.Test;
 
 class DiskTroubleTest {
 
-    private final Throwable full = new IllegalStateException("the log", new IOException("write /wal: No space left on device"));
+    private final Throwable full =
+            new IllegalStateException("the log", new IOException("write /wal: No space left on device"));
     private final Throwable unsynced = new UncheckedIOException(new IOException("SYNC /wal: Input/output error"));
 
     private final DiskTrouble trouble = new DiskTrouble(new SplittableRandom(1));
 
     private void strike(DiskOperation.Kind kind) {
-        assertThat(trouble.of(new DiskOperation(1, kind, Path.of("/wal"), 0, 0))).isNotNull();
+        assertThat(trouble.of(new DiskOperation(1, kind, Path.of("/wal"), 0, 0)))
+                .isNotNull();
     }
 
     @Test
@@ -46,7 +48,8 @@ class DiskTroubleTest {
         trouble.failSync(0);
         strike(DiskOperation.Kind.SYNC);
 
-        assertThat(trouble.explains(new Check.BrokenInvariant("a transaction ends twice"))).isFalse();
+        assertThat(trouble.explains(new Check.BrokenInvariant("a transaction ends twice")))
+                .isFalse();
         assertThat(trouble.explains(new NullPointerException())).isFalse();
     }
 

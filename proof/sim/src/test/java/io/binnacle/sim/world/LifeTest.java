@@ -67,7 +67,9 @@ class LifeTest {
         assertThat(life.member().isReady()).isTrue();
 
         host.disk().faults(operation -> operation.kind().mutates() ? new DiskFault.PowerLoss() : null);
-        assertThat(life.receive(new byte[4096], written -> {})).as("a database that arrives").isNull();
+        assertThat(life.receive(new byte[4096], written -> {}))
+                .as("a database that arrives")
+                .isNull();
 
         assertThat(deaths.reasons).singleElement().isInstanceOf(PowerLost.class);
         assertThat(life.ended()).isTrue();
@@ -75,8 +77,29 @@ class LifeTest {
 
     private static MemberSetup setup() {
         List<String> peers = List.of("http://10.0.0.1:2380");
-        return new MemberSetup("m1", Life.DATA, Life.DATA.resolve("member/wal"), Map.of("m1", peers), "sim", false, peers,
-                List.of("http://10.0.0.1:2379"), TimeUnit.MILLISECONDS.toNanos(100), 10, true, true, TimeUnit.SECONDS.toNanos(7), 10_000, 5,
-                2, 2, -1, 50, 1_000_000, 1, false, 256L << 20);
+        return new MemberSetup(
+                "m1",
+                Life.DATA,
+                Life.DATA.resolve("member/wal"),
+                Map.of("m1", peers),
+                "sim",
+                false,
+                peers,
+                List.of("http://10.0.0.1:2379"),
+                TimeUnit.MILLISECONDS.toNanos(100),
+                10,
+                true,
+                true,
+                TimeUnit.SECONDS.toNanos(7),
+                10_000,
+                5,
+                2,
+                2,
+                -1,
+                50,
+                1_000_000,
+                1,
+                false,
+                256L << 20);
     }
 }

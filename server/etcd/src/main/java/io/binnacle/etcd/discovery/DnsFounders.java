@@ -53,25 +53,43 @@ public final class DnsFounders {
     public List<String> find(String suffix) throws StartError {
         String ending = suffix.isEmpty() ? "" : "-" + suffix;
         Answer encrypted = ask("https", "etcd-server-ssl" + ending);
-        say("get cluster for etcd-server-ssl SRV", "https", "etcd-server-ssl" + ending, encrypted.founders(), encrypted);
+        say(
+                "get cluster for etcd-server-ssl SRV",
+                "https",
+                "etcd-server-ssl" + ending,
+                encrypted.founders(),
+                encrypted);
         Answer plain = ask("http", "etcd-server" + ending);
-        List<String> all = Stream.concat(encrypted.founders().stream(), plain.founders().stream()).toList();
+        List<String> all = Stream.concat(encrypted.founders().stream(), plain.founders().stream())
+                .toList();
         say("get cluster for etcd-server SRV", "http", "etcd-server" + ending, all, plain);
-        String failures = String.join("\n",
-                Stream.of(encrypted.failure(), plain.failure()).filter(failure -> !failure.isEmpty()).toList());
-        if (!failures.isEmpty()) LOG.atWarn().addKeyValue("error", failures).log("failed to resolve during SRV discovery");
+        String failures = String.join(
+                "\n",
+                Stream.of(encrypted.failure(), plain.failure())
+                        .filter(failure -> !failure.isEmpty())
+                        .toList());
+        if (!failures.isEmpty()) {
+            LOG.atWarn().addKeyValue("error", failures).log("failed to resolve during SRV discovery");
+        }
         if (all.isEmpty()) throw new StartError("error setting up initial cluster: " + failures);
-        for (String founder : all) LOG.atInfo().addKeyValue("node", founder).log("got bootstrap from DNS for etcd-server");
+        for (String founder : all) {
+            LOG.atInfo().addKeyValue("node", founder).log("got bootstrap from DNS for etcd-server");
+        }
         if (all.stream().noneMatch(founder -> founder.startsWith(name + "="))) {
-            throw new StartError("error setting up initial cluster: cannot find local etcd member \"" + name + "\" in SRV records");
+            throw new StartError(
+                    "error setting up initial cluster: cannot find local etcd member \"" + name + "\" in SRV records");
         }
         return all;
     }
 
     private void say(String line, String scheme, String service, List<String> founders, Answer answer) {
-        LoggingEventBuilder event = LOG.atInfo().addKeyValue("service-scheme", scheme).addKeyValue("service-name", service)
-                .addKeyValue("server-name", name).addKeyValue("discovery-srv", domain)
-                .addKeyValue("advertise-peer-urls", advertised).addKeyValue("found-cluster", founders);
+        LoggingEventBuilder event = LOG.atInfo()
+                .addKeyValue("service-scheme", scheme)
+                .addKeyValue("service-name", service)
+                .addKeyValue("server-name", name)
+                .addKeyValue("discovery-srv", domain)
+                .addKeyValue("advertise-peer-urls", advertised)
+                .addKeyValue("found-cluster", founders);
         if (!answer.failure().isEmpty()) event = event.addKeyValue("error", answer.failure());
         event.log(line);
     }
@@ -79,7 +97,13 @@ public final class DnsFounders {
     private Answer ask(String scheme, String service) {
         Map<String, String> own = new HashMap<>();
         try {
-            for (String url : advertised) own.put(address(MemberUrl.again(url).host(), MemberUrl.again(url).portNumber()), url);
+            for (String url : advertised) {
+                own.put(
+                        address(
+                                MemberUrl.again(url).host(),
+                                MemberUrl.again(url).portNumber()),
+                        url);
+            }
         } catch (UnknownHostException unknown) {
             return new Answer(List.of(), noHost(unknown));
         }
@@ -104,7 +128,8 @@ public final class DnsFounders {
             String url = scheme + "://" + target.host() + ":" + target.port();
             String named = ownUrl != null && !name.isEmpty() ? name : Integer.toString(others++);
             if (ownUrl != null && !ownUrl.startsWith(scheme + "://")) {
-                failure = "bootstrap at " + url + " from DNS for " + service + " has scheme mismatch with expected peer " + ownUrl;
+                failure = "bootstrap at " + url + " from DNS for " + service
+                        + " has scheme mismatch with expected peer " + ownUrl;
             } else {
                 founders.add(named + "=" + url);
             }

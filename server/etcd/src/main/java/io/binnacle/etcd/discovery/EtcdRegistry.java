@@ -49,8 +49,12 @@ public final class EtcdRegistry implements Registry {
         EtcdRegistry nobody = new EtcdRegistry(new Channel(settings), requestNanos, Map.of());
         if (user.isEmpty()) return nobody;
         try {
-            AuthenticateRequest login = AuthenticateRequest.newBuilder().setName(user).setPassword(password).build();
-            String token = AuthenticateResponse.parseFrom(nobody.call("Auth/Authenticate", login)).getToken();
+            AuthenticateRequest login = AuthenticateRequest.newBuilder()
+                    .setName(user)
+                    .setPassword(password)
+                    .build();
+            String token = AuthenticateResponse.parseFrom(nobody.call("Auth/Authenticate", login))
+                    .getToken();
             return new EtcdRegistry(nobody.channel, requestNanos, Map.of("token", token));
         } catch (InvalidProtocolBufferException malformed) {
             throw nobody.malformed(malformed);
@@ -62,14 +66,22 @@ public final class EtcdRegistry implements Registry {
 
     @Override
     public @Nullable String value(String key) throws Unanswered, InterruptedException {
-        RangeResponse response = range(RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build());
-        return response.getKvsCount() == 0 ? null : response.getKvs(0).getValue().toStringUtf8();
+        RangeResponse response = range(
+                RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build());
+        return response.getKvsCount() == 0
+                ? null
+                : response.getKvs(0).getValue().toStringUtf8();
     }
 
     @Override
     public Entries entries(String prefix) throws Unanswered, InterruptedException {
-        RangeResponse response = range(RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(prefix)).setRangeEnd(end(prefix)).build());
-        return new Entries(response.getKvsList().stream().map(EtcdRegistry::entry).toList(), response.getHeader().getRevision());
+        RangeResponse response = range(RangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8(prefix))
+                .setRangeEnd(end(prefix))
+                .build());
+        return new Entries(
+                response.getKvsList().stream().map(EtcdRegistry::entry).toList(),
+                response.getHeader().getRevision());
     }
 
     private RangeResponse range(RangeRequest request) throws Unanswered, InterruptedException {
@@ -83,8 +95,12 @@ public final class EtcdRegistry implements Registry {
     @Override
     public void put(String key, String value) throws Unanswered, InterruptedException {
         try {
-            var _ = PutResponse.parseFrom(call("KV/Put", PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key))
-                    .setValue(ByteString.copyFromUtf8(value)).build()));
+            var _ = PutResponse.parseFrom(call(
+                    "KV/Put",
+                    PutRequest.newBuilder()
+                            .setKey(ByteString.copyFromUtf8(key))
+                            .setValue(ByteString.copyFromUtf8(value))
+                            .build()));
         } catch (InvalidProtocolBufferException malformed) {
             throw malformed(malformed);
         }
@@ -94,8 +110,15 @@ public final class EtcdRegistry implements Registry {
     public void follow(String prefix, long from, Predicate<Entry> enough) throws Unanswered, InterruptedException {
         Call call = channel.start("/etcdserverpb.Watch/Watch", metadata, Call.FOREVER);
         try {
-            call.send(WatchRequest.newBuilder().setCreateRequest(WatchCreateRequest.newBuilder().setKey(ByteString.copyFromUtf8(prefix))
-                    .setRangeEnd(end(prefix)).setStartRevision(from)).build().toByteArray(), false);
+            call.send(
+                    WatchRequest.newBuilder()
+                            .setCreateRequest(WatchCreateRequest.newBuilder()
+                                    .setKey(ByteString.copyFromUtf8(prefix))
+                                    .setRangeEnd(end(prefix))
+                                    .setStartRevision(from))
+                            .build()
+                            .toByteArray(),
+                    false);
             for (byte[] message = call.take(); message != null; message = call.take()) {
                 WatchResponse response = WatchResponse.parseFrom(message);
                 if (response.getCanceled()) throw new Unanswered(response.getCancelReason());

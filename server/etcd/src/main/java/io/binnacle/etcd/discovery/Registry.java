@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** What is needed of the etcd through which the members of a new cluster find each other. One thread; every call waits. */
+/**
+ * What is needed of the etcd through which the members of a new cluster find each other. One thread; every call waits.
+ */
 public interface Registry extends AutoCloseable {
 
     /**
@@ -32,7 +34,8 @@ public interface Registry extends AutoCloseable {
     }
 
     /** The value of a key; null where there is none. */
-    @Nullable String value(String key) throws Unanswered, InterruptedException;
+    @Nullable
+    String value(String key) throws Unanswered, InterruptedException;
 
     /** All keys with a prefix. */
     Entries entries(String prefix) throws Unanswered, InterruptedException;
@@ -41,8 +44,8 @@ public interface Registry extends AutoCloseable {
     void put(String key, String value) throws Unanswered, InterruptedException;
 
     /**
-     * Gives every change of keys with a prefix, from a revision on, to {@code enough} until that says so. A removal is an entry
-     * without a value.
+     * Gives every change of keys with a prefix, from a revision on, to {@code enough} until that says so. A removal is
+     * an entry without a value.
      */
     void follow(String prefix, long from, Predicate<Entry> enough) throws Unanswered, InterruptedException;
 

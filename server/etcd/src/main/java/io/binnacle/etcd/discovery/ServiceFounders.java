@@ -79,20 +79,28 @@ public final class ServiceFounders {
             register(self);
             int size = check();
             while (members.size() < size) await(size);
-            String all = String.join(",", members.subList(0, size).stream().map(Entry::value).toList());
+            String all = String.join(
+                    ",", members.subList(0, size).stream().map(Entry::value).toList());
             line(LOG.atInfo()).addKeyValue("cluster", all).log("discovery joined cluster successfully");
             return all;
         } catch (Refused refused) {
-            line(LOG.atError()).addKeyValue("cluster", "").addKeyValue("error", refused.getMessage()).log("discovery failed to join cluster");
+            line(LOG.atError())
+                    .addKeyValue("cluster", "")
+                    .addKeyValue("error", refused.getMessage())
+                    .log("discovery failed to join cluster");
             throw refused;
         }
     }
 
     private LoggingEventBuilder line(LoggingEventBuilder event) {
-        return event.addKeyValue("discovery-token", token).addKeyValue("discovery-endpoints", String.join(",", endpoints));
+        return event.addKeyValue("discovery-token", token)
+                .addKeyValue("discovery-endpoints", String.join(",", endpoints));
     }
 
-    /** How many founders there are to be; on the way those that are registered are read, and whether there is room for this one. */
+    /**
+     * How many founders there are to be; on the way those that are registered are read, and whether there is room for
+     * this one.
+     */
     private int check() throws Refused, InterruptedException {
         while (true) {
             try {
@@ -115,7 +123,9 @@ public final class ServiceFounders {
         try {
             value = registry.value(key);
         } catch (Unanswered unanswered) {
-            line(LOG.atWarn()).addKeyValue("clusterSizeKey", key).addKeyValue("error", unanswered.getMessage())
+            line(LOG.atWarn())
+                    .addKeyValue("clusterSizeKey", key)
+                    .addKeyValue("error", unanswered.getMessage())
                     .log("failed to get cluster size from discovery service");
             throw unanswered;
         }
@@ -129,7 +139,9 @@ public final class ServiceFounders {
         try {
             entries = registry.entries(membersKey());
         } catch (Unanswered unanswered) {
-            line(LOG.atWarn()).addKeyValue("membersKeyPrefix", membersKey()).addKeyValue("error", unanswered.getMessage())
+            line(LOG.atWarn())
+                    .addKeyValue("membersKeyPrefix", membersKey())
+                    .addKeyValue("error", unanswered.getMessage())
                     .log("failed to get cluster members from discovery service");
             throw unanswered;
         }
@@ -141,14 +153,19 @@ public final class ServiceFounders {
     private void add(Entry found) {
         Entry entry = new Entry(found.key().strip(), found.value().strip(), found.created());
         String why = "";
-        if (!entry.value().contains("=")) why = "invalid peer info returned from discovery service";
-        else if (members.stream().anyMatch(member -> member.key().equals(entry.key()))) why = "found duplicate peer from discovery service";
-        LoggingEventBuilder event = line(why.isEmpty() ? LOG.atInfo() : LOG.atWarn()).addKeyValue("memberKey", entry.key())
+        if (!entry.value().contains("=")) {
+            why = "invalid peer info returned from discovery service";
+        } else if (members.stream().anyMatch(member -> member.key().equals(entry.key()))) {
+            why = "found duplicate peer from discovery service";
+        }
+        LoggingEventBuilder event = line(why.isEmpty() ? LOG.atInfo() : LOG.atWarn())
+                .addKeyValue("memberKey", entry.key())
                 .addKeyValue("memberInfo", entry.value());
         event.log(why.isEmpty() ? "found peer from discovery service" : why);
         if (!why.isEmpty()) return;
         members.add(entry);
-        members.sort(Comparator.comparingLong(Entry::created)); // if too many come at once, the first ones are the founders
+        // if too many come at once, the first ones are the founders
+        members.sort(Comparator.comparingLong(Entry::created));
     }
 
     private void register(String self) throws InterruptedException {
@@ -156,11 +173,15 @@ public final class ServiceFounders {
             try {
                 registry.put(ownKey, self);
                 retries = 0;
-                line(LOG.atInfo()).addKeyValue("memberKey", ownKey).addKeyValue("memberInfo", self)
+                line(LOG.atInfo())
+                        .addKeyValue("memberKey", ownKey)
+                        .addKeyValue("memberInfo", self)
                         .log("register member itself successfully");
                 return;
             } catch (Unanswered unanswered) {
-                line(LOG.atWarn()).addKeyValue("memberKey", ownKey).addKeyValue("error", unanswered.getMessage())
+                line(LOG.atWarn())
+                        .addKeyValue("memberKey", ownKey)
+                        .addKeyValue("error", unanswered.getMessage())
                         .log("failed to register members itself to the discovery service");
                 backOff("register member itself");
             }
@@ -168,7 +189,9 @@ public final class ServiceFounders {
     }
 
     private void await(int size) throws InterruptedException {
-        line(LOG.atInfo()).addKeyValue("clusterSize", size).addKeyValue("found-peers", members.size())
+        line(LOG.atInfo())
+                .addKeyValue("clusterSize", size)
+                .addKeyValue("found-peers", members.size())
                 .log("waiting for peers from discovery service");
         try {
             registry.follow(membersKey(), revision + 1, entry -> {
@@ -179,14 +202,18 @@ public final class ServiceFounders {
             pause.seconds(1); // the service went away: what is there already is found again, and passed over
             return;
         }
-        line(LOG.atInfo()).addKeyValue("clusterSize", size).addKeyValue("found-peers", members.size())
+        line(LOG.atInfo())
+                .addKeyValue("clusterSize", size)
+                .addKeyValue("found-peers", members.size())
                 .log("found all needed peers from discovery service");
     }
 
     private void backOff(String step) throws InterruptedException {
         retries++;
         long seconds = 1L << Math.min(retries, PAUSE_POWER_MAX);
-        line(LOG.atWarn()).addKeyValue("reason", step).addKeyValue("backoff", duration(seconds))
+        line(LOG.atWarn())
+                .addKeyValue("reason", step)
+                .addKeyValue("backoff", duration(seconds))
                 .log("retry connecting to discovery service");
         pause.seconds(seconds);
     }

@@ -9,15 +9,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Sends each line to systemd's journal as one datagram of its native protocol, with etcd's fields: the priority of the line's level,
- * the package of its caller, the program. What the journal does not take goes to standard error.
+ * Sends each line to systemd's journal as one datagram of its native protocol, with etcd's fields: the priority of the
+ * line's level, the package of its caller, the program. What the journal does not take goes to standard error.
  */
 final class JournalStream implements LineOutput {
 
     private static final String PROGRAM = "etcd";
     /** Level and caller of a line in either shape. */
     private static final Pattern PARTS = Pattern.compile(
-            "^(?:\\{\"level\":\"(?<level>\\w+)\".*?\"caller\":\"(?<caller>[^\"]*)\"|\\S+\t(?<word>\\w+)\t(?:\\w+\t)?(?<place>\\S+\\.java:\\d+)\t).*",
+            "^(?:\\{\"level\":\"(?<level>\\w+)\".*?\"caller\":\"(?<caller>[^\"]*)\"|\\S+\t(?<word>\\w+)\t(?:\\w+"
+                    + "\t)?(?<place>\\S+\\.java:\\d+)\t).*",
             Pattern.DOTALL);
 
     private final Logs.Journal journal;
@@ -45,7 +46,11 @@ final class JournalStream implements LineOutput {
         ByteArrayOutputStream out = new ByteArrayOutputStream(message.length + 128);
         field(out, "PRIORITY", priority(level).getBytes(StandardCharsets.UTF_8));
         field(out, "MESSAGE", message);
-        field(out, "PACKAGE", (caller.contains("/") ? caller.substring(0, caller.lastIndexOf('/')) : ".").getBytes(StandardCharsets.UTF_8));
+        field(
+                out,
+                "PACKAGE",
+                (caller.contains("/") ? caller.substring(0, caller.lastIndexOf('/')) : ".")
+                        .getBytes(StandardCharsets.UTF_8));
         field(out, "SYSLOG_IDENTIFIER", PROGRAM.getBytes(StandardCharsets.UTF_8));
         return out.toByteArray();
     }
@@ -68,7 +73,10 @@ final class JournalStream implements LineOutput {
         for (byte each : value) lines |= each == '\n';
         if (lines) {
             out.write('\n');
-            out.writeBytes(ByteBuffer.allocate(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN).putLong(value.length).array());
+            out.writeBytes(ByteBuffer.allocate(Long.BYTES)
+                    .order(ByteOrder.LITTLE_ENDIAN)
+                    .putLong(value.length)
+                    .array());
         } else {
             out.write('=');
         }

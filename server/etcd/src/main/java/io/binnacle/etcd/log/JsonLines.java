@@ -23,7 +23,10 @@ public final class JsonLines extends EncoderBase<ILoggingEvent> {
 
     @Override
     public byte[] encode(ILoggingEvent event) {
-        StringBuilder line = new StringBuilder(256).append("{\"level\":\"").append(LineFields.level(event)).append("\",\"ts\":\"");
+        StringBuilder line = new StringBuilder(256)
+                .append("{\"level\":\"")
+                .append(LineFields.level(event))
+                .append("\",\"ts\":\"");
         LineFields.appendTime(line, event);
         line.append('"');
         String logger = LineFields.logger(event);

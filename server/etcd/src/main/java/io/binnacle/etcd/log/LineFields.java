@@ -15,6 +15,7 @@ final class LineFields {
 
     /** Loggers of our own classes carry the class name; only short names are shown. */
     private static final String OWN_PREFIX = "io.binnacle.";
+
     private static final int FRAMES_MAX = 32;
 
     private static final DateTimeFormatter TIMESTAMP =
@@ -30,7 +31,9 @@ final class LineFields {
     static String level(ILoggingEvent event) {
         if (isMarked(event, Logs.FATAL)) return "fatal";
         if (isMarked(event, Logs.PANIC)) return "panic";
-        return event.getLevel() == Level.TRACE ? "debug" : event.getLevel().toString().toLowerCase(Locale.ROOT);
+        return event.getLevel() == Level.TRACE
+                ? "debug"
+                : event.getLevel().toString().toLowerCase(Locale.ROOT);
     }
 
     static boolean isMarked(ILoggingEvent event, org.slf4j.Marker marker) {
@@ -57,20 +60,28 @@ final class LineFields {
         return packageName + "/" + frame.getFileName() + ":" + frame.getLineNumber();
     }
 
-    /** Where the event came from; empty below level error. An exception's own trace goes before the place of the line. */
+    /**
+     * Where the event came from; empty below level error. An exception's own trace goes before the place of the line.
+     */
     static String stackTrace(ILoggingEvent event) {
         if (event.getThrowableProxy() != null) return ThrowableProxyUtil.asString(event.getThrowableProxy());
         if (!event.getLevel().isGreaterOrEqual(Level.ERROR) || event.getCallerData() == null) return "";
         StringBuilder trace = new StringBuilder();
         StackTraceElement[] frames = event.getCallerData();
         for (int i = 0; i < Math.min(frames.length, FRAMES_MAX); i++) {
-            trace.append(i == 0 ? "" : "\n").append(frames[i].getClassName()).append('.').append(frames[i].getMethodName())
-                    .append("\n\t").append(place(frames[i]));
+            trace.append(i == 0 ? "" : "\n")
+                    .append(frames[i].getClassName())
+                    .append('.')
+                    .append(frames[i].getMethodName())
+                    .append("\n\t")
+                    .append(place(frames[i]));
         }
         return trace.toString();
     }
 
-    /** The event's fields in their order, without braces; {@code ": "} and {@code ", "} part them where they are spaced. */
+    /**
+     * The event's fields in their order, without braces; {@code ": "} and {@code ", "} part them where they are spaced.
+     */
     static void appendFields(StringBuilder line, ILoggingEvent event, boolean spaced) {
         if (event.getKeyValuePairs() == null) return;
         String separator = "";

@@ -6,8 +6,8 @@ import java.nio.channels.FileChannel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file that lines are appended to. After a write that failed it is opened anew, and a line of which only a part was written is ended, so
- * that the next one stands alone.
+ * A file that lines are appended to. After a write that failed it is opened anew, and a line of which only a part was
+ * written is ended, so that the next one stands alone.
  */
 final class LineFile implements LineOutput {
 

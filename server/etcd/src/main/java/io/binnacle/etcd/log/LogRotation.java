@@ -39,8 +39,12 @@ public record LogRotation(long bytesMax, int daysMax, int backupsMax, boolean lo
                     + " into Go value of type embed.logRotationConfig");
         }
         int megabytes = number(object, "maxsize");
-        return new LogRotation((megabytes == 0 ? MEGABYTES_DEFAULT : (long) megabytes) << 20, number(object, "maxage"),
-                number(object, "maxbackups"), bool(object, "localtime"), bool(object, "compress"));
+        return new LogRotation(
+                (megabytes == 0 ? MEGABYTES_DEFAULT : (long) megabytes) << 20,
+                number(object, "maxage"),
+                number(object, "maxbackups"),
+                bool(object, "localtime"),
+                bool(object, "compress"));
     }
 
     private static Json read(String json) throws Invalid {

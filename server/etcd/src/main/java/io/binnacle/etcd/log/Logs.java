@@ -45,7 +45,9 @@ public final class Logs {
         Least least = Least.of(settings.level());
         List<LineOutput> outputs = new ArrayList<>();
         if (settings.outputs().contains(LogSettings.JOURNAL)) {
-            if (!journal.absence().isEmpty()) throw new LogError("can't find journal (" + journal.absence() + ")", false);
+            if (!journal.absence().isEmpty()) {
+                throw new LogError("can't find journal (" + journal.absence() + ")", false);
+            }
             outputs.add(new JournalStream(journal));
         } else {
             TreeSet<String> names = new TreeSet<>(settings.outputs());
@@ -72,12 +74,17 @@ public final class Logs {
         context.getLogger("io.netty").setLevel(least.level().isGreaterOrEqual(Level.WARN) ? least.level() : Level.WARN);
     }
 
-    /** Waits until what was logged is written, as before the process ends; an output that takes nothing is not waited for. */
+    /**
+     * Waits until what was logged is written, as before the process ends; an output that takes nothing is not waited
+     * for.
+     */
     public static void flush() {
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
-        context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME).iteratorForAppenders().forEachRemaining(appender -> {
-            if (appender instanceof LineAppender lines) lines.flush();
-        });
+        context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME)
+                .iteratorForAppenders()
+                .forEachRemaining(appender -> {
+                    if (appender instanceof LineAppender lines) lines.flush();
+                });
     }
 
     /** The way to systemd's journal. Any thread. */
@@ -90,13 +97,16 @@ public final class Logs {
     }
 
     private static LineOutput output(String name, @Nullable LogRotation rotation) throws LogError {
-        if (name.equals("stderr") || name.equals(LogSettings.DEFAULT)) return new StandardStream(FileDescriptor.err, () -> System.err);
+        if (name.equals("stderr") || name.equals(LogSettings.DEFAULT)) {
+            return new StandardStream(FileDescriptor.err, () -> System.err);
+        }
         if (name.equals("stdout")) return new StandardStream(FileDescriptor.out, () -> System.out);
         try {
             if (name.isEmpty()) throw new NoSuchFileException(name);
             Path file = Path.of(name);
             return rotation == null
-                    ? LineFile.open(() -> FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.APPEND))
+                    ? LineFile.open(() -> FileChannel.open(
+                            file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.APPEND))
                     : RotatingFile.open(file, rotation);
         } catch (IOException refused) {
             throw new LogError("open sink \"" + name + "\": open " + name + ": " + FileFault.reason(refused), false);
@@ -114,7 +124,8 @@ public final class Logs {
         static Least of(String word) throws LogError {
             String lower = word.toLowerCase(Locale.ROOT);
             if (lower.equals("warning")) return new Least("warn");
-            if (!List.of("", "debug", "info", "warn", "error", "dpanic", "panic", "fatal").contains(lower)) {
+            if (!List.of("", "debug", "info", "warn", "error", "dpanic", "panic", "fatal")
+                    .contains(lower)) {
                 throw new LogError("unrecognized level: \"" + word + "\"", true);
             }
             return new Least(lower);

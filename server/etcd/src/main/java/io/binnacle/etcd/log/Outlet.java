@@ -9,8 +9,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 
 /**
- * The lines on their way to one output, written by a thread of its own. So nobody waits for an output whose reader is stuck: what finds no
- * room is lost. So is what the output refuses. The next line that it takes comes after one that says how many are missing. Any thread.
+ * The lines on their way to one output, written by a thread of its own. So nobody waits for an output whose reader is
+ * stuck: what finds no room is lost. So is what the output refuses. The next line that it takes comes after one that
+ * says how many are missing. Any thread.
  */
 final class Outlet {
 

@@ -66,7 +66,8 @@ final class RotatingFile implements LineOutput {
     }
 
     private static FileChannel openNewOrOld(Path file) throws IOException {
-        return FileChannel.open(file, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.APPEND), OWN);
+        return FileChannel.open(
+                file, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.APPEND), OWN);
     }
 
     @Override
@@ -117,8 +118,11 @@ final class RotatingFile implements LineOutput {
             Backup backup = backups.get(i);
             boolean tooMany = rotation.backupsMax() > 0 && i >= rotation.backupsMax();
             boolean tooOld = rotation.daysMax() > 0 && backup.time().isBefore(oldest);
-            if (tooMany || tooOld) Files.deleteIfExists(backup.path());
-            else if (rotation.compress() && !backup.path().toString().endsWith(PACKED)) compress(backup.path());
+            if (tooMany || tooOld) {
+                Files.deleteIfExists(backup.path());
+            } else if (rotation.compress() && !backup.path().toString().endsWith(PACKED)) {
+                compress(backup.path());
+            }
         }
     }
 
@@ -131,7 +135,11 @@ final class RotatingFile implements LineOutput {
             for (Path path : all) {
                 String name = path.getFileName().toString();
                 String ending = name.endsWith(extension + PACKED) ? extension + PACKED : extension;
-                if (!name.startsWith(prefix) || !name.endsWith(ending) || name.length() < prefix.length() + ending.length()) continue;
+                if (!name.startsWith(prefix)
+                        || !name.endsWith(ending)
+                        || name.length() < prefix.length() + ending.length()) {
+                    continue;
+                }
                 LocalDateTime time = time(name.substring(prefix.length(), name.length() - ending.length()));
                 if (time != null) backups.add(new Backup(path, time));
             }

@@ -6,8 +6,9 @@ import ch.qos.logback.core.spi.FilterReply;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * Leaves out lines that repeat themselves too fast: of each level and message the first hundred of a second pass, then every
- * hundredth. Messages share a fixed number of counters by their hash, as in etcd, so memory does not grow. Any thread.
+ * Leaves out lines that repeat themselves too fast: of each level and message the first hundred of a second pass, then
+ * every hundredth. Messages share a fixed number of counters by their hash, as in etcd, so memory does not grow. Any
+ * thread.
  */
 final class Sampling extends Filter<ILoggingEvent> {
 
@@ -23,11 +24,13 @@ final class Sampling extends Filter<ILoggingEvent> {
     @Override
     public FilterReply decide(ILoggingEvent event) {
         long second = event.getTimeStamp() / 1_000;
-        int at = Math.floorMod(31 * event.getMessage().hashCode() + event.getLevel().toInt(), COUNTERS);
+        int at = Math.floorMod(
+                31 * event.getMessage().hashCode() + event.getLevel().toInt(), COUNTERS);
         long count = counters.updateAndGet(at, old -> {
-            if (old >>> COUNT_BITS != second) return (second << COUNT_BITS) | 1;
-            return (old & COUNT_MASK) == COUNT_MASK ? old : old + 1;
-        }) & COUNT_MASK;
+                    if (old >>> COUNT_BITS != second) return (second << COUNT_BITS) | 1;
+                    return (old & COUNT_MASK) == COUNT_MASK ? old : old + 1;
+                })
+                & COUNT_MASK;
         return count <= FIRST || (count - FIRST) % THEREAFTER == 0 ? FilterReply.NEUTRAL : FilterReply.DENY;
     }
 }

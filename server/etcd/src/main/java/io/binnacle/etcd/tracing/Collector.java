@@ -21,8 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The collector that spans go to, over OTLP on plain gRPC. What it cannot take at the moment is sent again for half a minute, then dropped; the
- * first failure in a row is told, and the end of the row. {@link #export} runs on the batches' one thread and may wait there.
+ * The collector that spans go to, over OTLP on plain gRPC. What it cannot take at the moment is sent again for half a
+ * minute, then dropped; the first failure in a row is told, and the end of the row. {@link #export} runs on the
+ * batches' one thread and may wait there.
  */
 final class Collector implements SpanExporter {
 
@@ -32,8 +33,9 @@ final class Collector implements SpanExporter {
     private static final long PAUSE_MILLIS_MIN = 1_000;
     private static final long PAUSE_MILLIS_MAX = 16_000;
     /** What OTLP lets a sender try again. */
-    private static final Set<Code> MOMENTARY = EnumSet.of(Code.UNAVAILABLE, Code.DEADLINE_EXCEEDED, Code.CANCELLED, Code.ABORTED,
-            Code.OUT_OF_RANGE, Code.DATA_LOSS);
+    private static final Set<Code> MOMENTARY = EnumSet.of(
+            Code.UNAVAILABLE, Code.DEADLINE_EXCEEDED, Code.CANCELLED, Code.ABORTED, Code.OUT_OF_RANGE, Code.DATA_LOSS);
+
     private static final int ANSWER_BYTES_MAX = 1 << 20;
     private static final int KEEPALIVE_MILLIS = 60_000;
 
@@ -48,8 +50,17 @@ final class Collector implements SpanExporter {
     Collector(String address, Map<String, String> headers) {
         this.address = address;
         this.headers = headers;
-        this.channel = new Channel(new ChannelSettings(List.of(Endpoint.of(address)), null, false, "", "binnacle", ANSWER_BYTES_MAX,
-                KEEPALIVE_MILLIS, KEEPALIVE_MILLIS, false, work -> Thread.ofPlatform().daemon().name("tracing").unstarted(work)));
+        this.channel = new Channel(new ChannelSettings(
+                List.of(Endpoint.of(address)),
+                null,
+                false,
+                "",
+                "binnacle",
+                ANSWER_BYTES_MAX,
+                KEEPALIVE_MILLIS,
+                KEEPALIVE_MILLIS,
+                false,
+                work -> Thread.ofPlatform().daemon().name("tracing").unstarted(work)));
     }
 
     /** Whether it did not take what was sent last. */
@@ -62,7 +73,9 @@ final class Collector implements SpanExporter {
         try {
             byte[] request = messages.request(spans);
             Status status = send(request);
-            for (long pause = PAUSE_MILLIS_MIN; pause <= PAUSE_MILLIS_MAX && MOMENTARY.contains(status.code()); pause *= 2) {
+            for (long pause = PAUSE_MILLIS_MIN;
+                    pause <= PAUSE_MILLIS_MAX && MOMENTARY.contains(status.code());
+                    pause *= 2) {
                 missing = true;
                 if (closed.await(pause, TimeUnit.MILLISECONDS)) break;
                 status = send(request);
@@ -77,14 +90,17 @@ final class Collector implements SpanExporter {
     private Status send(byte[] request) throws InterruptedException {
         Call call = channel.start(EXPORT, headers, System.nanoTime() + EXPORT_NANOS_MAX);
         call.send(request, true);
-        while (call.take() != null) { } // what it says of spans that it does not want is nothing to act on
+        while (call.take() != null) {} // what it says of spans that it does not want is nothing to act on
         return Check.present(call.status());
     }
 
     private CompletableResultCode taken(Status status) {
         boolean fails = !status.ok();
         if (fails && !told) {
-            LOG.atWarn().addKeyValue("address", address).addKeyValue("error", status.toString()).log("traces export failed; spans are dropped");
+            LOG.atWarn()
+                    .addKeyValue("address", address)
+                    .addKeyValue("error", status.toString())
+                    .log("traces export failed; spans are dropped");
         }
         if (!fails && told) LOG.atInfo().addKeyValue("address", address).log("traces export works again");
         told = fails;

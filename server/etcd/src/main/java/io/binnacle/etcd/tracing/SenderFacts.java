@@ -18,7 +18,8 @@ public record SenderFacts(Map<String, String> headers, Map<String, String> attri
     public static SenderFacts of(Map<String, String> environment) {
         Map<String, String> headers = new LinkedHashMap<>();
         for (String variable : new String[] {"OTEL_EXPORTER_OTLP_HEADERS", "OTEL_EXPORTER_OTLP_TRACES_HEADERS"}) {
-            pairs(environment.getOrDefault(variable, "")).forEach((name, value) -> headers.put(name.toLowerCase(Locale.ROOT), value));
+            pairs(environment.getOrDefault(variable, ""))
+                    .forEach((name, value) -> headers.put(name.toLowerCase(Locale.ROOT), value));
         }
         return new SenderFacts(headers, pairs(environment.getOrDefault("OTEL_RESOURCE_ATTRIBUTES", "")));
     }
@@ -29,7 +30,9 @@ public record SenderFacts(Map<String, String> headers, Map<String, String> attri
         for (String pair : text.split(",", -1)) {
             int equals = pair.indexOf('=');
             String name = pair.substring(0, Math.max(0, equals)).strip();
-            if (!name.isEmpty()) pairs.put(name, decoded(pair.substring(equals + 1).strip()));
+            if (!name.isEmpty()) {
+                pairs.put(name, decoded(pair.substring(equals + 1).strip()));
+            }
         }
         return pairs;
     }

@@ -23,14 +23,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Writes spans as OTLP's ExportTraceServiceRequest ({@code opentelemetry/proto/trace/v1/trace.proto}). Belongs to one thread. */
+/**
+ * Writes spans as OTLP's ExportTraceServiceRequest ({@code opentelemetry/proto/trace/v1/trace.proto}). Belongs to one
+ * thread.
+ */
 final class SpanMessages {
 
     /** That the next flag says something, and the flag: whether the parent is in another process. */
     private static final int HAS_IS_REMOTE = 0x100;
+
     private static final int IS_REMOTE = 0x200;
     /** Kinds of spans, and the one status that is said. */
     private static final int INTERNAL = 1;
+
     private static final int SERVER = 2;
     private static final int ERROR = 2;
 
@@ -38,9 +43,14 @@ final class SpanMessages {
 
     /** One request with all spans, grouped by who made them. */
     byte[] request(Collection<SpanData> spans) {
-        Map<Resource, Map<InstrumentationScopeInfo, List<SpanData>>> groups = spans.stream().collect(Collectors.groupingBy(
-                SpanData::getResource, LinkedHashMap::new,
-                Collectors.groupingBy(SpanData::getInstrumentationScopeInfo, LinkedHashMap::new, Collectors.toCollection(ArrayList::new))));
+        Map<Resource, Map<InstrumentationScopeInfo, List<SpanData>>> groups = spans.stream()
+                .collect(Collectors.groupingBy(
+                        SpanData::getResource,
+                        LinkedHashMap::new,
+                        Collectors.groupingBy(
+                                SpanData::getInstrumentationScopeInfo,
+                                LinkedHashMap::new,
+                                Collectors.toCollection(ArrayList::new))));
         out.reset();
         groups.forEach((resource, scopes) -> {
             int group = out.begin(1);
@@ -82,7 +92,9 @@ final class SpanMessages {
     }
 
     private static String text(TraceState state) {
-        return state.asMap().entrySet().stream().map(member -> member.getKey() + "=" + member.getValue()).collect(Collectors.joining(","));
+        return state.asMap().entrySet().stream()
+                .map(member -> member.getKey() + "=" + member.getValue())
+                .collect(Collectors.joining(","));
     }
 
     private void event(EventData event) {

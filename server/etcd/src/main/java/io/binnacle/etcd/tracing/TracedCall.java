@@ -19,13 +19,17 @@ import io.opentelemetry.context.Context;
 import io.opentelemetry.context.propagation.TextMapGetter;
 import java.util.ArrayDeque;
 
-/** A call that is followed, and stands for the transport's call meanwhile: its span, and those of the work within. On the call's loop. */
+/**
+ * A call that is followed, and stands for the transport's call meanwhile: its span, and those of the work within. On
+ * the call's loop.
+ */
 final class TracedCall implements ForwardingCall, CallTrace {
 
     /** Pieces of work open at once in one call, such as a stream's watchers; further ones are not recorded. */
     private static final int OPEN_MAX = 100;
 
-    private static final TextMapGetter<Metadata> FIELDS = (metadata, name) -> metadata == null ? null : metadata.get(name);
+    private static final TextMapGetter<Metadata> FIELDS =
+            (metadata, name) -> metadata == null ? null : metadata.get(name);
 
     private final Call call;
     private final Tracer tracer;
@@ -45,14 +49,18 @@ final class TracedCall implements ForwardingCall, CallTrace {
     static CallReceiver start(RpcMethod method, Call call, Tracer calls, Tracer work) {
         Context parent = W3CTraceContextPropagator.getInstance().extract(Context.root(), call.headers(), FIELDS);
         String name = method.service() + "/" + method.method();
-        SpanBuilder builder = calls.spanBuilder(name).setParent(parent).setSpanKind(SpanKind.SERVER)
-                .setAttribute("rpc.method", name).setAttribute("rpc.system.name", "grpc");
+        SpanBuilder builder = calls.spanBuilder(name)
+                .setParent(parent)
+                .setSpanKind(SpanKind.SERVER)
+                .setAttribute("rpc.method", name)
+                .setAttribute("rpc.system.name", "grpc");
         Span span = builder.startSpan();
         if (!span.isRecording()) return method.handler().start(call);
         String local = call.localAddress();
         int colon = local.lastIndexOf(':');
         if (colon > 0) {
-            span.setAttribute("server.address", local.substring(0, colon).replace("[", "").replace("]", ""));
+            span.setAttribute(
+                    "server.address", local.substring(0, colon).replace("[", "").replace("]", ""));
             span.setAttribute("server.port", Long.parseLong(local.substring(colon + 1)));
         }
         TracedCall traced = new TracedCall(call, work, span, parent);
@@ -97,7 +105,10 @@ final class TracedCall implements ForwardingCall, CallTrace {
             unrecorded++;
             return;
         }
-        open.push(tracer.spanBuilder(facts.name()).setParent(context).setAllAttributes(facts.attributes()).startSpan());
+        open.push(tracer.spanBuilder(facts.name())
+                .setParent(context)
+                .setAllAttributes(facts.attributes())
+                .startSpan());
     }
 
     @Override
@@ -108,8 +119,11 @@ final class TracedCall implements ForwardingCall, CallTrace {
 
     @Override
     public void ends() {
-        if (unrecorded > 0) unrecorded--;
-        else if (!open.isEmpty()) open.pop().end();
+        if (unrecorded > 0) {
+            unrecorded--;
+        } else if (!open.isEmpty()) {
+            open.pop().end();
+        }
     }
 
     private void over(Status status) {
@@ -125,8 +139,17 @@ final class TracedCall implements ForwardingCall, CallTrace {
     private static boolean isFault(Code code) {
         return switch (code) {
             case UNKNOWN, DEADLINE_EXCEEDED, UNIMPLEMENTED, INTERNAL, UNAVAILABLE, DATA_LOSS -> true;
-            case OK, CANCELLED, INVALID_ARGUMENT, NOT_FOUND, ALREADY_EXISTS, PERMISSION_DENIED, RESOURCE_EXHAUSTED, FAILED_PRECONDITION,
-                    ABORTED, OUT_OF_RANGE, UNAUTHENTICATED -> false;
+            case OK,
+                    CANCELLED,
+                    INVALID_ARGUMENT,
+                    NOT_FOUND,
+                    ALREADY_EXISTS,
+                    PERMISSION_DENIED,
+                    RESOURCE_EXHAUSTED,
+                    FAILED_PRECONDITION,
+                    ABORTED,
+                    OUT_OF_RANGE,
+                    UNAUTHENTICATED -> false;
         };
     }
 

@@ -40,26 +40,36 @@ public final class Tracing implements AutoCloseable {
      * @param samplingPerMillion of a million calls whose client has not decided, how many are followed
      * @param facts what the environment adds
      */
-    public static Tracing start(String address, String serviceName, String instanceId, int samplingPerMillion,
-            SenderFacts facts) {
+    public static Tracing start(
+            String address, String serviceName, String instanceId, int samplingPerMillion, SenderFacts facts) {
         AttributesBuilder who = Attributes.builder();
         facts.attributes().forEach(who::put);
         who.put("service.name", serviceName);
         if (!instanceId.isEmpty()) who.put("service.instance.id", instanceId);
         Collector collector = new Collector(address, facts.headers());
-        Sampler undecided = samplingPerMillion == 0 ? Sampler.alwaysOff() : Sampler.traceIdRatioBased(samplingPerMillion / MILLION);
-        return new Tracing(collector, SdkTracerProvider.builder()
-                .setResource(Resource.create(who.build()))
-                .setSpanLimits(SpanLimits.builder().setMaxAttributeValueLength(ATTRIBUTE_CHARS_MAX).build())
-                .setSampler(Sampler.parentBased(undecided))
-                .addSpanProcessor(BatchSpanProcessor.builder(collector).build())
-                .build());
+        Sampler undecided =
+                samplingPerMillion == 0 ? Sampler.alwaysOff() : Sampler.traceIdRatioBased(samplingPerMillion / MILLION);
+        return new Tracing(
+                collector,
+                SdkTracerProvider.builder()
+                        .setResource(Resource.create(who.build()))
+                        .setSpanLimits(SpanLimits.builder()
+                                .setMaxAttributeValueLength(ATTRIBUTE_CHARS_MAX)
+                                .build())
+                        .setSampler(Sampler.parentBased(undecided))
+                        .addSpanProcessor(BatchSpanProcessor.builder(collector).build())
+                        .build());
     }
 
     /** The same methods, whose calls are followed. */
     public List<RpcMethod> follow(List<RpcMethod> methods) {
-        return methods.stream().map(method -> new RpcMethod(method.service(), method.method(), method.kind(),
-                call -> TracedCall.start(method, call, calls, work))).toList();
+        return methods.stream()
+                .map(method -> new RpcMethod(
+                        method.service(),
+                        method.method(),
+                        method.kind(),
+                        call -> TracedCall.start(method, call, calls, work)))
+                .toList();
     }
 
     /** Sends what is left, if the collector was there the last time. */

@@ -18,22 +18,42 @@ import org.jspecify.annotations.Nullable;
 /** What etcd's spans tell of a piece of work: its name and facts of the request, in etcd's words. */
 record WorkFacts(String name, Attributes attributes) {
 
-
     /** Of work as services name it; null for what has no span of its own, and for a request that is none. */
     static @Nullable WorkFacts of(String work, Bytes request) {
         try {
             return switch (work) {
-                case "PUT" -> new WorkFacts("put", Attributes.builder().put("key", Put.decode(request).key().toUtf8()).build());
+                case "PUT" ->
+                    new WorkFacts(
+                            "put",
+                            Attributes.builder()
+                                    .put("key", Put.decode(request).key().toUtf8())
+                                    .build());
                 case "RANGE" -> range(Range.decode(request));
                 case "RANGE_STREAM" -> rangeStream(Range.decode(request));
                 case "DELETE_RANGE" -> deleteRange(DeleteRange.decode(request));
                 case "TXN" -> txn(Txn.decode(request));
                 case "COMPACTION" -> compaction(Compaction.decode(request));
-                case "LEASE_GRANT" -> new WorkFacts("lease_grant",
-                        Attributes.builder().put("id", ProtoFields.number(request, 2)).put("ttl", ProtoFields.number(request, 1)).build());
-                case "LEASE_REVOKE" -> new WorkFacts("lease_revoke", Attributes.builder().put("id", ProtoFields.number(request, 1)).build());
-                case "LEASE_RENEW" -> new WorkFacts("lease_renew", Attributes.builder().put("id", ProtoFields.number(request, 1)).build());
-                case "WATCH" -> WatchRequest.decode(request) instanceof WatchRequest.Create create ? watch(create) : null;
+                case "LEASE_GRANT" ->
+                    new WorkFacts(
+                            "lease_grant",
+                            Attributes.builder()
+                                    .put("id", ProtoFields.number(request, 2))
+                                    .put("ttl", ProtoFields.number(request, 1))
+                                    .build());
+                case "LEASE_REVOKE" ->
+                    new WorkFacts(
+                            "lease_revoke",
+                            Attributes.builder()
+                                    .put("id", ProtoFields.number(request, 1))
+                                    .build());
+                case "LEASE_RENEW" ->
+                    new WorkFacts(
+                            "lease_renew",
+                            Attributes.builder()
+                                    .put("id", ProtoFields.number(request, 1))
+                                    .build());
+                case "WATCH" ->
+                    WatchRequest.decode(request) instanceof WatchRequest.Create create ? watch(create) : null;
                 default -> null;
             };
         } catch (ProtoFormatException malformed) {
@@ -42,7 +62,9 @@ record WorkFacts(String name, Attributes attributes) {
     }
 
     private static WorkFacts range(Range request) {
-        return new WorkFacts("range", rangeFacts(request).put("keys_only", request.keysOnly()).build());
+        return new WorkFacts(
+                "range",
+                rangeFacts(request).put("keys_only", request.keysOnly()).build());
     }
 
     private static WorkFacts rangeStream(Range request) {
@@ -50,30 +72,56 @@ record WorkFacts(String name, Attributes attributes) {
     }
 
     private static AttributesBuilder rangeFacts(Range request) {
-        return Attributes.builder().put("range_begin", request.key().toUtf8()).put("range_end", request.rangeEnd().toUtf8())
-                .put("rev", request.revision()).put("limit", request.limit()).put("count_only", request.countOnly());
+        return Attributes.builder()
+                .put("range_begin", request.key().toUtf8())
+                .put("range_end", request.rangeEnd().toUtf8())
+                .put("rev", request.revision())
+                .put("limit", request.limit())
+                .put("count_only", request.countOnly());
     }
 
     private static WorkFacts deleteRange(DeleteRange request) {
-        return new WorkFacts("delete_range", Attributes.builder().put("range_begin", request.key().toUtf8())
-                .put("range_end", request.rangeEnd().toUtf8()).build());
+        return new WorkFacts(
+                "delete_range",
+                Attributes.builder()
+                        .put("range_begin", request.key().toUtf8())
+                        .put("range_end", request.rangeEnd().toUtf8())
+                        .build());
     }
 
     private static WorkFacts compaction(Compaction request) {
-        return new WorkFacts("compact", Attributes.builder().put("is_physical", request.physical()).put("rev", request.revision()).build());
+        return new WorkFacts(
+                "compact",
+                Attributes.builder()
+                        .put("is_physical", request.physical())
+                        .put("rev", request.revision())
+                        .build());
     }
 
     private static WorkFacts watch(WatchRequest.Create request) {
-        return new WorkFacts("watch", Attributes.builder().put("key", request.key().toUtf8()).put("range_end", request.rangeEnd().toUtf8())
-                .put("start_rev", request.startRevision()).put("progress_notify", request.progressNotify())
-                .put("prev_kv", request.prevKv()).put("fragment", request.fragment()).build());
+        return new WorkFacts(
+                "watch",
+                Attributes.builder()
+                        .put("key", request.key().toUtf8())
+                        .put("range_end", request.rangeEnd().toUtf8())
+                        .put("start_rev", request.startRevision())
+                        .put("progress_notify", request.progressNotify())
+                        .put("prev_kv", request.prevKv())
+                        .put("fragment", request.fragment())
+                        .build());
     }
 
     private static WorkFacts txn(Txn request) {
         AttributesBuilder facts = Attributes.builder()
-                .put("compare_first_key", request.compares().isEmpty() ? "" : request.compares().getFirst().key().toUtf8())
-                .put("compare_len", request.compares().size()).put("success_len", request.success().size())
-                .put("failure_len", request.failure().size()).put("read_only", RequestCheck.readOnly(request));
+                .put(
+                        "compare_first_key",
+                        request.compares().isEmpty()
+                                ? ""
+                                : request.compares().getFirst().key().toUtf8())
+                .put("compare_len", request.compares().size())
+                .put("success_len", request.success().size())
+                .put("failure_len", request.failure().size())
+                .put("read_only", RequestCheck.readOnly(request));
         switch (request.success().isEmpty() ? new Op.None() : request.success().getFirst()) {
             case Range first -> first(facts, first.key(), "range", -1);
             case Put first -> first(facts, first.key(), "put", first.lease());
@@ -84,6 +132,8 @@ record WorkFacts(String name, Attributes attributes) {
     }
 
     private static void first(AttributesBuilder facts, Bytes key, String type, long lease) {
-        facts.put("success_first_key", key.toUtf8()).put("success_first_type", type).put("success_first_lease", lease);
+        facts.put("success_first_key", key.toUtf8())
+                .put("success_first_type", type)
+                .put("success_first_lease", lease);
     }
 }

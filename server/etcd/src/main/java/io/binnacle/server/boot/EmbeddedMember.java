@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A member that runs inside another program. It takes etcd's flags, ignores the environment and logs through the program's SLF4J.
- * Thread-safe.
+ * A member that runs inside another program. It takes etcd's flags, ignores the environment and logs through the
+ * program's SLF4J. Thread-safe.
  */
 public final class EmbeddedMember implements AutoCloseable {
     private final InProcessMember member;

@@ -16,17 +16,23 @@ class DnsFoundersTest {
     private static final String PLAIN = "etcd-server";
     private static final String ENCRYPTED = "etcd-server-ssl";
 
-    private static List<String> find(Map<String, List<SrvRecord>> records, String advertised, String suffix) throws Exception {
+    private static List<String> find(Map<String, List<SrvRecord>> records, String advertised, String suffix)
+            throws Exception {
         return new DnsFounders("m1", "example.test", List.of(advertised), (service, domain) -> {
-            List<SrvRecord> found = records.get(service);
-            if (found == null) throw new LookupFailure("lookup _" + service + "._tcp." + domain + ": no such host");
-            return found;
-        }).find(suffix);
+                    List<SrvRecord> found = records.get(service);
+                    if (found == null) {
+                        throw new LookupFailure("lookup _" + service + "._tcp." + domain + ": no such host");
+                    }
+                    return found;
+                })
+                .find(suffix);
     }
 
     @Test
     void theOwnRecordGetsTheMembersNameAndOthersNumbers() throws Exception {
-        List<SrvRecord> three = List.of(new SrvRecord(0, 0, 2380, "localhost."), new SrvRecord(1, 0, 22380, "localhost."),
+        List<SrvRecord> three = List.of(
+                new SrvRecord(0, 0, 2380, "localhost."),
+                new SrvRecord(1, 0, 22380, "localhost."),
                 new SrvRecord(2, 0, 32380, "localhost."));
 
         assertThat(find(Map.of(PLAIN, three), "http://127.0.0.1:22380", ""))
@@ -35,35 +41,50 @@ class DnsFoundersTest {
 
     @Test
     void bothServicesAreJoined() throws Exception {
-        assertThat(find(Map.of(PLAIN, List.of(new SrvRecord(0, 0, 2, "localhost.")),
-                ENCRYPTED, List.of(new SrvRecord(0, 0, 1, "localhost."))),
-                "https://127.0.0.1:1", "")).containsExactly("m1=https://localhost:1", "0=http://localhost:2");
+        assertThat(find(
+                        Map.of(
+                                PLAIN,
+                                List.of(new SrvRecord(0, 0, 2, "localhost.")),
+                                ENCRYPTED,
+                                List.of(new SrvRecord(0, 0, 1, "localhost."))),
+                        "https://127.0.0.1:1",
+                        ""))
+                .containsExactly("m1=https://localhost:1", "0=http://localhost:2");
     }
 
     @Test
     void theSuffixIsPartOfTheServicesName() throws Exception {
-        assertThat(find(Map.of("etcd-server-x", List.of(new SrvRecord(0, 0, 1, "localhost."))), "http://127.0.0.1:1", "x"))
+        assertThat(find(
+                        Map.of("etcd-server-x", List.of(new SrvRecord(0, 0, 1, "localhost."))),
+                        "http://127.0.0.1:1",
+                        "x"))
                 .containsExactly("m1=http://localhost:1");
     }
 
     @Test
     void noRecordsAtAllIsTheErrorOfBothServices() {
-        assertThatThrownBy(() -> find(Map.of(), "http://127.0.0.1:1", "")).isInstanceOf(StartError.class).hasMessage(
-                "error setting up initial cluster: error querying DNS SRV records for _etcd-server-ssl lookup "
-                        + "_etcd-server-ssl._tcp.example.test: no such host\n"
-                        + "error querying DNS SRV records for _etcd-server lookup _etcd-server._tcp.example.test: no such host");
+        assertThatThrownBy(() -> find(Map.of(), "http://127.0.0.1:1", ""))
+                .isInstanceOf(StartError.class)
+                .hasMessage(
+                        "error setting up initial cluster: error querying DNS SRV records for _etcd-server-ssl lookup"
+                            + " _etcd-server-ssl._tcp.example.test: no such host\n"
+                            + "error querying DNS SRV records for _etcd-server lookup _etcd-server._tcp.example.test:"
+                            + " no such host");
     }
 
     @Test
     void aMemberThatIsNotAmongThemIsRefused() {
-        assertThatThrownBy(() -> find(Map.of(PLAIN, List.of(new SrvRecord(0, 0, 1, "localhost."))), "http://127.0.0.1:9", ""))
+        assertThatThrownBy(() ->
+                        find(Map.of(PLAIN, List.of(new SrvRecord(0, 0, 1, "localhost."))), "http://127.0.0.1:9", ""))
                 .hasMessage("error setting up initial cluster: cannot find local etcd member \"m1\" in SRV records");
     }
 
     @Test
     void anOwnRecordOfAnotherSchemeIsNoFounder() {
-        assertThatThrownBy(() -> find(Map.of(PLAIN, List.of(new SrvRecord(0, 0, 1, "localhost."))), "https://127.0.0.1:1", ""))
-                .hasMessageContaining("bootstrap at http://localhost:1 from DNS for etcd-server has scheme mismatch with expected peer "
-                        + "https://127.0.0.1:1");
+        assertThatThrownBy(() ->
+                        find(Map.of(PLAIN, List.of(new SrvRecord(0, 0, 1, "localhost."))), "https://127.0.0.1:1", ""))
+                .hasMessageContaining(
+                        "bootstrap at http://localhost:1 from DNS for etcd-server has scheme mismatch with expected"
+                                + " peer https://127.0.0.1:1");
     }
 }

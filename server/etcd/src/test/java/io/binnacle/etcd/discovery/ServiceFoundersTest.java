@@ -43,7 +43,9 @@ class ServiceFoundersTest {
 
     @Test
     void aFullClusterAMissingSizeAndABadOneAreRefused() throws Exception {
-        assertThatThrownBy(() -> member("a").join("m=u")).isInstanceOf(Refused.class).hasMessage("discovery: size key not found");
+        assertThatThrownBy(() -> member("a").join("m=u"))
+                .isInstanceOf(Refused.class)
+                .hasMessage("discovery: size key not found");
         for (String bad : List.of("x", "0", "-1", "", "1.5")) {
             service.put(SIZE, bad);
             assertThatThrownBy(() -> member("a").join("m=u")).as(bad).hasMessage("discovery: size key is bad");
@@ -86,7 +88,11 @@ class ServiceFoundersTest {
         @Override
         public Entries entries(String prefix) throws Unanswered {
             answer();
-            return new Entries(entries.values().stream().filter(entry -> entry.key().startsWith(prefix)).toList(), revision);
+            return new Entries(
+                    entries.values().stream()
+                            .filter(entry -> entry.key().startsWith(prefix))
+                            .toList(),
+                    revision);
         }
 
         @Override

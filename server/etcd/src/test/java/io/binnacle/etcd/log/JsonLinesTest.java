@@ -20,8 +20,14 @@ class JsonLinesTest {
 
     @Test
     void aLineHoldsLevelTimeCallerMessageAndThenTheFieldsInTheirOrder() throws Exception {
-        String line = line("io.binnacle.etcd.X", log -> log.atWarn().addKeyValue("b", 1).addKeyValue("a", "x\"<y")
-                .addKeyValue("list", List.of("u", "v")).addKeyValue("yes", true).log("hello"));
+        String line = line(
+                "io.binnacle.etcd.X",
+                log -> log.atWarn()
+                        .addKeyValue("b", 1)
+                        .addKeyValue("a", "x\"<y")
+                        .addKeyValue("list", List.of("u", "v"))
+                        .addKeyValue("yes", true)
+                        .log("hello"));
 
         assertThat(line).endsWith("}\n").hasLineCount(1);
         JsonNode json = JsonMapper.builder().build().readTree(line);
@@ -37,7 +43,8 @@ class JsonLinesTest {
 
     @Test
     void theFatalMarkerMakesTheLevelFatal() throws Exception {
-        String line = line("io.binnacle.etcd.X", log -> log.atError().addMarker(Logs.FATAL).log("the end"));
+        String line = line(
+                "io.binnacle.etcd.X", log -> log.atError().addMarker(Logs.FATAL).log("the end"));
 
         assertThat(line).startsWith("{\"level\":\"fatal\",\"ts\":");
     }
@@ -46,13 +53,20 @@ class JsonLinesTest {
     void aLoggerThatIsNoClassOfOursIsNamedBeforeTheCaller() throws Exception {
         String line = line("raft", log -> log.info("became leader"));
 
-        assertThat(line).matches("(?s)\\{\"level\":\"info\",\"ts\":\"[^\"]+\",\"logger\":\"raft\",\"caller\":\"[^\"]+\",\"msg\":\"became leader\"}\n");
+        assertThat(line)
+                .matches(
+                        "(?s)\\{\"level\":\"info\",\"ts\":\"[^\"]+\",\"logger\":\"raft\",\"caller\":\"[^\"]+\",\"msg\":\"became"
+                            + " leader\"}\n");
     }
 
     @Test
     void aCauseComesLastAsStackTrace() throws Exception {
-        String line = line("io.binnacle.etcd.X",
-                log -> log.atError().setCause(new IllegalStateException("why")).addKeyValue("f", "g").log("failed"));
+        String line = line(
+                "io.binnacle.etcd.X",
+                log -> log.atError()
+                        .setCause(new IllegalStateException("why"))
+                        .addKeyValue("f", "g")
+                        .log("failed"));
 
         assertThat(line).contains("\"f\":\"g\",\"stacktrace\":\"java.lang.IllegalStateException: why\\n");
     }

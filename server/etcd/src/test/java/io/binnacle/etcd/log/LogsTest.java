@@ -56,12 +56,17 @@ class LogsTest {
     void aConsoleLineIsPartedByTabsAndItsFieldsAreSpaced() throws Exception {
         Path file = setUp("info", true);
 
-        LOG.atInfo().addKeyValue("args", List.of("etcd", "--x")).addKeyValue("n", 1).log("Running: ");
+        LOG.atInfo()
+                .addKeyValue("args", List.of("etcd", "--x"))
+                .addKeyValue("n", 1)
+                .log("Running: ");
         LOG.info("bare");
         LoggerFactory.getLogger("raft").info("x became leader");
 
         List<String> lines = lines(file);
-        assertThat(lines.get(0)).matches("\\d{4}-\\S+\tinfo\tlog/LogsTest\\.java:\\d+\tRunning: \t\\{\"args\": \\[\"etcd\", \"--x\"], \"n\": 1}");
+        assertThat(lines.get(0))
+                .matches("\\d{4}-\\S+\tinfo\tlog/LogsTest\\.java:\\d+\tRunning: \t\\{\"args\": \\[\"etcd\", \"--x\"],"
+                        + " \"n\": 1}");
         assertThat(lines.get(1)).matches("\\S+\tinfo\tlog/LogsTest\\.java:\\d+\tbare");
         assertThat(lines.get(2)).matches("\\S+\tinfo\traft\tlog/LogsTest\\.java:\\d+\tx became leader");
     }
@@ -70,7 +75,10 @@ class LogsTest {
     void anErrorCarriesItsStackInBothShapes() throws Exception {
         Path file = setUp("info", false);
         LOG.atError().addKeyValue("error", "why").log("bad");
-        assertThat(lines(file)).singleElement().asString().contains("\"error\":\"why\",\"stacktrace\":\"io.binnacle.etcd.log.LogsTest.");
+        assertThat(lines(file))
+                .singleElement()
+                .asString()
+                .contains("\"error\":\"why\",\"stacktrace\":\"io.binnacle.etcd.log.LogsTest.");
 
         LOG.warn("only a warning");
         assertThat(lines(file).getLast()).doesNotContain("stacktrace");
@@ -84,7 +92,11 @@ class LogsTest {
         LOG.atError().addMarker(Logs.PANIC).log("a panic");
         LOG.atError().addMarker(Logs.FATAL).log("the end");
 
-        assertThat(lines(file)).singleElement().asString().startsWith("{\"level\":\"fatal\"").contains("the end");
+        assertThat(lines(file))
+                .singleElement()
+                .asString()
+                .startsWith("{\"level\":\"fatal\"")
+                .contains("the end");
     }
 
     @Test
@@ -100,7 +112,8 @@ class LogsTest {
 
     @Test
     void aFileGoesOnWhenTheDiskHasRoomAgain() throws Exception {
-        List<LogSettings> both = List.of(file("plain.log", null), file("rotated.log", new LogRotation(1 << 20, 0, 0, false, false)));
+        List<LogSettings> both =
+                List.of(file("plain.log", null), file("rotated.log", new LogRotation(1 << 20, 0, 0, false, false)));
         for (LogSettings settings : both) {
             Path file = Path.of(settings.outputs().getFirst());
             Files.createSymbolicLink(file, Path.of("/dev/full"));
@@ -112,10 +125,12 @@ class LogsTest {
             Files.createSymbolicLink(file, Files.createTempFile(directory, "room", ""));
             LOG.info("hello");
 
-            assertThat(lines(file)).satisfiesExactly(
-                    missing -> assertThat(missing).startsWith("{\"level\":\"warn\"")
-                            .endsWith("\"msg\":\"lines of the log are missing here\",\"lines\":3}"),
-                    next -> assertThat(next).contains("\"msg\":\"hello\""));
+            assertThat(lines(file))
+                    .satisfiesExactly(
+                            missing -> assertThat(missing)
+                                    .startsWith("{\"level\":\"warn\"")
+                                    .endsWith("\"msg\":\"lines of the log are missing here\",\"lines\":3}"),
+                            next -> assertThat(next).contains("\"msg\":\"hello\""));
         }
     }
 
@@ -125,8 +140,10 @@ class LogsTest {
 
     @Test
     void anUnknownLevelIsAPanicInEtcd() {
-        assertThatThrownBy(() -> setUp("foo", false)).isInstanceOfSatisfying(LogError.class,
-                error -> assertThat(error.isPanic()).isTrue()).hasMessage("unrecognized level: \"foo\"");
+        assertThatThrownBy(() -> setUp("foo", false))
+                .isInstanceOfSatisfying(
+                        LogError.class, error -> assertThat(error.isPanic()).isTrue())
+                .hasMessage("unrecognized level: \"foo\"");
     }
 
     @Test
@@ -148,8 +165,11 @@ class LogsTest {
         long seconds = System.currentTimeMillis() / 1_000 - before + 1;
 
         long passed = lines(file).size();
-        if (seconds == 1) assertThat(passed).isEqualTo(109);
-        else assertThat(passed).isBetween(109L, 100L * seconds + 10);
+        if (seconds == 1) {
+            assertThat(passed).isEqualTo(109);
+        } else {
+            assertThat(passed).isBetween(109L, 100L * seconds + 10);
+        }
     }
 
     @Test
@@ -162,9 +182,12 @@ class LogsTest {
         }
 
         assertThat(file).hasSize(60);
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file))).isEqualTo("rw-------");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                .isEqualTo("rw-------");
         try (Stream<Path> all = Files.list(directory)) {
-            assertThat(all.map(path -> path.getFileName().toString()).filter(name -> !name.equals("etcd.log"))).singleElement().asString()
+            assertThat(all.map(path -> path.getFileName().toString()).filter(name -> !name.equals("etcd.log")))
+                    .singleElement()
+                    .asString()
                     .matches("etcd-\\d{4}-\\d\\d-\\d\\dT\\d\\d-\\d\\d-\\d\\d\\.\\d{3}\\.log");
         }
     }
@@ -172,7 +195,9 @@ class LogsTest {
     @Test
     void oldFilesBeyondTheNumberAreRemovedAndTheOthersCompressed() throws Exception {
         Path file = directory.resolve("etcd.log");
-        for (int day = 1; day <= 3; day++) Files.writeString(directory.resolve("etcd-2020-01-0" + day + "T00-00-00.000.log"), "x");
+        for (int day = 1; day <= 3; day++) {
+            Files.writeString(directory.resolve("etcd-2020-01-0" + day + "T00-00-00.000.log"), "x");
+        }
         Files.writeString(directory.resolve("etcd-notes.log"), "of somebody else");
         LogRotation rotation = new LogRotation(10, 0, 2, false, true);
         try (RotatingFile rotating = RotatingFile.open(file, rotation)) {
@@ -182,7 +207,8 @@ class LogsTest {
         }
 
         try (Stream<Path> all = Files.list(directory)) {
-            List<String> names = all.map(path -> path.getFileName().toString()).sorted().toList();
+            List<String> names =
+                    all.map(path -> path.getFileName().toString()).sorted().toList();
             assertThat(names).hasSize(4).contains("etcd.log", "etcd-notes.log", "etcd-2020-01-03T00-00-00.000.log.gz");
         }
     }
@@ -195,14 +221,20 @@ class LogsTest {
             LOG.atWarn().addKeyValue("a", 1).log("hello");
         }
         Logs.flush();
-        assertThatThrownBy(() -> Logs.setUp(new LogSettings("info", List.of(LogSettings.JOURNAL), false, null), NO_JOURNAL))
+        assertThatThrownBy(() ->
+                        Logs.setUp(new LogSettings("info", List.of(LogSettings.JOURNAL), false, null), NO_JOURNAL))
                 .hasMessage("can't find journal (none)");
 
-        assertThat(journal.sent()).hasSize(2).allSatisfy(datagram -> assertThat(datagram).startsWith("PRIORITY=4\nMESSAGE\n")
-                .contains("hello").endsWith("\nPACKAGE=log\nSYSLOG_IDENTIFIER=etcd\n"));
+        assertThat(journal.sent())
+                .hasSize(2)
+                .allSatisfy(datagram -> assertThat(datagram)
+                        .startsWith("PRIORITY=4\nMESSAGE\n")
+                        .contains("hello")
+                        .endsWith("\nPACKAGE=log\nSYSLOG_IDENTIFIER=etcd\n"));
         String first = journal.sent().getFirst();
         int line = first.indexOf("{\"level\"");
-        assertThat((int) first.charAt(line - 8)).as("the line's length, lowest byte first")
+        assertThat((int) first.charAt(line - 8))
+                .as("the line's length, lowest byte first")
                 .isEqualTo(first.indexOf("\nPACKAGE") - line & 0xff);
     }
 
@@ -211,6 +243,7 @@ class LogsTest {
         assertThat(LogRotation.of(LogRotation.DEFAULT_JSON)).isEqualTo(new LogRotation(100L << 20, 0, 0, false, false));
         assertThat(LogRotation.of("{\"MaxSize\": 1, \"maxbackups\": 3, \"x\": 1, \"compress\": true}"))
                 .isEqualTo(new LogRotation(1L << 20, 0, 3, false, true));
-        assertThatThrownBy(() -> LogRotation.of("{")).hasMessage("improperly formatted log rotation config: unexpected end of JSON input");
+        assertThatThrownBy(() -> LogRotation.of("{"))
+                .hasMessage("improperly formatted log rotation config: unexpected end of JSON input");
     }
 }

@@ -16,7 +16,9 @@ class OutletTest {
 
     private static final long LONG_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    /** Keeps what it takes: nothing before it is let go, and not those of the writes, counted from 0, that it refuses. */
+    /**
+     * Keeps what it takes: nothing before it is let go, and not those of the writes, counted from 0, that it refuses.
+     */
     private static final class Output implements LineOutput {
         private final CountDownLatch letGo = new CountDownLatch(1);
         private final List<String> lines = new ArrayList<>(); // read after a flush
@@ -102,17 +104,19 @@ class OutletTest {
         output.refused = Set.of(0);
         output.letGo.countDown();
         CountDownLatch closed = new CountDownLatch(1);
-        Outlet ended = Outlet.open(new LineOutput() {
-            @Override
-            public void write(byte[] line) throws IOException {
-                output.write(line);
-            }
+        Outlet ended = Outlet.open(
+                new LineOutput() {
+                    @Override
+                    public void write(byte[] line) throws IOException {
+                        output.write(line);
+                    }
 
-            @Override
-            public void close() {
-                closed.countDown();
-            }
-        }, missing -> bytes("missing " + missing));
+                    @Override
+                    public void close() {
+                        closed.countDown();
+                    }
+                },
+                missing -> bytes("missing " + missing));
 
         ended.put(bytes("lost"));
         ended.close(LONG_NANOS);

@@ -53,7 +53,8 @@ class CollectorTest {
 
     private RpcServer server() throws Exception {
         RpcServer server = RpcServer.builder(loops)
-                .methods(List.of(new RpcMethod("opentelemetry.proto.collector.trace.v1.TraceService", "Export", CallKind.UNARY, this::export)))
+                .methods(List.of(new RpcMethod(
+                        "opentelemetry.proto.collector.trace.v1.TraceService", "Export", CallKind.UNARY, this::export)))
                 .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
         server.serve();
         return server;
@@ -106,11 +107,17 @@ class CollectorTest {
 
     @Test
     void theEnvironmentNamesHeadersAndAttributes() {
-        SenderFacts facts = SenderFacts.of(Map.of("OTEL_EXPORTER_OTLP_HEADERS", "Api-Key=a%20b+c, x=1=2,broken,=none",
-                "OTEL_EXPORTER_OTLP_TRACES_HEADERS", "x=3", "OTEL_RESOURCE_ATTRIBUTES", "deployment.environment=test,zone=%zz"));
+        SenderFacts facts = SenderFacts.of(Map.of(
+                "OTEL_EXPORTER_OTLP_HEADERS",
+                "Api-Key=a%20b+c, x=1=2,broken,=none",
+                "OTEL_EXPORTER_OTLP_TRACES_HEADERS",
+                "x=3",
+                "OTEL_RESOURCE_ATTRIBUTES",
+                "deployment.environment=test,zone=%zz"));
 
         assertThat(facts.headers()).containsExactlyInAnyOrderEntriesOf(Map.of("api-key", "a b+c", "x", "3"));
-        assertThat(facts.attributes()).containsExactlyInAnyOrderEntriesOf(Map.of("deployment.environment", "test", "zone", "%zz"));
+        assertThat(facts.attributes())
+                .containsExactlyInAnyOrderEntriesOf(Map.of("deployment.environment", "test", "zone", "%zz"));
         assertThat(SenderFacts.of(Map.of()).headers()).isEmpty();
     }
 }

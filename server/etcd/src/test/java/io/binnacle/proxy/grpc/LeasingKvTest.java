@@ -41,6 +41,7 @@ class LeasingKvTest {
     private static final ProxySettings SETTINGS = new ProxySettings("ns/", "host", "", "", 0, 0, false, "leasing/");
     /** Fewer would show little. */
     private static final long HELD_READS_MIN = 100;
+
     private static final long WRITING_NANOS_MIN = TimeUnit.SECONDS.toNanos(6);
     private static final long WRITING_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
 
@@ -66,7 +67,8 @@ class LeasingKvTest {
     }
 
     private static byte[] ask(ProxyUnderTest proxy, String method, MessageLite request) throws InterruptedException {
-        Call call = proxy.client().start("/etcdserverpb." + method, Map.of(), System.nanoTime() + TimeUnit.SECONDS.toNanos(30));
+        Call call = proxy.client()
+                .start("/etcdserverpb." + method, Map.of(), System.nanoTime() + TimeUnit.SECONDS.toNanos(30));
         call.send(request.toByteArray(), true);
         byte[] reply = call.take();
         if (reply == null) throw new AssertionError(method + ": " + call.status());
@@ -75,7 +77,8 @@ class LeasingKvTest {
 
     /** The value of a key; empty where there is none. */
     private static String read(ProxyUnderTest proxy, String key) throws Exception {
-        RangeResponse found = RangeResponse.parseFrom(ask(proxy, "KV/Range", RangeRequest.newBuilder().setKey(utf8(key)).build()));
+        RangeResponse found = RangeResponse.parseFrom(ask(
+                proxy, "KV/Range", RangeRequest.newBuilder().setKey(utf8(key)).build()));
         if (found.getKvsCount() == 0) return "";
         assertThat(found.getKvs(0).getKey()).isEqualTo(utf8(key));
         return found.getKvs(0).getValue().toStringUtf8();
@@ -97,9 +100,15 @@ class LeasingKvTest {
     @Test
     void whatIsHeldIsReadWithoutTheCluster() throws Exception {
         try (ProxyUnderTest proxy = proxy()) {
-            assertThat(PutResponse.parseFrom(ask(proxy, "KV/Put", put("k", "1"))).getHeader().getRevision()).isEqualTo(2);
+            assertThat(PutResponse.parseFrom(ask(proxy, "KV/Put", put("k", "1")))
+                            .getHeader()
+                            .getRevision())
+                    .isEqualTo(2);
             readUntilHeld(proxy, "k");
-            assertThat(PutResponse.parseFrom(ask(proxy, "KV/Put", put("k", "2"))).getHeader().getRevision()).isGreaterThan(2);
+            assertThat(PutResponse.parseFrom(ask(proxy, "KV/Put", put("k", "2")))
+                            .getHeader()
+                            .getRevision())
+                    .isGreaterThan(2);
             readUntilHeld(proxy, "k");
             readUntilHeld(proxy, "missing");
 
@@ -112,12 +121,18 @@ class LeasingKvTest {
 
     @Test
     void aKeyThatGoesWithALeaseIsNotHeld() throws Exception {
-        try (ProxyUnderTest proxy = proxy(); ProxyUnderTest other = proxy()) {
+        try (ProxyUnderTest proxy = proxy();
+                ProxyUnderTest other = proxy()) {
             readUntilHeld(proxy, "k");
-            long lease = LeaseGrantResponse.parseFrom(ask(other, "Lease/LeaseGrant", LeaseGrantRequest.newBuilder().setTTL(1).build())).getID();
+            long lease = LeaseGrantResponse.parseFrom(ask(
+                            other,
+                            "Lease/LeaseGrant",
+                            LeaseGrantRequest.newBuilder().setTTL(1).build()))
+                    .getID();
             ask(proxy, "KV/Put", put("k", "leased").toBuilder().setLease(lease).build());
 
-            while (!read(proxy, "k").isEmpty()) Thread.onSpinWait(); // until it has expired, which the member tells nobody
+            // until it has expired, which the member tells nobody
+            while (!read(proxy, "k").isEmpty()) Thread.onSpinWait();
         }
     }
 
@@ -126,7 +141,9 @@ class LeasingKvTest {
         long seed = Long.getLong("test.seed", System.nanoTime());
         System.out.println("seed " + seed + " (-Dtest.seed=" + seed + ")");
         SplittableRandom random = new SplittableRandom(seed);
-        try (ProxyUnderTest one = proxy(); ProxyUnderTest two = proxy(); ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (ProxyUnderTest one = proxy();
+                ProxyUnderTest two = proxy();
+                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<ProxyUnderTest> proxies = List.of(one, two);
             List<Pair> pairs = List.of(new Pair("a"), new Pair("b"));
             for (ProxyUnderTest proxy : proxies) readUntilHeld(proxy, "held by " + proxies.indexOf(proxy));
@@ -159,13 +176,20 @@ class LeasingKvTest {
         return proxies.stream().mapToLong(each -> each.proxy().heldReads()).sum();
     }
 
-    /** Writes through one proxy for a while, then through the other; on a busy machine for as long as it takes to see enough. */
-    private static Void write(Pair pair, List<ProxyUnderTest> proxies, SplittableRandom random, BooleanSupplier enough) throws Exception {
+    /**
+     * Writes through one proxy for a while, then through the other; on a busy machine for as long as it takes to see
+     * enough.
+     */
+    private static Void write(Pair pair, List<ProxyUnderTest> proxies, SplittableRandom random, BooleanSupplier enough)
+            throws Exception {
         ProxyUnderTest proxy = proxies.getFirst();
         long begun = System.nanoTime();
-        for (long ran = 0; ran < WRITING_NANOS_MIN || (ran < WRITING_NANOS_MAX && !enough.getAsBoolean()); ran = System.nanoTime() - begun) {
+        for (long ran = 0;
+                ran < WRITING_NANOS_MIN || (ran < WRITING_NANOS_MAX && !enough.getAsBoolean());
+                ran = System.nanoTime() - begun) {
             if (random.nextInt(200) == 0) proxy = proxies.get(random.nextInt(2));
-            if (random.nextInt(3) == 0) TimeUnit.MILLISECONDS.sleep(random.nextInt(10)); // lets readers have what is held
+            // lets readers have what is held
+            if (random.nextInt(3) == 0) TimeUnit.MILLISECONDS.sleep(random.nextInt(10));
             pair.write(proxy, random);
         }
         return null;
@@ -174,7 +198,8 @@ class LeasingKvTest {
     /** Two keys with what they have been, one writer, and any number of readers. */
     private static final class Pair {
         private final String name;
-        private final List<List<String>> begun = List.of(new ArrayList<>(List.of("")), new ArrayList<>(List.of(""))); // guarded by this
+        // guarded by this
+        private final List<List<String>> begun = List.of(new ArrayList<>(List.of("")), new ArrayList<>(List.of("")));
         private final int[] done = new int[2]; // guarded by this
 
         Pair(String name) {
@@ -192,19 +217,33 @@ class LeasingKvTest {
                 case 0 -> { // a range takes both keys from whoever holds them
                     begin(0, "");
                     begin(1, "");
-                    var _ = DeleteRangeResponse.parseFrom(ask(proxy, "KV/DeleteRange",
-                            DeleteRangeRequest.newBuilder().setKey(utf8(name)).setRangeEnd(utf8(name + "2")).build()));
+                    var _ = DeleteRangeResponse.parseFrom(ask(
+                            proxy,
+                            "KV/DeleteRange",
+                            DeleteRangeRequest.newBuilder()
+                                    .setKey(utf8(name))
+                                    .setRangeEnd(utf8(name + "2"))
+                                    .build()));
                 }
                 case 1, 2, 3, 4, 5, 6, 7, 8, 9, 10 -> {
                     begin(at, "");
-                    ask(proxy, "KV/DeleteRange", DeleteRangeRequest.newBuilder().setKey(utf8(key(at))).build());
+                    ask(
+                            proxy,
+                            "KV/DeleteRange",
+                            DeleteRangeRequest.newBuilder()
+                                    .setKey(utf8(key(at)))
+                                    .build());
                 }
                 case 11, 12, 13, 14, 15, 16, 17, 18, 19, 20 -> {
                     begin(0, value);
                     begin(1, value);
-                    TxnResponse reply = TxnResponse.parseFrom(ask(proxy, "KV/Txn", TxnRequest.newBuilder()
-                            .addSuccess(RequestOp.newBuilder().setRequestPut(put(key(0), value)))
-                            .addSuccess(RequestOp.newBuilder().setRequestPut(put(key(1), value))).build()));
+                    TxnResponse reply = TxnResponse.parseFrom(ask(
+                            proxy,
+                            "KV/Txn",
+                            TxnRequest.newBuilder()
+                                    .addSuccess(RequestOp.newBuilder().setRequestPut(put(key(0), value)))
+                                    .addSuccess(RequestOp.newBuilder().setRequestPut(put(key(1), value)))
+                                    .build()));
                     assertThat(reply.getSucceeded()).isTrue();
                     assertThat(reply.getResponsesCount()).isEqualTo(2);
                 }
@@ -232,7 +271,9 @@ class LeasingKvTest {
             }
             String value = read(proxy, key(at));
             synchronized (this) {
-                assertThat(begun.get(at).subList(from, begun.get(at).size())).as(key(at)).contains(value);
+                assertThat(begun.get(at).subList(from, begun.get(at).size()))
+                        .as(key(at))
+                        .contains(value);
             }
         }
     }

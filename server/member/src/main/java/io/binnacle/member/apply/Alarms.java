@@ -70,7 +70,8 @@ public final class Alarms {
 
     /** Raises an alarm; one that is raised already stays as it is. The type must not be NONE. */
     AlarmMember activate(long member, int type) {
-        AlarmMember alarm = AlarmMember.newBuilder().setMemberID(member).setAlarmValue(type).build();
+        AlarmMember alarm =
+                AlarmMember.newBuilder().setMemberID(member).setAlarmValue(type).build();
         counts.alarmed(type, member, 1); // a repeated one too, as etcd's series has it
         if (raised.putIfAbsent(idOf(alarm), alarm) == null) {
             backend.put(Bucket.ALARM, Bytes.of(alarm.toByteArray()), Bytes.EMPTY);
@@ -103,7 +104,9 @@ public final class Alarms {
     }
 
     private void publish() {
-        active = new Active(List.copyOf(raised.values()),
-                !of(AlarmType.NOSPACE_VALUE).isEmpty(), !of(AlarmType.CORRUPT_VALUE).isEmpty());
+        active = new Active(
+                List.copyOf(raised.values()),
+                !of(AlarmType.NOSPACE_VALUE).isEmpty(),
+                !of(AlarmType.CORRUPT_VALUE).isEmpty());
     }
 }

@@ -51,8 +51,15 @@ public final class Applier {
     private final ApplyEvents events;
 
     /** The parts of the state; all belong to the apply agent from now on. */
-    public Applier(MvccStore store, KvExecutor kv, Leases leases, AuthStore auth, Alarms alarms, Membership membership,
-            Quota quota, ApplyEvents events) {
+    public Applier(
+            MvccStore store,
+            KvExecutor kv,
+            Leases leases,
+            AuthStore auth,
+            Alarms alarms,
+            Membership membership,
+            Quota quota,
+            ApplyEvents events) {
         this.store = store;
         this.kv = kv;
         this.leases = leases;
@@ -90,19 +97,22 @@ public final class Applier {
         }
     }
 
-    private Applied permitted(long index, RaftRequest.Kind kind, Bytes request, Identity who, boolean answered,
-            long nowNanos) throws InvalidProtocolBufferException {
+    private Applied permitted(
+            long index, RaftRequest.Kind kind, Bytes request, Identity who, boolean answered, long nowNanos)
+            throws InvalidProtocolBufferException {
         return switch (kind) {
             case PUT -> put(Put.decode(request), who);
             case TXN -> txn(Txn.decode(request), who, answered);
             case DELETE_RANGE -> deleteRange(DeleteRange.decode(request), who);
             case COMPACTION -> compact(Compaction.decode(request));
             case LEASE_GRANT -> leaseGrant(OddText.parse(request, LeaseGrantRequest.parser()), nowNanos);
-            case LEASE_REVOKE -> new Applied(leaseRevoke(OddText.parse(request, LeaseRevokeRequest.parser()).getID(), who));
+            case LEASE_REVOKE ->
+                new Applied(leaseRevoke(
+                        OddText.parse(request, LeaseRevokeRequest.parser()).getID(), who));
             case LEASE_CHECKPOINT -> leaseCheckpoint(OddText.parse(request, LeaseCheckpointRequest.parser()));
             case ALARM -> alarm(OddText.parse(request, AlarmRequest.parser()));
             case CLUSTER_VERSION_SET, CLUSTER_MEMBER_ATTR_SET, DOWNGRADE_INFO_SET ->
-                    new Applied(cluster.apply(kind, request));
+                new Applied(cluster.apply(kind, request));
             case LEGACY -> new Applied(cluster.applyLegacy(OddText.parse(request, Request.parser())));
             case NONE, RANGE, DOWNGRADE_VERSION_TEST -> new Applied(new Outcome.Done(0, Bytes.EMPTY));
             default -> new Applied(authCommands.apply(index, kind, request, who, nowNanos));
@@ -140,7 +150,7 @@ public final class Applier {
                 yield new Applied(new Outcome.Done(0, Bytes.EMPTY), compaction.physical() ? job : null);
             }
             case CompactionAnswer.Compacted(CompactionJob unfinished) ->
-                    new Applied(new Outcome.Refused(Refusal.COMPACTED), compaction.physical() ? unfinished : null);
+                new Applied(new Outcome.Refused(Refusal.COMPACTED), compaction.physical() ? unfinished : null);
             case CompactionAnswer.Future() -> refused(Refusal.FUTURE_REVISION);
         };
     }
@@ -150,8 +160,14 @@ public final class Applier {
         if (refusal != null) return refused(refusal);
         boolean room = quota.admits(Quota.LEASE_BYTES);
         Outcome outcome = switch (leases.grant(request.getID(), request.getTTL(), nowNanos)) {
-            case Leases.Grant.Granted(long ttl) -> new Outcome.Done(0, Bytes.of(
-                    LeaseGrantResponse.newBuilder().setID(request.getID()).setTTL(ttl).build().toByteArray()));
+            case Leases.Grant.Granted(long ttl) ->
+                new Outcome.Done(
+                        0,
+                        Bytes.of(LeaseGrantResponse.newBuilder()
+                                .setID(request.getID())
+                                .setTTL(ttl)
+                                .build()
+                                .toByteArray()));
             case Leases.Grant.Denied(Refusal why) -> new Outcome.Refused(why);
         };
         return afterWrite(outcome, room);
@@ -177,8 +193,8 @@ public final class Applier {
     private Applied leaseCheckpoint(LeaseCheckpointRequest request) {
         SemVer version = membership.state().clusterVersion();
         boolean persist = version != null && !version.isBelow(CHECKPOINTS_STORED_FROM);
-        request.getCheckpointsList().forEach(checkpoint ->
-                leases.checkpoint(checkpoint.getID(), checkpoint.getRemainingTTL(), persist));
+        request.getCheckpointsList()
+                .forEach(checkpoint -> leases.checkpoint(checkpoint.getID(), checkpoint.getRemainingTTL(), persist));
         return new Applied(new Outcome.Done(0, Bytes.EMPTY));
     }
 
@@ -192,11 +208,14 @@ public final class Applier {
             }
             case DEACTIVATE -> {
                 if (alarms.deactivate(request.getMemberID(), type)) {
-                    response.addAlarms(AlarmMember.newBuilder().setMemberID(request.getMemberID()).setAlarmValue(type));
+                    response.addAlarms(AlarmMember.newBuilder()
+                            .setMemberID(request.getMemberID())
+                            .setAlarmValue(type));
                 }
             }
             case UNRECOGNIZED -> {
-                return refused(Refusal.UNKNOWN_METHOD); // ends a process of etcd's, at each replay; here it changes nothing
+                // ends a process of etcd's, at each replay; here it changes nothing
+                return refused(Refusal.UNKNOWN_METHOD);
             }
         }
         return new Applied(new Outcome.Done(0, Bytes.of(response.build().toByteArray())));

@@ -60,11 +60,15 @@ final class AuthCommands {
         Refusal denied = switch (kind) {
             case AUTH_STATUS -> null;
             case AUTH_USER_GET -> {
-                boolean oneself = OddText.parse(request, AuthUserGetRequest.parser()).getName().equals(who.user());
+                boolean oneself = OddText.parse(request, AuthUserGetRequest.parser())
+                        .getName()
+                        .equals(who.user());
                 yield oneself ? null : view.mayAdminister(who);
             }
             case AUTH_ROLE_GET -> {
-                boolean own = view.hasRole(who.user(), OddText.parse(request, AuthRoleGetRequest.parser()).getRole());
+                boolean own = view.hasRole(
+                        who.user(),
+                        OddText.parse(request, AuthRoleGetRequest.parser()).getRole());
                 yield own ? null : view.mayAdminister(who);
             }
             default -> view.mayAdminister(who);
@@ -72,7 +76,8 @@ final class AuthCommands {
         return denied != null ? new Outcome.Refused(denied) : permitted(kind, request, view);
     }
 
-    private Outcome permitted(RaftRequest.Kind kind, Bytes request, AuthView view) throws InvalidProtocolBufferException {
+    private Outcome permitted(RaftRequest.Kind kind, Bytes request, AuthView view)
+            throws InvalidProtocolBufferException {
         return switch (kind) {
             case AUTH_ENABLE -> changed(store.enable());
             case AUTH_DISABLE -> {
@@ -83,7 +88,8 @@ final class AuthCommands {
             }
             case AUTH_USER_ADD -> changed(store.addUser(OddText.parse(request, AuthUserAddRequest.parser())));
             case AUTH_USER_DELETE -> {
-                String name = OddText.parse(request, AuthUserDeleteRequest.parser()).getName();
+                String name =
+                        OddText.parse(request, AuthUserDeleteRequest.parser()).getName();
                 yield withoutLogins(name, store.deleteUser(name));
             }
             case AUTH_USER_CHANGE_PASSWORD -> {
@@ -98,20 +104,33 @@ final class AuthCommands {
                 AuthUserRevokeRoleRequest revoke = OddText.parse(request, AuthUserRevokeRoleRequest.parser());
                 yield changed(store.revokeRole(revoke.getName(), revoke.getRole()));
             }
-            case AUTH_ROLE_ADD -> changed(store.addRole(OddText.parse(request, AuthRoleAddRequest.parser()).getName()));
-            case AUTH_ROLE_DELETE -> changed(store.deleteRole(OddText.parse(request, AuthRoleDeleteRequest.parser()).getRole()));
+            case AUTH_ROLE_ADD ->
+                changed(store.addRole(
+                        OddText.parse(request, AuthRoleAddRequest.parser()).getName()));
+            case AUTH_ROLE_DELETE ->
+                changed(store.deleteRole(
+                        OddText.parse(request, AuthRoleDeleteRequest.parser()).getRole()));
             case AUTH_ROLE_GRANT_PERMISSION ->
-                    changed(store.grantPermission(OddText.parse(request, AuthRoleGrantPermissionRequest.parser())));
+                changed(store.grantPermission(OddText.parse(request, AuthRoleGrantPermissionRequest.parser())));
             case AUTH_ROLE_REVOKE_PERMISSION ->
-                    changed(store.revokePermission(OddText.parse(request, AuthRoleRevokePermissionRequest.parser())));
-            case AUTH_USER_GET -> user(OddText.parse(request, AuthUserGetRequest.parser()).getName(), view);
-            case AUTH_ROLE_GET -> role(OddText.parse(request, AuthRoleGetRequest.parser()).getRole(), view);
+                changed(store.revokePermission(OddText.parse(request, AuthRoleRevokePermissionRequest.parser())));
+            case AUTH_USER_GET ->
+                user(OddText.parse(request, AuthUserGetRequest.parser()).getName(), view);
+            case AUTH_ROLE_GET ->
+                role(OddText.parse(request, AuthRoleGetRequest.parser()).getRole(), view);
             case AUTH_USER_LIST ->
-                    shown(AuthUserListResponse.newBuilder().addAllUsers(names(view.users().keySet())).build());
+                shown(AuthUserListResponse.newBuilder()
+                        .addAllUsers(names(view.users().keySet()))
+                        .build());
             case AUTH_ROLE_LIST ->
-                    shown(AuthRoleListResponse.newBuilder().addAllRoles(names(view.roles().keySet())).build());
-            case AUTH_STATUS -> shown(AuthStatusResponse.newBuilder()
-                    .setEnabled(view.enabled()).setAuthRevision(view.revision()).build());
+                shown(AuthRoleListResponse.newBuilder()
+                        .addAllRoles(names(view.roles().keySet()))
+                        .build());
+            case AUTH_STATUS ->
+                shown(AuthStatusResponse.newBuilder()
+                        .setEnabled(view.enabled())
+                        .setAuthRevision(view.revision())
+                        .build());
             default -> throw new IllegalArgumentException("no request about users or roles: " + kind);
         };
     }
@@ -139,7 +158,9 @@ final class AuthCommands {
     private static Outcome user(String name, AuthView view) {
         User user = view.users().get(name);
         if (user == null) return new Outcome.Refused(Refusal.USER_NOT_FOUND);
-        return shown(AuthUserGetResponse.newBuilder().addAllRoles(names(user.getRolesList())).build());
+        return shown(AuthUserGetResponse.newBuilder()
+                .addAllRoles(names(user.getRolesList()))
+                .build());
     }
 
     private static Outcome role(String name, AuthView view) {

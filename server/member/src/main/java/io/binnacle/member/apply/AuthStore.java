@@ -58,18 +58,21 @@ public final class AuthStore {
         boolean enabled = Objects.equals(Records.get(backend, Bucket.AUTH, ENABLED_KEY), ON);
         Bytes revision = Records.get(backend, Bucket.AUTH, REVISION_KEY);
         NavigableMap<String, User> users = new TreeMap<>();
-        Records.all(backend, Bucket.AUTH_USERS).forEach((key, value) ->
-                users.put(RawText.of(key), Stored.parse("authUsers", key, value, User.parser())));
+        Records.all(backend, Bucket.AUTH_USERS)
+                .forEach((key, value) ->
+                        users.put(RawText.of(key), Stored.parse("authUsers", key, value, User.parser())));
         NavigableMap<String, Role> roles = new TreeMap<>();
-        Records.all(backend, Bucket.AUTH_ROLES).forEach((key, value) ->
-                roles.put(RawText.of(key), Stored.parse("authRoles", key, value, Role.parser())));
+        Records.all(backend, Bucket.AUTH_ROLES)
+                .forEach((key, value) ->
+                        roles.put(RawText.of(key), Stored.parse("authRoles", key, value, Role.parser())));
         if (revision != null && revision.length() != Long.BYTES) {
             throw Stored.damaged("auth", REVISION_KEY, new IOException(revision.length() + " bytes instead of 8"));
         }
         long at = revision == null ? 0 : revision.longAt(0);
         SimpleTokens tokens = new SimpleTokens();
         AuthStore store = new AuthStore(backend, tokens, new AuthView(enabled, at, users, roles, tokens));
-        if (at == 0) store.writeRevision(new AuthView(enabled, 1, users, roles, tokens)); // the first start writes it, as etcd's does
+        // the first start writes it, as etcd's does
+        if (at == 0) store.writeRevision(new AuthView(enabled, 1, users, roles, tokens));
         return store;
     }
 
@@ -84,8 +87,8 @@ public final class AuthStore {
     }
 
     /**
-     * Takes over the logins of a state that this one follows: a received database says nothing of them. Those of users who are no more
-     * or have another password since end, as where the entries were applied.
+     * Takes over the logins of a state that this one follows: a received database says nothing of them. Those of users
+     * who are no more or have another password since end, as where the entries were applied.
      */
     public void keepLogins(AuthStore former) {
         tokens = former.tokens;
@@ -94,21 +97,25 @@ public final class AuthStore {
             User now = view.users().get(name);
             if (now == null || !now.getPassword().equals(user.getPassword())) changed.add(name);
         });
-        if (view.enabled()) tokens.forget(changed);
-        else tokens.forgetAll();
+        if (view.enabled()) {
+            tokens.forget(changed);
+        } else {
+            tokens.forgetAll();
+        }
         view = new AuthView(view.enabled(), view.revision(), users(), roles(), tokens);
     }
 
     /**
-     * Whether a user or a role may have this name, which becomes a key of the database. A longer one in the log changes nothing: no
-     * member of etcd gets past such an entry, so there is no other state to be equal to.
+     * Whether a user or a role may have this name, which becomes a key of the database. A longer one in the log changes
+     * nothing: no member of etcd gets past such an entry, so there is no other state to be equal to.
      */
     public static boolean isStorable(String name) {
         return name.length() <= Backend.KEY_BYTES_MAX && RawText.bytes(name).length <= Backend.KEY_BYTES_MAX;
     }
 
     /** Switches permission checks on. */
-    @Nullable Refusal enable() {
+    @Nullable
+    Refusal enable() {
         if (view.enabled()) return null;
         User root = view.users().get(AuthView.ROOT);
         if (root == null) return Refusal.ROOT_USER_MISSING;
@@ -119,14 +126,16 @@ public final class AuthStore {
     }
 
     /** Switches permission checks off. */
-    @Nullable Refusal disable() {
+    @Nullable
+    Refusal disable() {
         if (!view.enabled()) return null;
         backend.put(Bucket.AUTH, ENABLED_KEY, OFF);
         writeRevision(new AuthView(false, view.revision() + 1, users(), roles(), tokens));
         return null;
     }
 
-    @Nullable Refusal addUser(AuthUserAddRequest request) {
+    @Nullable
+    Refusal addUser(AuthUserAddRequest request) {
         if (request.getName().isEmpty()) return Refusal.USER_EMPTY;
         if (view.users().containsKey(request.getName())) return Refusal.USER_EXISTS;
         if (!isStorable(request.getName())) return Refusal.REQUEST_TOO_LARGE;
@@ -145,7 +154,8 @@ public final class AuthStore {
         return null;
     }
 
-    @Nullable Refusal deleteUser(String name) {
+    @Nullable
+    Refusal deleteUser(String name) {
         if (view.enabled() && name.equals(AuthView.ROOT)) return Refusal.INVALID_AUTH_MANAGEMENT;
         if (!view.users().containsKey(name)) return Refusal.USER_NOT_FOUND;
         NavigableMap<String, User> users = users();
@@ -155,7 +165,8 @@ public final class AuthStore {
         return null;
     }
 
-    @Nullable Refusal changePassword(AuthUserChangePasswordRequest request) {
+    @Nullable
+    Refusal changePassword(AuthUserChangePasswordRequest request) {
         User user = view.users().get(request.getName());
         if (user == null) return Refusal.USER_NOT_FOUND;
         ByteString password = ByteString.EMPTY;
@@ -168,7 +179,8 @@ public final class AuthStore {
         return null;
     }
 
-    @Nullable Refusal grantRole(String name, String role) {
+    @Nullable
+    Refusal grantRole(String name, String role) {
         User user = view.users().get(name);
         if (user == null) return Refusal.USER_NOT_FOUND;
         if (!role.equals(AuthView.ROOT) && !view.roles().containsKey(role)) return Refusal.ROLE_NOT_FOUND;
@@ -180,7 +192,8 @@ public final class AuthStore {
         return null;
     }
 
-    @Nullable Refusal revokeRole(String name, String role) {
+    @Nullable
+    Refusal revokeRole(String name, String role) {
         if (view.enabled() && name.equals(AuthView.ROOT) && role.equals(AuthView.ROOT)) {
             return Refusal.INVALID_AUTH_MANAGEMENT;
         }
@@ -191,7 +204,8 @@ public final class AuthStore {
         return null;
     }
 
-    @Nullable Refusal addRole(String name) {
+    @Nullable
+    Refusal addRole(String name) {
         if (name.isEmpty()) return Refusal.ROLE_EMPTY;
         if (view.roles().containsKey(name)) return Refusal.ROLE_EXISTS;
         if (!isStorable(name)) return Refusal.REQUEST_TOO_LARGE;
@@ -199,7 +213,8 @@ public final class AuthStore {
         return null;
     }
 
-    @Nullable Refusal deleteRole(String name) {
+    @Nullable
+    Refusal deleteRole(String name) {
         if (view.enabled() && name.equals(AuthView.ROOT)) return Refusal.INVALID_AUTH_MANAGEMENT;
         if (!view.roles().containsKey(name)) return Refusal.ROLE_NOT_FOUND;
         NavigableMap<String, Role> roles = roles();
@@ -216,7 +231,8 @@ public final class AuthStore {
         return null;
     }
 
-    @Nullable Refusal grantPermission(AuthRoleGrantPermissionRequest request) {
+    @Nullable
+    Refusal grantPermission(AuthRoleGrantPermissionRequest request) {
         if (!request.hasPerm()) return Refusal.PERMISSION_NOT_GIVEN;
         Permission permission = request.getPerm();
         if (!isValidRange(permission)) return Refusal.INVALID_AUTH_MANAGEMENT;
@@ -229,7 +245,11 @@ public final class AuthStore {
                 && permissions.get(first).getKey().equals(permission.getKey())
                 && permissions.get(first).getRangeEnd().equals(permission.getRangeEnd());
         if (same) {
-            permissions.set(first, permissions.get(first).toBuilder().setPermTypeValue(permission.getPermTypeValue()).build());
+            permissions.set(
+                    first,
+                    permissions.get(first).toBuilder()
+                            .setPermTypeValue(permission.getPermTypeValue())
+                            .build());
         } else {
             permissions.add(Permission.newBuilder()
                     .setPermTypeValue(permission.getPermTypeValue())
@@ -238,11 +258,15 @@ public final class AuthStore {
                     .build());
             permissions.sort((a, b) -> compare(a.getKey(), b.getKey()));
         }
-        putRole(role.toBuilder().clearKeyPermission().addAllKeyPermission(permissions).build());
+        putRole(role.toBuilder()
+                .clearKeyPermission()
+                .addAllKeyPermission(permissions)
+                .build());
         return null;
     }
 
-    @Nullable Refusal revokePermission(AuthRoleRevokePermissionRequest request) {
+    @Nullable
+    Refusal revokePermission(AuthRoleRevokePermissionRequest request) {
         Role role = view.roles().get(request.getRole());
         if (role == null) return Refusal.ROLE_NOT_FOUND;
         Role.Builder kept = role.toBuilder().clearKeyPermission();
@@ -312,9 +336,19 @@ public final class AuthStore {
     private static Bytes record(User user) {
         if (user.getRolesList().stream().allMatch(RawText::isUtf8)) return Bytes.of(user.toByteArray());
         ProtoWriter record = new ProtoWriter(user.getSerializedSize());
-        record.raw(Bytes.of(user.toBuilder().clearRoles().clearOptions().setUnknownFields(UnknownFieldSet.getDefaultInstance()).build().toByteArray()));
+        record.raw(Bytes.of(user.toBuilder()
+                .clearRoles()
+                .clearOptions()
+                .setUnknownFields(UnknownFieldSet.getDefaultInstance())
+                .build()
+                .toByteArray()));
         for (String role : user.getRolesList()) record.bytesField(User.ROLES_FIELD_NUMBER, bytes(role));
-        record.raw(Bytes.of(user.toBuilder().clearName().clearPassword().clearRoles().build().toByteArray()));
+        record.raw(Bytes.of(user.toBuilder()
+                .clearName()
+                .clearPassword()
+                .clearRoles()
+                .build()
+                .toByteArray()));
         return record.toBytes();
     }
 
@@ -348,6 +382,9 @@ public final class AuthStore {
 
     private void writeRevision(AuthView next) {
         view = next;
-        backend.put(Bucket.AUTH, REVISION_KEY, Bytes.of(ByteBuffer.allocate(8).putLong(next.revision()).array()));
+        backend.put(
+                Bucket.AUTH,
+                REVISION_KEY,
+                Bytes.of(ByteBuffer.allocate(8).putLong(next.revision()).array()));
     }
 }

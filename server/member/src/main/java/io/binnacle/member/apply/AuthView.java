@@ -28,7 +28,11 @@ public final class AuthView {
 
     private final SimpleTokens tokens;
 
-    AuthView(boolean enabled, long revision, NavigableMap<String, User> users, NavigableMap<String, Role> roles,
+    AuthView(
+            boolean enabled,
+            long revision,
+            NavigableMap<String, User> users,
+            NavigableMap<String, Role> roles,
             SimpleTokens tokens) {
         this.enabled = enabled;
         this.revision = revision;
@@ -74,7 +78,9 @@ public final class AuthView {
         return permits(who, key, rangeEnd, true);
     }
 
-    /** Whether {@code who} may do what only the holders of role root may; null if so. The revision plays no part here. */
+    /**
+     * Whether {@code who} may do what only the holders of role root may; null if so. The revision plays no part here.
+     */
     public @Nullable Refusal mayAdminister(Identity who) {
         if (!enabled) return null;
         if (who.user().isEmpty()) return Refusal.USER_EMPTY;

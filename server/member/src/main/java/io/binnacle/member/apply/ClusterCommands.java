@@ -34,10 +34,14 @@ final class ClusterCommands {
 
     Outcome apply(RaftRequest.Kind kind, Bytes request) throws InvalidProtocolBufferException {
         switch (kind) {
-            case CLUSTER_VERSION_SET -> setVersion(OddText.parse(request, ClusterVersionSetRequest.parser()).getVer());
+            case CLUSTER_VERSION_SET ->
+                setVersion(OddText.parse(request, ClusterVersionSetRequest.parser())
+                        .getVer());
             case CLUSTER_MEMBER_ATTR_SET -> {
                 ClusterMemberAttrSetRequest set = OddText.parse(request, ClusterMemberAttrSetRequest.parser());
-                membership.setAttributes(set.getMemberID(), set.getMemberAttributes().getName(),
+                membership.setAttributes(
+                        set.getMemberID(),
+                        set.getMemberAttributes().getName(),
                         set.getMemberAttributes().getClientUrlsList());
             }
             case DOWNGRADE_INFO_SET -> {
@@ -64,7 +68,9 @@ final class ClusterCommands {
             return OK;
         }
         if (!toldOfOldStore) {
-            LOG.atWarn().addKeyValue("method", request.getMethod()).addKeyValue("path", MessageText.of(request.getPath()))
+            LOG.atWarn()
+                    .addKeyValue("method", request.getMethod())
+                    .addKeyValue("path", MessageText.of(request.getPath()))
                     .log("a member serves API version 2; its keys are not kept here");
         }
         toldOfOldStore = true; // there may be two such requests a second
@@ -74,10 +80,13 @@ final class ClusterCommands {
     private void setLegacyAttributes(long id, String json) {
         try {
             Json attributes = Json.parse(Bytes.utf8(json));
-            membership.setAttributes(id, attributes.get("name").text(), attributes.get("clientURLs").texts());
+            membership.setAttributes(
+                    id,
+                    attributes.get("name").text(),
+                    attributes.get("clientURLs").texts());
         } catch (BadJson malformed) {
-            throw new IllegalStateException("attributes of member " + Member.hex(id) + " in the log are no JSON: " + json,
-                    malformed);
+            throw new IllegalStateException(
+                    "attributes of member " + Member.hex(id) + " in the log are no JSON: " + json, malformed);
         }
     }
 
@@ -85,7 +94,8 @@ final class ClusterCommands {
         SemVer version = SemVer.parse(text);
         if (version == null) throw new IllegalStateException("the log sets a cluster version that is none: " + text);
         if (SemVer.SERVER.isBelow(version)) {
-            throw new IllegalStateException("the cluster version becomes " + version + ", above this member's " + SemVer.SERVER);
+            throw new IllegalStateException(
+                    "the cluster version becomes " + version + ", above this member's " + SemVer.SERVER);
         }
         SemVer before = membership.state().clusterVersion();
         membership.setClusterVersion(version);

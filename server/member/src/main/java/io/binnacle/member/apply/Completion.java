@@ -10,7 +10,10 @@ public interface Completion {
     /** The command was carried out or refused. */
     void complete(Outcome outcome);
 
-    /** Whether somebody still waits for the outcome: asked, on any agent's thread, before a command that has waited long enters the log. */
+    /**
+     * Whether somebody still waits for the outcome: asked, on any agent's thread, before a command that has waited long
+     * enters the log.
+     */
     default boolean wanted() {
         return true;
     }

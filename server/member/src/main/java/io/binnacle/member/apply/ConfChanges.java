@@ -58,7 +58,8 @@ public final class ConfChanges {
         try {
             return switch (MembershipChange.of(EntryType.CONF_CHANGE, data)) {
                 case ConfChange one -> one;
-                case ConfChangeV2 _ -> throw new IllegalStateException("entry " + index + " changes several members at once");
+                case ConfChangeV2 _ ->
+                    throw new IllegalStateException("entry " + index + " changes several members at once");
             };
         } catch (MalformedChange malformed) {
             throw new UnreadableEntry(index, malformed.getMessage(), malformed);
@@ -122,8 +123,15 @@ public final class ConfChanges {
             (member.learner() ? learners : voters).add(Long.toUnsignedString(member.id()));
         }
         StringBuilder json = new StringBuilder("{");
-        if (!voters.isEmpty()) json.append("\"voters\":[").append(String.join(",", voters)).append("],");
-        if (!learners.isEmpty()) json.append("\"learners\":[").append(String.join(",", learners)).append("],");
-        backend.put(Bucket.META, CONF_STATE, Bytes.utf8(json.append("\"auto_leave\":false}").toString()));
+        if (!voters.isEmpty()) {
+            json.append("\"voters\":[").append(String.join(",", voters)).append("],");
+        }
+        if (!learners.isEmpty()) {
+            json.append("\"learners\":[").append(String.join(",", learners)).append("],");
+        }
+        backend.put(
+                Bucket.META,
+                CONF_STATE,
+                Bytes.utf8(json.append("\"auto_leave\":false}").toString()));
     }
 }

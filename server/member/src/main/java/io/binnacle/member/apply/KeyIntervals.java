@@ -44,8 +44,11 @@ final class KeyIntervals {
         int high = merged.length - 1;
         while (low < high) { // the last interval that begins at or before the key
             int middle = (low + high + 1) >>> 1;
-            if (merged[middle].from().compareTo(key) <= 0) low = middle;
-            else high = middle - 1;
+            if (merged[middle].from().compareTo(key) <= 0) {
+                low = middle;
+            } else {
+                high = middle - 1;
+            }
         }
         if (merged.length == 0 || merged[low].from().compareTo(key) > 0) return false;
         Bytes limit = merged[low].to();

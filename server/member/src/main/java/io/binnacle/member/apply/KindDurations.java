@@ -10,7 +10,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A histogram for each kind of request and whether it succeeded, made when it is first needed. Safe for all threads. */
+/**
+ * A histogram for each kind of request and whether it succeeded, made when it is first needed. Safe for all threads.
+ */
 public final class KindDurations {
 
     private final Supplier<Histogram> empty;
@@ -52,7 +54,8 @@ public final class KindDurations {
         forEach(succeeded, true, visitor);
     }
 
-    private static void forEach(Map<Kind, AtomicReference<@Nullable Histogram>> slots, boolean success, Visitor visitor) {
+    private static void forEach(
+            Map<Kind, AtomicReference<@Nullable Histogram>> slots, boolean success, Visitor visitor) {
         slots.forEach((kind, slot) -> {
             Histogram histogram = slot.get();
             if (histogram != null) visitor.visit(kind, success, histogram);
@@ -63,7 +66,9 @@ public final class KindDurations {
     public static String nameOf(Kind kind) {
         if (kind == Kind.NONE || kind == Kind.LEGACY) return "Unknown";
         StringBuilder name = new StringBuilder();
-        for (String word : kind.name().split("_", -1)) name.append(word.charAt(0)).append(word.substring(1).toLowerCase(Locale.ROOT));
+        for (String word : kind.name().split("_", -1)) {
+            name.append(word.charAt(0)).append(word.substring(1).toLowerCase(Locale.ROOT));
+        }
         return name.toString();
     }
 }

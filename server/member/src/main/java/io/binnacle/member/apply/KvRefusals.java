@@ -9,7 +9,9 @@ public final class KvRefusals {
 
     private KvRefusals() {}
 
-    /** The member's refusal for one of the store's; the two of range streams have texts of their own and no place here. */
+    /**
+     * The member's refusal for one of the store's; the two of range streams have texts of their own and no place here.
+     */
     public static Refusal of(KvRefusal why) {
         return switch (why) {
             case EMPTY_KEY -> Refusal.EMPTY_KEY;

@@ -21,8 +21,10 @@ public final class Lease {
     private final ConcurrentSkipListSet<Bytes> keys = new ConcurrentSkipListSet<>();
     /** Left of the time to live at the last checkpoint; 0 means all of it. */
     private volatile long checkpointedSeconds;
+
     private volatile long expiryNanos = NEVER;
-    private @Nullable Set<Runnable> endListeners; // guarded by keys; null while there are none, since there may be many leases
+    // guarded by keys; null while there are none, since there may be many leases
+    private @Nullable Set<Runnable> endListeners;
     private boolean ended; // guarded by keys
 
     Lease(long id, long ttlSeconds, long checkpointedSeconds) {
@@ -62,8 +64,8 @@ public final class Lease {
     }
 
     /**
-     * Calls back once when the lease has ended, at once, on this thread, if it has; or when this member no longer decides about
-     * leases: then {@link Leases#renew} says so.
+     * Calls back once when the lease has ended, at once, on this thread, if it has; or when this member no longer
+     * decides about leases: then {@link Leases#renew} says so.
      *
      * @return takes the listener back: to be run by who stops waiting before
      */

@@ -32,6 +32,7 @@ public final class Leases implements LeaseBook {
     private static final int EXPIRIES_PER_SECOND_AFTER_PROMOTION = 750;
     /** Two centuries from the clock's zero, with room for a second in which expiries are spread. */
     private static final long LAST_NANOS = Lease.NEVER - TimeUnit.DAYS.toNanos(1);
+
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private record Due(long expiryNanos, long id) {}
@@ -41,7 +42,9 @@ public final class Leases implements LeaseBook {
     private final long ttlSecondsMin;
     private final ConcurrentHashMap<Long, Lease> byId = new ConcurrentHashMap<>();
     /** A lease is here once, at a moment not later than its expiry; renewing does not touch it. Apply agent only. */
-    private final PriorityQueue<Due> due = new PriorityQueue<>(Comparator.comparingLong(Due::expiryNanos).thenComparingLong(Due::id));
+    private final PriorityQueue<Due> due =
+            new PriorityQueue<>(Comparator.comparingLong(Due::expiryNanos).thenComparingLong(Due::id));
+
     private volatile boolean primary;
 
     private Leases(Backend backend, long ttlSecondsMin, MemberCounts counts) {
@@ -59,7 +62,8 @@ public final class Leases implements LeaseBook {
     public static Leases restore(Backend backend, long ttlSecondsMin, MemberCounts counts) {
         Leases leases = new Leases(backend, ttlSecondsMin, counts);
         Records.all(backend, Bucket.LEASE).forEach((key, value) -> {
-            io.binnacle.api.leasepb.Lease stored = Stored.parse("lease", key, value, io.binnacle.api.leasepb.Lease.parser());
+            io.binnacle.api.leasepb.Lease stored =
+                    Stored.parse("lease", key, value, io.binnacle.api.leasepb.Lease.parser());
             long ttl = Math.max(stored.getTTL(), ttlSecondsMin);
             leases.byId.put(stored.getID(), new Lease(stored.getID(), ttl, stored.getRemainingTTL()));
         });
@@ -76,7 +80,8 @@ public final class Leases implements LeaseBook {
     }
 
     Grant grant(long id, long ttlSeconds, long nowNanos) {
-        if (id == 0) return new Grant.Denied(Refusal.LEASE_NOT_FOUND); // etcd's answer; our clients' requests get an id before
+        // etcd's answer; our clients' requests get an id before
+        if (id == 0) return new Grant.Denied(Refusal.LEASE_NOT_FOUND);
         if (ttlSeconds > TTL_SECONDS_MAX) return new Grant.Denied(Refusal.LEASE_TTL_TOO_LARGE);
         if (byId.containsKey(id)) return new Grant.Denied(Refusal.LEASE_EXISTS);
         Lease lease = new Lease(id, Math.max(ttlSeconds, ttlSecondsMin), 0);
@@ -162,7 +167,10 @@ public final class Leases implements LeaseBook {
         /** There is no such lease. */
         record Unknown() implements Renewal {}
 
-        /** Renewed here, but the next leader would go on from what was left at a checkpoint: {@link Leases#wholeAgain} has to be in the log first. */
+        /**
+         * Renewed here, but the next leader would go on from what was left at a checkpoint: {@link Leases#wholeAgain}
+         * has to be in the log first.
+         */
         record Checkpointed() implements Renewal {}
 
         /** It has expired and is about to be revoked; renewed it cannot be any more. */
@@ -174,7 +182,10 @@ public final class Leases implements LeaseBook {
 
     /** The request that has all members forget what was left of a lease at its last checkpoint. */
     public static Bytes wholeAgain(long id) {
-        return Bytes.of(LeaseCheckpointRequest.newBuilder().addCheckpoints(LeaseCheckpoint.newBuilder().setID(id)).build().toByteArray());
+        return Bytes.of(LeaseCheckpointRequest.newBuilder()
+                .addCheckpoints(LeaseCheckpoint.newBuilder().setID(id))
+                .build()
+                .toByteArray());
     }
 
     /** Gives a lease its whole time again, from now on. For any thread. */

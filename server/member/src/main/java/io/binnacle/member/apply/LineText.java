@@ -6,18 +6,20 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
 /**
- * Text for one field of a log line. What clients send may be as long as a request, so the text ends at a length, and what
- * comes after that costs nothing. One thread.
+ * Text for one field of a log line. What clients send may be as long as a request, so the text ends at a length, and
+ * what comes after that costs nothing. One thread.
  */
 final class LineText {
 
     /** Where the text is cut off. */
     static final int CHARS_MAX = 8192;
+
     private static final String CUT = "...";
     /** Of one char of Java's. */
     private static final int UTF8_BYTES_MAX = 3;
     /** What a field follows at once. */
     private static final String OPENERS = " {<";
+
     private static final HexFormat HEX = HexFormat.of();
 
     private final StringBuilder text = new StringBuilder();
@@ -52,10 +54,16 @@ final class LineText {
         int shown = Math.min(bytes.length(), UTF8_BYTES_MAX * (CHARS_MAX + 1));
         boolean whole = shown == bytes.length();
         CharBuffer chars = CharBuffer.allocate(shown);
-        boolean utf8 = !StandardCharsets.UTF_8.newDecoder().decode(bytes.slice(0, shown).asByteBuffer(), chars, whole).isError();
+        boolean utf8 = !StandardCharsets.UTF_8
+                .newDecoder()
+                .decode(bytes.slice(0, shown).asByteBuffer(), chars, whole)
+                .isError();
         text.append('"');
-        if (utf8) chars.flip().codePoints().forEach(point -> escape(point, true));
-        else for (int at = 0; at < shown; at++) escape(bytes.at(at) & 0xff, false);
+        if (utf8) {
+            chars.flip().codePoints().forEach(point -> escape(point, true));
+        } else {
+            for (int at = 0; at < shown; at++) escape(bytes.at(at) & 0xff, false);
+        }
         text.append('"');
         return this;
     }
@@ -69,8 +77,11 @@ final class LineText {
             case '\t' -> text.append("\\t");
             default -> {
                 boolean plain = point >= ' ' && point != 0x7f && (utf8 || point < 0x80);
-                if (plain) text.appendCodePoint(point);
-                else text.append("\\x").append(HEX.toHexDigits((byte) point));
+                if (plain) {
+                    text.appendCodePoint(point);
+                } else {
+                    text.append("\\x").append(HEX.toHexDigits((byte) point));
+                }
             }
         }
     }

@@ -69,7 +69,11 @@ public record Member(long id, List<String> peerUrls, boolean learner, String nam
      * @throws IOException if it is not an object or has no id
      */
     public static Member of(Json json) throws IOException {
-        return new Member(idOf(json.get("id")), json.get("peerURLs").texts(), json.get("isLearner").isTrue(), json.get("name").text(),
+        return new Member(
+                idOf(json.get("id")),
+                json.get("peerURLs").texts(),
+                json.get("isLearner").isTrue(),
+                json.get("name").text(),
                 json.get("clientURLs").texts());
     }
 

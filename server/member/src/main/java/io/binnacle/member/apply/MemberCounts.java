@@ -7,8 +7,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * What a member has done since its process began, for its metrics. Everything here is counted where it happens and read at a scrape; it
- * takes no part in what the member does. Safe for all threads; durations are in seconds.
+ * What a member has done since its process began, for its metrics. Everything here is counted where it happens and read
+ * at a scrape; it takes no part in what the member does. Safe for all threads; durations are in seconds.
  */
 public final class MemberCounts {
 
@@ -69,6 +69,7 @@ public final class MemberCounts {
     }
 
     void alarmed(int type, long member, int change) {
-        alarms.computeIfAbsent(new AlarmOf(type, member), same -> new LongAdder()).add(change);
+        alarms.computeIfAbsent(new AlarmOf(type, member), same -> new LongAdder())
+                .add(change);
     }
 }

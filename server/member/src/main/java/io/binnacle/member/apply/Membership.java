@@ -34,7 +34,11 @@ public final class Membership {
      * @param removed ids that were members and never may be again
      * @param clusterVersion null until the leader has decided it
      */
-    public record State(List<Member> members, Set<Long> removed, @Nullable SemVer clusterVersion, Downgrade downgrade) {
+    public record State(
+            List<Member> members,
+            Set<Long> removed,
+            @Nullable SemVer clusterVersion,
+            Downgrade downgrade) {
 
         /** The member of that id, or null. */
         public @Nullable Member member(long id) {
@@ -71,7 +75,8 @@ public final class Membership {
         }
         Bytes version = Records.get(backend, Bucket.CLUSTER, CLUSTER_VERSION);
         Bytes downgrade = Records.get(backend, Bucket.CLUSTER, DOWNGRADE);
-        membership.publish(version == null ? null : SemVer.parse(version.toUtf8()),
+        membership.publish(
+                version == null ? null : SemVer.parse(version.toUtf8()),
                 downgrade == null ? Downgrade.NONE : read("cluster", DOWNGRADE, downgrade, Membership::downgradeOf));
         return membership;
     }
@@ -95,7 +100,8 @@ public final class Membership {
     }
 
     /** Whether a member may be added, or a learner promoted if {@code promote}; null if so. */
-    @Nullable Refusal mayAdd(Member member, boolean promote, int learnersMax) {
+    @Nullable
+    Refusal mayAdd(Member member, boolean promote, int learnersMax) {
         if (removed.contains(member.id())) return Refusal.MEMBER_NOT_FOUND;
         if (promote) {
             Member learner = members.get(member.id());
@@ -109,12 +115,14 @@ public final class Membership {
     }
 
     /** Whether a member may be removed; null if so. */
-    @Nullable Refusal mayRemove(long id) {
+    @Nullable
+    Refusal mayRemove(long id) {
         return removed.contains(id) || !members.containsKey(id) ? Refusal.MEMBER_NOT_FOUND : null;
     }
 
     /** Whether a member may get these peer URLs; null if so. */
-    @Nullable Refusal mayUpdate(Member member) {
+    @Nullable
+    Refusal mayUpdate(Member member) {
         if (mayRemove(member.id()) != null) return Refusal.MEMBER_NOT_FOUND;
         return usesUrlOfAnother(member) ? Refusal.PEER_URL_EXISTS : null;
     }
@@ -170,7 +178,8 @@ public final class Membership {
 
     private static Downgrade downgradeOf(Bytes json) throws IOException {
         Json stored = Json.parse(json);
-        return new Downgrade(stored.get("enabled").isTrue(), stored.get("target-version").text());
+        return new Downgrade(
+                stored.get("enabled").isTrue(), stored.get("target-version").text());
     }
 
     private static long idOf(Bytes hex) throws IOException {

@@ -70,7 +70,8 @@ public final class MessageText {
     }
 
     private static void other(LineText text, RaftRequest request) {
-        FieldDescriptor field = InternalRaftRequest.getDescriptor().findFieldByNumber(request.kind().field());
+        FieldDescriptor field = InternalRaftRequest.getDescriptor()
+                .findFieldByNumber(request.kind().field());
         Message message = field == null ? null : message(field, request.request());
         String part = message == null ? null : part(message);
         header(text.add(part == null ? "header:{" : "header:<"), request.header());
@@ -90,13 +91,20 @@ public final class MessageText {
     private static @Nullable Message message(FieldDescriptor field, Bytes request) {
         if (field.getJavaType() != FieldDescriptor.JavaType.MESSAGE) return null;
         try {
-            return OddText.parse(request, InternalRaftRequest.newBuilder().newBuilderForField(field).build().getParserForType());
+            return OddText.parse(
+                    request,
+                    InternalRaftRequest.newBuilder()
+                            .newBuilderForField(field)
+                            .build()
+                            .getParserForType());
         } catch (InvalidProtocolBufferException unreadable) {
             return null;
         }
     }
 
-    /** Of requests that are not shown whole, what is: no hash of a password, nor the letters that a token begins with. */
+    /**
+     * Of requests that are not shown whole, what is: no hash of a password, nor the letters that a token begins with.
+     */
     private static @Nullable String part(Message request) {
         return switch (request) {
             case LeaseGrantRequest grant -> "ttl:" + grant.getTTL() + "-second id:" + HEX.toHexDigits(grant.getID());
@@ -110,8 +118,11 @@ public final class MessageText {
 
     private static void fields(LineText text, Message message) {
         message.getAllFields().forEach((field, value) -> {
-            if (field.isRepeated()) for (Object one : (Collection<?>) value) field(text, field, one);
-            else field(text, field, value);
+            if (field.isRepeated()) {
+                for (Object one : (Collection<?>) value) field(text, field, one);
+            } else {
+                field(text, field, value);
+            }
         });
     }
 
@@ -125,8 +136,10 @@ public final class MessageText {
             }
             case ByteString bytes -> text.quote(Bytes.of(bytes.toByteArray()));
             case String string -> text.quote(Bytes.of(RawText.bytes(string)));
-            case EnumValueDescriptor word -> text.add(word.getIndex() < 0 ? Integer.toString(word.getNumber()) : word.getName());
-            case Long number when field.getType() == FieldDescriptor.Type.UINT64 -> text.add(Long.toUnsignedString(number));
+            case EnumValueDescriptor word ->
+                text.add(word.getIndex() < 0 ? Integer.toString(word.getNumber()) : word.getName());
+            case Long number
+            when field.getType() == FieldDescriptor.Type.UINT64 -> text.add(Long.toUnsignedString(number));
             default -> text.add(value.toString());
         }
     }

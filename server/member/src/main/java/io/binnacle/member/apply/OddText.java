@@ -40,14 +40,19 @@ final class OddText {
         } catch (InvalidProtocolBufferException malformed) {
             Descriptor type = parser.parseFrom(ByteString.EMPTY).getDescriptorForType();
             @SuppressWarnings("unchecked") // a message's builder builds its type
-            T read = (T) withTexts(parser.parseFrom(readable(message, type, malformed).toByteArray()).toBuilder(), message).build();
-            LOG.atWarn().addKeyValue("message", type.getName()).addKeyValue("error", malformed.getMessage())
+            T read = (T) withTexts(
+                            parser.parseFrom(readable(message, type, malformed).toByteArray()).toBuilder(), message)
+                    .build();
+            LOG.atWarn()
+                    .addKeyValue("message", type.getName())
+                    .addKeyValue("error", malformed.getMessage())
                     .log("an odd message is read");
             return read;
         }
     }
 
-    private static Bytes readable(Bytes message, Descriptor type, InvalidProtocolBufferException malformed) throws InvalidProtocolBufferException {
+    private static Bytes readable(Bytes message, Descriptor type, InvalidProtocolBufferException malformed)
+            throws InvalidProtocolBufferException {
         try {
             return readable(message, type);
         } catch (ProtoFormatException none) {
@@ -68,7 +73,9 @@ final class OddText {
                 readable.bytesField(field.getNumber(), Bytes.utf8(reader.utf8()));
             } else {
                 reader.skip(tag);
-                if ((tag & 7) != Wire.GROUP_START) readable.raw(Bytes.of(message.array(), from, reader.position() - from));
+                if ((tag & 7) != Wire.GROUP_START) {
+                    readable.raw(Bytes.of(message.array(), from, reader.position() - from));
+                }
             }
         }
         return readable.toBytes();
@@ -78,17 +85,25 @@ final class OddText {
     private static Message.Builder withTexts(Message.Builder read, Bytes message) {
         Map<FieldDescriptor, Integer> counts = new HashMap<>();
         ProtoReader reader = new ProtoReader(message);
-        for (int tag; (tag = reader.next()) != 0;) {
-            FieldDescriptor field = (tag & 7) == Wire.BYTES ? read.getDescriptorForType().findFieldByNumber(ProtoReader.field(tag)) : null;
+        for (int tag; (tag = reader.next()) != 0; ) {
+            FieldDescriptor field = (tag & 7) == Wire.BYTES
+                    ? read.getDescriptorForType().findFieldByNumber(ProtoReader.field(tag))
+                    : null;
             boolean nested = field != null && field.getType() == FieldDescriptor.Type.MESSAGE;
             if (field == null || (!nested && field.getType() != FieldDescriptor.Type.STRING)) {
                 reader.skip(tag);
                 continue;
             }
             int at = field.isRepeated() ? counts.merge(field, 1, Integer::sum) - 1 : 0;
-            if (nested) withTexts(field.isRepeated() ? read.getRepeatedFieldBuilder(field, at) : read.getFieldBuilder(field), reader.bytes());
-            else if (field.isRepeated()) read.setRepeatedField(field, at, RawText.of(reader.bytes()));
-            else read.setField(field, RawText.of(reader.bytes()));
+            if (nested) {
+                withTexts(
+                        field.isRepeated() ? read.getRepeatedFieldBuilder(field, at) : read.getFieldBuilder(field),
+                        reader.bytes());
+            } else if (field.isRepeated()) {
+                read.setRepeatedField(field, at, RawText.of(reader.bytes()));
+            } else {
+                read.setField(field, RawText.of(reader.bytes()));
+            }
         }
         return read;
     }

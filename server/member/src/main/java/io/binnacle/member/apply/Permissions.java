@@ -80,7 +80,10 @@ public final class Permissions {
         return null;
     }
 
-    /** Changing every key that is attached to a lease, as revoking or renewing it would; a lease that is not there is no bar. */
+    /**
+     * Changing every key that is attached to a lease, as revoking or renewing it would; a lease that is not there is no
+     * bar.
+     */
     public @Nullable Refusal leaseKeys(Identity who, long leaseId) {
         if (!auth.enabled() || auth.mayAdminister(who) == null) return null;
         Lease lease = leases.find(leaseId);

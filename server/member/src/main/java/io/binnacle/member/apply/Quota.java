@@ -74,7 +74,8 @@ public final class Quota {
         }
 
         /** The next operation, first those of success; null after the last. */
-        @Nullable Op next() {
+        @Nullable
+        Op next() {
             int at = taken++;
             int successes = txn.success().size();
             if (at < successes) return txn.success().get(at);
@@ -83,8 +84,11 @@ public final class Quota {
 
         /** Counts for the operation taken last. */
         void add(long bytes) {
-            if (taken <= txn.success().size()) successBytes += bytes;
-            else failureBytes += bytes;
+            if (taken <= txn.success().size()) {
+                successBytes += bytes;
+            } else {
+                failureBytes += bytes;
+            }
         }
     }
 

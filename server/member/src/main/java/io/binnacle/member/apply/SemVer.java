@@ -17,8 +17,8 @@ public record SemVer(long major, long minor, long patch) {
     public static final SemVer SERVER = Check.present(parse(Release.ETCD));
 
     /**
-     * Reads {@code X.Y} or {@code X.Y.Z}, the latter with a pre-release or build after it, which is dropped; null if the
-     * text is neither or a number has more than 63 bits. Takes what etcd takes: leading zeros, and empty suffixes.
+     * Reads {@code X.Y} or {@code X.Y.Z}, the latter with a pre-release or build after it, which is dropped; null if
+     * the text is neither or a number has more than 63 bits. Takes what etcd takes: leading zeros, and empty suffixes.
      */
     public static @Nullable SemVer parse(String text) {
         Matcher full = FULL.matcher(text);
@@ -26,7 +26,9 @@ public record SemVer(long major, long minor, long patch) {
         Matcher match = hasPatch ? full : SHORT.matcher(text);
         if (!hasPatch && !match.matches()) return null;
         try {
-            return new SemVer(Long.parseLong(match.group("major")), Long.parseLong(match.group("minor")),
+            return new SemVer(
+                    Long.parseLong(match.group("major")),
+                    Long.parseLong(match.group("minor")),
                     hasPatch ? Long.parseLong(match.group("patch")) : 0);
         } catch (NumberFormatException tooLong) {
             return null; // as documented

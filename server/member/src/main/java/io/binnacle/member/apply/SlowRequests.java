@@ -42,7 +42,8 @@ public final class SlowRequests {
     }
 
     /** Sets what counts as too long, what clients are told of a refusal, and what answers begin with now. */
-    public void configure(long tooLongNanos, Function<Refusal, String> refusalTexts, Supplier<ResponseHeader> answerHeaders) {
+    public void configure(
+            long tooLongNanos, Function<Refusal, String> refusalTexts, Supplier<ResponseHeader> answerHeaders) {
         limitNanos = tooLongNanos;
         texts = refusalTexts;
         headers = answerHeaders;
@@ -50,16 +51,23 @@ public final class SlowRequests {
 
     /** An entry was carried out. */
     public void applied(RaftRequest request, Outcome outcome, long nanos) {
-        Refusal why = outcome instanceof Outcome.Refused refused && refused.why() != Refusal.COMPACTED ? refused.why() : null;
+        Refusal why =
+                outcome instanceof Outcome.Refused refused && refused.why() != Refusal.COMPACTED ? refused.why() : null;
         counts.applied.observe(request.kind(), why == null, nanos);
         if (nanos <= limitNanos && why == null) return;
         String text = MessageText.of(request);
         String response = response(request.kind(), outcome);
-        String error = outcome instanceof Outcome.Refused refused ? inner(request.kind(), texts.apply(refused.why())) : null;
+        String error =
+                outcome instanceof Outcome.Refused refused ? inner(request.kind(), texts.apply(refused.why())) : null;
         if (nanos > limitNanos) warn(nanos, "", text, response, error);
         if (why == null) return;
-        withError(LOG.atWarn().addKeyValue("took", GoDuration.format(nanos)).addKeyValue("request", text)
-                .addKeyValue("response", response), error).log("failed to apply request");
+        withError(
+                        LOG.atWarn()
+                                .addKeyValue("took", GoDuration.format(nanos))
+                                .addKeyValue("request", text)
+                                .addKeyValue("response", response),
+                        error)
+                .log("failed to apply request");
     }
 
     /**
@@ -73,7 +81,8 @@ public final class SlowRequests {
     public void ranged(Bytes request, @Nullable String error, long nanos, Bytes response, long responseBytes) {
         counts.ranges[error == null ? 1 : 0].observeNanos(nanos);
         if (nanos <= limitNanos) return;
-        String found = "range_response_count:" + ProtoFields.count(response, KVS_FIELD) + " size:" + unheaded(response, responseBytes);
+        String found = "range_response_count:" + ProtoFields.count(response, KVS_FIELD) + " size:"
+                + unheaded(response, responseBytes);
         warn(nanos, "read-only range ", MessageText.of(Range.decode(request)), error == null ? found : "", error);
     }
 
@@ -82,17 +91,34 @@ public final class SlowRequests {
         counts.readTxns[error == null ? 1 : 0].observeNanos(nanos);
         if (nanos <= limitNanos) return;
         LineText found = new LineText().add("responses:<");
-        ProtoFields.each(response, RESPONSES_FIELD, one -> ProtoFields.each(one, RESPONSE_RANGE_FIELD, range ->
-                found.name("range_response_count").add(Integer.toString(ProtoFields.count(range, KVS_FIELD)))));
+        ProtoFields.each(
+                response,
+                RESPONSES_FIELD,
+                one -> ProtoFields.each(
+                        one,
+                        RESPONSE_RANGE_FIELD,
+                        range -> found.name("range_response_count")
+                                .add(Integer.toString(ProtoFields.count(range, KVS_FIELD)))));
         found.add("> size:").add(Long.toString(unheaded(response, responseBytes)));
-        warn(nanos, "read-only txn ", MessageText.of(Txn.decode(request)), error == null ? found.toString() : "", error);
+        warn(
+                nanos,
+                "read-only txn ",
+                MessageText.of(Txn.decode(request)),
+                error == null ? found.toString() : "",
+                error);
     }
 
     private void warn(long nanos, String prefix, String request, String response, @Nullable String error) {
         counts.slowApplies.increment();
-        withError(LOG.atWarn().addKeyValue("took", GoDuration.format(nanos))
-                .addKeyValue("expected-duration", GoDuration.format(limitNanos)).addKeyValue("prefix", prefix)
-                .addKeyValue("request", request).addKeyValue("response", response), error).log("apply request took too long");
+        withError(
+                        LOG.atWarn()
+                                .addKeyValue("took", GoDuration.format(nanos))
+                                .addKeyValue("expected-duration", GoDuration.format(limitNanos))
+                                .addKeyValue("prefix", prefix)
+                                .addKeyValue("request", request)
+                                .addKeyValue("response", response),
+                        error)
+                .log("apply request took too long");
     }
 
     private static LoggingEventBuilder withError(LoggingEventBuilder line, @Nullable String error) {
@@ -101,24 +127,36 @@ public final class SlowRequests {
 
     /** The reason as etcd's parts name it, which clients are told in other words. */
     private static String inner(Kind kind, String text) {
-        if (text.startsWith("etcdserver: mvcc: ") && !text.endsWith("space exceeded")) return text.substring(CLIENT_PREFIX.length());
-        if (kind == Kind.LEASE_REVOKE || kind == Kind.LEASE_GRANT) return text.replace("etcdserver: requested lease ", "lease ").replace("etcdserver: lease ", "lease ");
+        if (text.startsWith("etcdserver: mvcc: ") && !text.endsWith("space exceeded")) {
+            return text.substring(CLIENT_PREFIX.length());
+        }
+        if (kind == Kind.LEASE_REVOKE || kind == Kind.LEASE_GRANT) {
+            return text.replace("etcdserver: requested lease ", "lease ").replace("etcdserver: lease ", "lease ");
+        }
         return kind.name().startsWith("AUTH") ? text.replace(CLIENT_PREFIX, "auth: ") : text;
     }
 
     /**
-     * The length of the answer as it stands when an entry was carried out: those about keys have a header that names the revision alone,
-     * one about alarms has none, the others have a whole one. A lease that cannot be ended is answered too.
+     * The length of the answer as it stands when an entry was carried out: those about keys have a header that names
+     * the revision alone, one about alarms has none, the others have a whole one. A lease that cannot be ended is
+     * answered too.
      */
     private String response(Kind kind, Outcome outcome) {
         ResponseHeader header = headers.get();
         int whole = Wire.sizeOfBytesField(HEADER_FIELD, header.encodedLength());
-        if (!(outcome instanceof Outcome.Done(long revision, Bytes body))) return kind == Kind.LEASE_REVOKE ? "size:" + whole : "";
+        if (!(outcome instanceof Outcome.Done(long revision, Bytes body))) {
+            return kind == Kind.LEASE_REVOKE ? "size:" + whole : "";
+        }
         return switch (kind) {
-            case CLUSTER_VERSION_SET, CLUSTER_MEMBER_ATTR_SET, DOWNGRADE_INFO_SET, DOWNGRADE_VERSION_TEST, NONE, LEGACY -> "";
+            case CLUSTER_VERSION_SET,
+                    CLUSTER_MEMBER_ATTR_SET,
+                    DOWNGRADE_INFO_SET,
+                    DOWNGRADE_VERSION_TEST,
+                    NONE,
+                    LEGACY -> "";
             case ALARM -> "size:" + body.length();
             case RANGE, PUT, DELETE_RANGE, TXN, COMPACTION ->
-                    "size:" + (body.length() + revisionHeader(revision == 0 ? header.revision() : revision));
+                "size:" + (body.length() + revisionHeader(revision == 0 ? header.revision() : revision));
             default -> "size:" + (body.length() + whole);
         };
     }
@@ -131,7 +169,8 @@ public final class SlowRequests {
     private static long unheaded(Bytes response, long responseBytes) {
         Bytes header = ProtoFields.bytes(response, HEADER_FIELD);
         if (header.isEmpty()) return responseBytes;
-        return responseBytes - Wire.sizeOfBytesField(HEADER_FIELD, header.length())
+        return responseBytes
+                - Wire.sizeOfBytesField(HEADER_FIELD, header.length())
                 + revisionHeader(ProtoFields.number(header, REVISION_FIELD));
     }
 }

@@ -19,8 +19,9 @@ import org.slf4j.LoggerFactory;
  * The agent that, on the leader, has the log compact the store. One of the core agents; a policy other than
  * {@link CompactionPolicy.Off} makes it work.
  *
- * <p>A period is cut into steps of a tenth of it, at most of an hour; each step notes the revision, and the oldest note that is a period
- * old is what is compacted, first after a period and then each period or hour. Revisions are looked at every five minutes.
+ * <p>A period is cut into steps of a tenth of it, at most of an hour; each step notes the revision, and the oldest note
+ * that is a period old is what is compacted, first after a period and then each period or hour. Revisions are looked at
+ * every five minutes.
  */
 public final class AutoCompactor implements Agent {
 
@@ -63,6 +64,7 @@ public final class AutoCompactor implements Agent {
     private boolean compacting;
     /** What came of the compaction, until this agent has looked; told on whichever agent's thread. */
     private volatile @Nullable Outcome outcome;
+
     private long revision;
     private long startedNanos;
 
@@ -76,7 +78,8 @@ public final class AutoCompactor implements Agent {
         this.text = text;
         this.schedule = switch (policy) {
             case CompactionPolicy.Off() -> null;
-            case CompactionPolicy.Periodic(long nanos) -> new Periods(nanos, member.clock().nanoTime());
+            case CompactionPolicy.Periodic(long nanos) ->
+                new Periods(nanos, member.clock().nanoTime());
             case CompactionPolicy.Revisions(long count) -> new Revisions(count);
         };
         if (schedule != null) begin(schedule);
@@ -98,9 +101,14 @@ public final class AutoCompactor implements Agent {
         }
         long now = member.clock().nanoTime();
         if (now - dueNanos < 0) return 0;
-        long due = member.consensus().leadership().local() ? schedule.due(now, member.published().kv().revision()) : 0;
-        if (due == 0) begin(schedule);
-        else compact(schedule, due);
+        long due = member.consensus().leadership().local()
+                ? schedule.due(now, member.published().kv().revision())
+                : 0;
+        if (due == 0) {
+            begin(schedule);
+        } else {
+            compact(schedule, due);
+        }
         return 1;
     }
 
@@ -115,7 +123,9 @@ public final class AutoCompactor implements Agent {
     }
 
     private void compact(Schedule now, long due) {
-        LOG.atInfo().addKeyValue("revision", due).addKeyValue(now.keptField(), now.kept())
+        LOG.atInfo()
+                .addKeyValue("revision", due)
+                .addKeyValue(now.keptField(), now.kept())
                 .log("starting auto " + now.name() + " compaction");
         compacting = true;
         outcome = null;
@@ -132,9 +142,13 @@ public final class AutoCompactor implements Agent {
         switch (told) {
             case Outcome.Done _ -> completed(now);
             case Outcome.Refused(Refusal why) when why == Refusal.COMPACTED -> completed(now);
-            case Outcome.Refused(Refusal why) -> LOG.atWarn().addKeyValue("revision", revision).addKeyValue(now.keptField(), now.kept())
-                    .addKeyValue("retry-interval", GoDuration.format(now.stepNanos())).addKeyValue("error", text.apply(why))
-                    .log("failed auto " + now.name() + " compaction");
+            case Outcome.Refused(Refusal why) ->
+                LOG.atWarn()
+                        .addKeyValue("revision", revision)
+                        .addKeyValue(now.keptField(), now.kept())
+                        .addKeyValue("retry-interval", GoDuration.format(now.stepNanos()))
+                        .addKeyValue("error", text.apply(why))
+                        .log("failed auto " + now.name() + " compaction");
         }
         begin(now);
     }
@@ -142,7 +156,9 @@ public final class AutoCompactor implements Agent {
     private void completed(Schedule now) {
         long nanos = member.clock().nanoTime();
         now.compacted(nanos, revision);
-        LOG.atInfo().addKeyValue("revision", revision).addKeyValue(now.keptField(), now.kept())
+        LOG.atInfo()
+                .addKeyValue("revision", revision)
+                .addKeyValue(now.keptField(), now.kept())
                 .addKeyValue("took", GoDuration.format(nanos - startedNanos))
                 .log("completed auto " + now.name() + " compaction");
     }

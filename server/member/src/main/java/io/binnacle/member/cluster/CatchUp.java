@@ -4,7 +4,9 @@ import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.rpc.Loop;
 import java.util.concurrent.TimeUnit;
 
-/** The wait until this member has applied all that it knows to be committed, which a lagging one does not do in time. */
+/**
+ * The wait until this member has applied all that it knows to be committed, which a lagging one does not do in time.
+ */
 public final class CatchUp {
 
     private static final long LIMIT_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -18,7 +20,10 @@ public final class CatchUp {
         this.late = late;
     }
 
-    /** Goes on with {@code then} when that is so, or with {@code late} after a second; to be called on the loop, as are both. */
+    /**
+     * Goes on with {@code then} when that is so, or with {@code late} after a second; to be called on the loop, as are
+     * both.
+     */
     public static void await(LocalMember member, Loop loop, Runnable then, Runnable late) {
         CatchUp wait = new CatchUp(then, late);
         if (member.isCaughtUp()) {
@@ -30,7 +35,8 @@ public final class CatchUp {
             timer.cancel();
             wait.end(true);
         });
-        if (!member.whenApplied(member.consensus().committed(), caughtUp)) { // too much waits there for it to be in time
+        // too much waits there for it to be in time
+        if (!member.whenApplied(member.consensus().committed(), caughtUp)) {
             timer.cancel();
             late.run();
         }

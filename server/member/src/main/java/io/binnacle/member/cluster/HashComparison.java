@@ -31,21 +31,33 @@ record HashComparison(long self) {
                     if (theirs.hash() == own.hash()) continue;
                     boolean comparable = theirs.compacted() == own.compacted();
                     differs |= comparable;
-                    log(own, peer.peer(), theirs, comparable
-                            ? "found different hash values from remote peer"
-                            : "found different compact revision values from remote peer");
+                    log(
+                            own,
+                            peer.peer(),
+                            theirs,
+                            comparable
+                                    ? "found different hash values from remote peer"
+                                    : "found different compact revision values from remote peer");
                 }
-                case Reply.Refused(Refusal why) -> log(own, peer.peer(), null, why == Refusal.FUTURE_REVISION
-                        ? "cannot fetch hash from slow remote peer"
-                        : "cannot fetch hash from remote peer; local member is behind");
-                case Reply.Unreachable<KeysHash> _ -> { /* was logged when it was asked, and proves nothing */ }
+                case Reply.Refused(Refusal why) ->
+                    log(
+                            own,
+                            peer.peer(),
+                            null,
+                            why == Refusal.FUTURE_REVISION
+                                    ? "cannot fetch hash from slow remote peer"
+                                    : "cannot fetch hash from remote peer; local member is behind");
+                case Reply.Unreachable<KeysHash> _ -> {
+                    /* was logged when it was asked, and proves nothing */
+                }
             }
         }
         return differs;
     }
 
     private void log(KeysHash own, Member peer, @Nullable KeysHash theirs, String what) {
-        var line = LOG.atWarn().addKeyValue("local-member-id", Member.hex(self))
+        var line = LOG.atWarn()
+                .addKeyValue("local-member-id", Member.hex(self))
                 .addKeyValue("local-member-revision", own.revision())
                 .addKeyValue("local-member-compact-revision", own.compacted())
                 .addKeyValue("local-member-hash", Integer.toUnsignedLong(own.hash()))
@@ -60,17 +72,25 @@ record HashComparison(long self) {
     }
 
     /**
-     * The leader's regular look: its own hash, those of the others at that revision, and its own again when it was sure to lead.
+     * The leader's regular look: its own hash, those of the others at that revision, and its own again when it was sure
+     * to lead.
      *
      * @return the first member found damaged, null if none is
      */
-    @Nullable Long damagedPeer(KeysHash first, List<PeerHash> peers, KeysHash second) {
+    @Nullable
+    Long damagedPeer(KeysHash first, List<PeerHash> peers, KeysHash second) {
         Long damaged = null;
-        if (second.hash() != first.hash() && second.revision() == first.revision() && second.compacted() == first.compacted()) {
-            LOG.atWarn().addKeyValue("revision-1", first.revision()).addKeyValue("compact-revision-1", first.compacted())
+        if (second.hash() != first.hash()
+                && second.revision() == first.revision()
+                && second.compacted() == first.compacted()) {
+            LOG.atWarn()
+                    .addKeyValue("revision-1", first.revision())
+                    .addKeyValue("compact-revision-1", first.compacted())
                     .addKeyValue("hash-1", Integer.toUnsignedLong(first.hash()))
-                    .addKeyValue("revision-2", second.revision()).addKeyValue("compact-revision-2", second.compacted())
-                    .addKeyValue("hash-2", Integer.toUnsignedLong(second.hash())).log("found hash mismatch");
+                    .addKeyValue("revision-2", second.revision())
+                    .addKeyValue("compact-revision-2", second.compacted())
+                    .addKeyValue("hash-2", Integer.toUnsignedLong(second.hash()))
+                    .log("found hash mismatch");
             damaged = self;
         }
         int checked = 0;
@@ -89,21 +109,28 @@ record HashComparison(long self) {
         String id = Member.hex(peer.id());
         boolean damaged = false;
         if (theirs.current() > second.current()) {
-            LOG.atWarn().addKeyValue("leader-revision", second.current()).addKeyValue("follower-revision", theirs.current())
-                    .addKeyValue("follower-peer-id", id).log("revision from follower must be less than or equal to leader's");
+            LOG.atWarn()
+                    .addKeyValue("leader-revision", second.current())
+                    .addKeyValue("follower-revision", theirs.current())
+                    .addKeyValue("follower-peer-id", id)
+                    .log("revision from follower must be less than or equal to leader's");
             damaged = true;
         }
         if (theirs.compacted() > second.compacted()) {
-            LOG.atWarn().addKeyValue("leader-compact-revision", second.compacted())
-                    .addKeyValue("follower-compact-revision", theirs.compacted()).addKeyValue("follower-peer-id", id)
+            LOG.atWarn()
+                    .addKeyValue("leader-compact-revision", second.compacted())
+                    .addKeyValue("follower-compact-revision", theirs.compacted())
+                    .addKeyValue("follower-peer-id", id)
                     .log("compact revision from follower must be less than or equal to leader's");
             damaged = true;
         }
         if (theirs.compacted() == first.compacted() && theirs.hash() != first.hash()) {
-            LOG.atWarn().addKeyValue("leader-compact-revision", second.compacted())
+            LOG.atWarn()
+                    .addKeyValue("leader-compact-revision", second.compacted())
                     .addKeyValue("leader-hash", Integer.toUnsignedLong(first.hash()))
                     .addKeyValue("follower-compact-revision", theirs.compacted())
-                    .addKeyValue("follower-hash", Integer.toUnsignedLong(theirs.hash())).addKeyValue("follower-peer-id", id)
+                    .addKeyValue("follower-hash", Integer.toUnsignedLong(theirs.hash()))
+                    .addKeyValue("follower-peer-id", id)
                     .log("same compact revision then hashes must match");
             damaged = true;
         }
@@ -131,27 +158,40 @@ record HashComparison(long self) {
             if (!(peer.reply() instanceof Reply.Got(KeysHash theirs))) {
                 logSkipped(peers.size(), peer.peer(), "no response");
             } else if (theirs.compacted() != own.compacted()) {
-                logSkipped(peers.size(), peer.peer(), "the peer's CompactRevision " + theirs.compacted()
-                        + " doesn't match leader's CompactRevision " + own.compacted());
+                logSkipped(
+                        peers.size(),
+                        peer.peer(),
+                        "the peer's CompactRevision " + theirs.compacted() + " doesn't match leader's CompactRevision "
+                                + own.compacted());
             } else {
                 checked++;
-                byHash.computeIfAbsent(theirs.hash(), hash -> new ArrayList<>()).add(peer.peer().id());
+                byHash.computeIfAbsent(theirs.hash(), hash -> new ArrayList<>())
+                        .add(peer.peer().id());
             }
         }
         if (byHash.size() > 1) return judge(own, byHash, peers.size() + 1);
         boolean all = checked == peers.size();
         var line = all
                 ? LOG.atInfo().addKeyValue("number-of-peers-checked", checked)
-                : LOG.atWarn().addKeyValue("number-of-peers-checked", checked).addKeyValue("number-of-peers", peers.size());
-        line.addKeyValue("revision", own.revision()).addKeyValue("compactRevision", own.compacted()).log(all
-                ? "successfully checked hash on whole cluster"
-                : "skipped revision in compaction hash check; was not able to check all peers");
+                : LOG.atWarn()
+                        .addKeyValue("number-of-peers-checked", checked)
+                        .addKeyValue("number-of-peers", peers.size());
+        line.addKeyValue("revision", own.revision())
+                .addKeyValue("compactRevision", own.compacted())
+                .log(
+                        all
+                                ? "successfully checked hash on whole cluster"
+                                : "skipped revision in compaction hash check; was not able to check all peers");
         return all ? new Verdict.Consistent() : new Verdict.Unclear();
     }
 
     private void logSkipped(int peers, Member peer, String reason) {
-        LOG.atWarn().addKeyValue("number-of-peers", peers).addKeyValue("leader-id", Member.hex(self))
-                .addKeyValue("peer-id", Member.hex(peer.id())).addKeyValue("reason", reason).log("Skipped peer's hash");
+        LOG.atWarn()
+                .addKeyValue("number-of-peers", peers)
+                .addKeyValue("leader-id", Member.hex(self))
+                .addKeyValue("peer-id", Member.hex(peer.id()))
+                .addKeyValue("reason", reason)
+                .log("Skipped peer's hash");
     }
 
     /** Whatever a majority of the members has is right. */
@@ -163,7 +203,9 @@ record HashComparison(long self) {
         }
         List<Long> damaged = new ArrayList<>();
         if (right == null) {
-            LOG.atError().addKeyValue("leader-id", Member.hex(self)).addKeyValue("leader-revision", own.revision())
+            LOG.atError()
+                    .addKeyValue("leader-id", Member.hex(self))
+                    .addKeyValue("leader-revision", own.revision())
                     .addKeyValue("leader-compact-revision", own.compacted())
                     .addKeyValue("leader-hash", Integer.toUnsignedLong(own.hash()))
                     .log("Detected compaction hash mismatch but cannot identify the corrupted members, "
@@ -173,12 +215,19 @@ record HashComparison(long self) {
         for (Map.Entry<Integer, List<Long>> group : byHash.entrySet()) {
             if (group.getKey().equals(right)) continue;
             if (right != null) damaged.addAll(group.getValue());
-            LOG.atError().addKeyValue("leader-id", Member.hex(self)).addKeyValue("leader-revision", own.revision())
+            LOG.atError()
+                    .addKeyValue("leader-id", Member.hex(self))
+                    .addKeyValue("leader-revision", own.revision())
                     .addKeyValue("leader-compact-revision", own.compacted())
                     .addKeyValue("leader-hash", Integer.toUnsignedLong(own.hash()))
                     .addKeyValue("peer-hash", Integer.toUnsignedLong(group.getKey()))
-                    .addKeyValue("peer-ids", String.join(",", group.getValue().stream().map(Member::hex).toList()))
-                    .addKeyValue("quorum-exist", right != null).log("Detected compaction hash mismatch");
+                    .addKeyValue(
+                            "peer-ids",
+                            String.join(
+                                    ",",
+                                    group.getValue().stream().map(Member::hex).toList()))
+                    .addKeyValue("quorum-exist", right != null)
+                    .log("Detected compaction hash mismatch");
         }
         return new Verdict.Damaged(List.copyOf(damaged));
     }

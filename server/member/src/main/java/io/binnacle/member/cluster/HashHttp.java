@@ -23,6 +23,7 @@ final class HashHttp {
     private static final int BODY_BYTES_MAX = 64 * 1024;
     /** Members that start together ask each other at the same time. */
     private static final int AT_ONCE_MAX = 2;
+
     private static final int WAITING_MAX = 64;
 
     private final LocalMember member;
@@ -40,7 +41,10 @@ final class HashHttp {
             PeerHttp.error(exchange, 412, "cluster ID mismatch");
             return;
         }
-        exchange.readAll(BODY_BYTES_MAX, body -> hash(exchange, body), () -> PeerHttp.error(exchange, 400, "error reading body"));
+        exchange.readAll(
+                BODY_BYTES_MAX,
+                body -> hash(exchange, body),
+                () -> PeerHttp.error(exchange, 400, "error reading body"));
     }
 
     private void hash(HttpExchange exchange, Bytes body) {
@@ -70,7 +74,9 @@ final class HashHttp {
                 case NULL -> 0L;
                 case OBJECT -> {
                     Json revision = question.get("revision");
-                    yield revision.kind() == Json.Kind.ABSENT || revision.kind() == Json.Kind.NULL ? (Long) 0L : revision.whole();
+                    yield revision.kind() == Json.Kind.ABSENT || revision.kind() == Json.Kind.NULL
+                            ? (Long) 0L
+                            : revision.whole();
                 }
                 default -> null;
             };
@@ -85,18 +91,28 @@ final class HashHttp {
                 String text = why == KvRefusal.COMPACTED
                         ? "mvcc: required revision has been compacted"
                         : "mvcc: required revision is a future revision";
-                LOG.atWarn().addKeyValue("requested-revision", asked).addKeyValue("error", text).log("failed to get hashKV");
+                LOG.atWarn()
+                        .addKeyValue("requested-revision", asked)
+                        .addKeyValue("error", text)
+                        .log("failed to get hashKV");
                 PeerHttp.error(exchange, 400, text);
             }
-            case HashAnswer.Hash(int hash, long revision, long compacted, long current) -> exchange.respond(200,
-                    Metadata.of("Content-Type", "application/json", "X-Etcd-Cluster-Id", Member.hex(member.clusterId())),
-                    json(hash, revision, compacted, current));
+            case HashAnswer.Hash(int hash, long revision, long compacted, long current) ->
+                exchange.respond(
+                        200,
+                        Metadata.of(
+                                "Content-Type",
+                                "application/json",
+                                "X-Etcd-Cluster-Id",
+                                Member.hex(member.clusterId())),
+                        json(hash, revision, compacted, current));
         }
     }
 
     /** Fields that are zero are left out. */
     private static Bytes json(int hash, long revision, long compacted, long current) {
-        StringBuilder json = new StringBuilder("{\"header\":{\"revision\":").append(current).append('}');
+        StringBuilder json =
+                new StringBuilder("{\"header\":{\"revision\":").append(current).append('}');
         if (hash != 0) json.append(",\"hash\":").append(Integer.toUnsignedLong(hash));
         if (compacted != 0) json.append(",\"compact_revision\":").append(compacted);
         if (revision != 0) json.append(",\"hash_revision\":").append(revision);

@@ -53,7 +53,8 @@ public final class HashMonitor implements Agent {
      * @param keysNanos the time between two comparisons of all keys, 0 for never
      * @param compactionsNanos the time between two comparisons of compactions, 0 for never
      */
-    public HashMonitor(LocalMember member, OtherMembers others, Offload offload, long keysNanos, long compactionsNanos) {
+    public HashMonitor(
+            LocalMember member, OtherMembers others, Offload offload, long keysNanos, long compactionsNanos) {
         this.member = member;
         this.offload = offload;
         this.survey = new HashSurvey(member, others);
@@ -64,8 +65,10 @@ public final class HashMonitor implements Agent {
         this.keysDueNanos = keysNanos == 0 ? Long.MAX_VALUE : now + keysNanos;
         this.compactionsDueNanos = compactionsNanos == 0 ? Long.MAX_VALUE : now + compactionsNanos;
         if (keysNanos > 0) {
-            LOG.atInfo().addKeyValue("local-member-id", Member.hex(member.id()))
-                    .addKeyValue("interval", seconds(keysNanos)).log("enabled corruption checking");
+            LOG.atInfo()
+                    .addKeyValue("local-member-id", Member.hex(member.id()))
+                    .addKeyValue("interval", seconds(keysNanos))
+                    .log("enabled corruption checking");
         }
     }
 
@@ -147,17 +150,21 @@ public final class HashMonitor implements Agent {
     static KeysHash ownHash(LocalMember member) {
         return switch (member.hash(0)) {
             case HashAnswer.Hash(int hash, long revision, long compacted, long current) ->
-                    new KeysHash(current, hash, compacted, revision);
-            case HashAnswer.Refused(var why) -> throw new IllegalStateException("no hash of the newest revision: " + why);
+                new KeysHash(current, hash, compacted, revision);
+            case HashAnswer.Refused(var why) ->
+                throw new IllegalStateException("no hash of the newest revision: " + why);
         };
     }
 
     private void checkCompactions() {
-        LOG.atInfo().addKeyValue("local-member-id", Member.hex(member.id()))
-                .addKeyValue("timeout", seconds(member.setup().requestTimeoutNanos())).log("starting compact hash check");
+        LOG.atInfo()
+                .addKeyValue("local-member-id", Member.hex(member.id()))
+                .addKeyValue("timeout", seconds(member.setup().requestTimeoutNanos()))
+                .log("starting compact hash check");
         checkingCompactions = true;
         List<CompactionHashes.Stored> newestFirst = member.store().compactionHashes().all().reversed().stream()
-                .filter(stored -> stored.revision() > checkedRevision).toList();
+                .filter(stored -> stored.revision() > checkedRevision)
+                .toList();
         checkCompaction(newestFirst, 0);
     }
 
@@ -169,19 +176,21 @@ public final class HashMonitor implements Agent {
         }
         CompactionHashes.Stored stored = newestFirst.get(at);
         KeysHash own = new KeysHash(stored.revision(), stored.hash(), stored.compactRevision(), stored.revision());
-        survey.ask(stored.revision(), peers -> tell(() -> {
-            switch (comparison.ofCompaction(own, peers)) {
-                case HashComparison.Verdict.Unclear() -> checkCompaction(newestFirst, at + 1);
-                case HashComparison.Verdict.Consistent() -> {
-                    checkedRevision = Math.max(checkedRevision, stored.revision());
-                    finishCompactions(at + 1);
-                }
-                case HashComparison.Verdict.Damaged(List<Long> damaged) -> {
-                    damaged.forEach(this::raise);
-                    finishCompactions(at + 1);
-                }
-            }
-        }));
+        survey.ask(
+                stored.revision(),
+                peers -> tell(() -> {
+                    switch (comparison.ofCompaction(own, peers)) {
+                        case HashComparison.Verdict.Unclear() -> checkCompaction(newestFirst, at + 1);
+                        case HashComparison.Verdict.Consistent() -> {
+                            checkedRevision = Math.max(checkedRevision, stored.revision());
+                            finishCompactions(at + 1);
+                        }
+                        case HashComparison.Verdict.Damaged(List<Long> damaged) -> {
+                            damaged.forEach(this::raise);
+                            finishCompactions(at + 1);
+                        }
+                    }
+                }));
     }
 
     private void finishCompactions(int checked) {
@@ -190,8 +199,11 @@ public final class HashMonitor implements Agent {
     }
 
     private void raise(long damaged) {
-        AlarmRequest request = AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.ACTIVATE).setMemberID(damaged)
-                .setAlarm(AlarmType.CORRUPT).build();
+        AlarmRequest request = AlarmRequest.newBuilder()
+                .setAction(AlarmRequest.AlarmAction.ACTIVATE)
+                .setMemberID(damaged)
+                .setAlarm(AlarmType.CORRUPT)
+                .build();
         member.proposals().propose(Kind.ALARM, Bytes.of(request.toByteArray()), Identity.NONE, outcome -> {});
     }
 }

@@ -12,7 +12,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks all other members at once for the hash of their keys at a revision. Safe for all threads; the answer comes on any. */
+/**
+ * Asks all other members at once for the hash of their keys at a revision. Safe for all threads; the answer comes on
+ * any.
+ */
 final class HashSurvey {
 
     private static final Logger LOG = LoggerFactory.getLogger(HashSurvey.class);
@@ -51,7 +54,11 @@ final class HashSurvey {
             case Reply.Refused(var refusal) -> refusal.toString();
             case Reply.Unreachable(String text) -> text;
         };
-        LOG.atWarn().addKeyValue("local-member-id", Member.hex(member.id())).addKeyValue("requested-revision", revision)
-                .addKeyValue("remote-peer-endpoint", peer.peerUrls()).addKeyValue("error", why).log("failed hash kv request");
+        LOG.atWarn()
+                .addKeyValue("local-member-id", Member.hex(member.id()))
+                .addKeyValue("requested-revision", revision)
+                .addKeyValue("remote-peer-endpoint", peer.peerUrls())
+                .addKeyValue("error", why)
+                .log("failed hash kv request");
     }
 }

@@ -41,16 +41,31 @@ public final class HttpMembers implements OtherMembers {
         Reply<T> of(Answered answer) throws IOException;
     }
 
-    private <T> void ask(Member of, String method, String path, Metadata headers, Bytes body, long timeoutNanos,
-            Reading<T> reading, Consumer<Reply<T>> then) {
+    private <T> void ask(
+            Member of,
+            String method,
+            String path,
+            Metadata headers,
+            Bytes body,
+            long timeoutNanos,
+            Reading<T> reading,
+            Consumer<Reply<T>> then) {
         if (of.peerUrls().isEmpty()) {
             then.accept(new Reply.Unreachable<>("member " + Member.hex(of.id()) + " has no peer URL"));
             return;
         }
-        calls.call(of.peerUrls(), method, path, headers, body, timeoutNanos, answer -> then.accept(switch (answer) {
-            case PeerAnswer.Failed(String why) -> new Reply.Unreachable<>(why);
-            case Answered answered -> read(answered, reading);
-        }));
+        calls.call(
+                of.peerUrls(),
+                method,
+                path,
+                headers,
+                body,
+                timeoutNanos,
+                answer -> then.accept(
+                        switch (answer) {
+                            case PeerAnswer.Failed(String why) -> new Reply.Unreachable<>(why);
+                            case Answered answered -> read(answered, reading);
+                        }));
     }
 
     private static <T> Reply<T> read(Answered answer, Reading<T> reading) {
@@ -63,10 +78,20 @@ public final class HttpMembers implements OtherMembers {
 
     @Override
     public void versions(Member of, long timeoutNanos, Consumer<Reply<Versions>> then) {
-        ask(of, "GET", "/version", Metadata.EMPTY, Bytes.EMPTY, timeoutNanos, answer -> {
-            Json versions = Json.parse(answer.body());
-            return new Reply.Got<>(new Versions(versions.get("etcdserver").text(), versions.get("etcdcluster").text()));
-        }, then);
+        ask(
+                of,
+                "GET",
+                "/version",
+                Metadata.EMPTY,
+                Bytes.EMPTY,
+                timeoutNanos,
+                answer -> {
+                    Json versions = Json.parse(answer.body());
+                    return new Reply.Got<>(new Versions(
+                            versions.get("etcdserver").text(),
+                            versions.get("etcdcluster").text()));
+                },
+                then);
     }
 
     @Override
@@ -86,8 +111,11 @@ public final class HttpMembers implements OtherMembers {
         }
         if (answer.status() != 200) return unknown(answer);
         Json hash = Json.parse(answer.body());
-        return new Reply.Got<>(new KeysHash(number(hash.get("header").get("revision")), (int) number(hash.get("hash")),
-                number(hash.get("compact_revision")), number(hash.get("hash_revision"))));
+        return new Reply.Got<>(new KeysHash(
+                number(hash.get("header").get("revision")),
+                (int) number(hash.get("hash")),
+                number(hash.get("compact_revision")),
+                number(hash.get("hash_revision"))));
     }
 
     /** Fields that are zero are left out. */
@@ -96,10 +124,18 @@ public final class HttpMembers implements OtherMembers {
     }
 
     @Override
-    public void promote(Member leader, long id, @Nullable String token, long timeoutNanos, Consumer<Reply<List<Member>>> then) {
+    public void promote(
+            Member leader, long id, @Nullable String token, long timeoutNanos, Consumer<Reply<List<Member>>> then) {
         Metadata headers = token == null ? Metadata.EMPTY : Metadata.of("Authorization", token);
-        ask(leader, "POST", "/members/promote/" + Long.toUnsignedString(id), headers, Bytes.EMPTY, timeoutNanos,
-                HttpMembers::promotionOf, then);
+        ask(
+                leader,
+                "POST",
+                "/members/promote/" + Long.toUnsignedString(id),
+                headers,
+                Bytes.EMPTY,
+                timeoutNanos,
+                HttpMembers::promotionOf,
+                then);
     }
 
     static Reply<List<Member>> promotionOf(Answered answer) throws IOException {
@@ -111,8 +147,10 @@ public final class HttpMembers implements OtherMembers {
         if (answer.status() == 412 && text.contains("membership: can only promote a learner member")) {
             return new Reply.Refused<>(Refusal.MEMBER_NOT_LEARNER);
         }
-        if (answer.status() == 403) { // of who is known here by a certificate, which cannot be passed on, only the leader can take it
-            return new Reply.Refused<>(text.contains("invalid auth token") ? Refusal.INVALID_AUTH_TOKEN : Refusal.NOT_LEADER);
+        // of who is known here by a certificate, which cannot be passed on, only the leader can take it
+        if (answer.status() == 403) {
+            return new Reply.Refused<>(
+                    text.contains("invalid auth token") ? Refusal.INVALID_AUTH_TOKEN : Refusal.NOT_LEADER);
         }
         if (answer.status() != 200) return unknown(answer);
         return new Reply.Got<>(members(answer.body()));
@@ -133,28 +171,53 @@ public final class HttpMembers implements OtherMembers {
 
     @Override
     public void renewLease(Member leader, long id, long timeoutNanos, Consumer<Reply<Long>> then) {
-        Bytes body = Bytes.of(LeaseKeepAliveRequest.newBuilder().setID(id).build().toByteArray());
-        ask(leader, "POST", "/leases", PROTOBUF, body, timeoutNanos, answer -> {
-            if (answer.status() == 404) return new Reply.Refused<>(Refusal.LEASE_NOT_FOUND);
-            if (answer.status() != 200) return unknown(answer);
-            LeaseKeepAliveResponse renewed = LeaseKeepAliveResponse.parseFrom(answer.body().asByteBuffer());
-            return renewed.getID() == id ? new Reply.Got<>(renewed.getTTL()) : new Reply.Unreachable<>("an answer for another lease");
-        }, then);
+        Bytes body =
+                Bytes.of(LeaseKeepAliveRequest.newBuilder().setID(id).build().toByteArray());
+        ask(
+                leader,
+                "POST",
+                "/leases",
+                PROTOBUF,
+                body,
+                timeoutNanos,
+                answer -> {
+                    if (answer.status() == 404) return new Reply.Refused<>(Refusal.LEASE_NOT_FOUND);
+                    if (answer.status() != 200) return unknown(answer);
+                    LeaseKeepAliveResponse renewed =
+                            LeaseKeepAliveResponse.parseFrom(answer.body().asByteBuffer());
+                    return renewed.getID() == id
+                            ? new Reply.Got<>(renewed.getTTL())
+                            : new Reply.Unreachable<>("an answer for another lease");
+                },
+                then);
     }
 
     @Override
     public void leaseTimes(Member leader, long id, boolean keys, long timeoutNanos, Consumer<Reply<LeaseTimes>> then) {
-        LeaseTimeToLiveRequest request = LeaseTimeToLiveRequest.newBuilder().setID(id).setKeys(keys).build();
-        Bytes body = Bytes.of(LeaseInternalRequest.newBuilder().setLeaseTimeToLiveRequest(request).build().toByteArray());
-        ask(leader, "POST", "/leases/internal", PROTOBUF, body, timeoutNanos, answer -> {
-            if (answer.status() == 404) return new Reply.Refused<>(Refusal.LEASE_NOT_FOUND);
-            if (answer.status() != 200) return unknown(answer);
-            return timesOf(id, answer.body());
-        }, then);
+        LeaseTimeToLiveRequest request =
+                LeaseTimeToLiveRequest.newBuilder().setID(id).setKeys(keys).build();
+        Bytes body = Bytes.of(LeaseInternalRequest.newBuilder()
+                .setLeaseTimeToLiveRequest(request)
+                .build()
+                .toByteArray());
+        ask(
+                leader,
+                "POST",
+                "/leases/internal",
+                PROTOBUF,
+                body,
+                timeoutNanos,
+                answer -> {
+                    if (answer.status() == 404) return new Reply.Refused<>(Refusal.LEASE_NOT_FOUND);
+                    if (answer.status() != 200) return unknown(answer);
+                    return timesOf(id, answer.body());
+                },
+                then);
     }
 
     private static Reply<LeaseTimes> timesOf(long id, Bytes body) throws InvalidProtocolBufferException {
-        LeaseTimeToLiveResponse times = LeaseInternalResponse.parseFrom(body.asByteBuffer()).getLeaseTimeToLiveResponse();
+        LeaseTimeToLiveResponse times =
+                LeaseInternalResponse.parseFrom(body.asByteBuffer()).getLeaseTimeToLiveResponse();
         if (times.getID() != id) return new Reply.Unreachable<>("an answer for another lease");
         List<Bytes> attached = new ArrayList<>();
         for (ByteString key : times.getKeysList()) attached.add(Bytes.of(key.toByteArray()));
@@ -162,6 +225,7 @@ public final class HttpMembers implements OtherMembers {
     }
 
     private static <T> Reply<T> unknown(Answered answer) {
-        return new Reply.Unreachable<>("status " + answer.status() + ": " + answer.body().toUtf8().strip());
+        return new Reply.Unreachable<>(
+                "status " + answer.status() + ": " + answer.body().toUtf8().strip());
     }
 }

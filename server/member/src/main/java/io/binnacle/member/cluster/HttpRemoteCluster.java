@@ -52,7 +52,9 @@ public final class HttpRemoteCluster implements RemoteCluster {
     }
 
     private static void logNoAnswer(String url, String why) {
-        LOG.atWarn().addKeyValue("address", url + "/members").addKeyValue("error", "Get \"" + url + "/members\": " + why)
+        LOG.atWarn()
+                .addKeyValue("address", url + "/members")
+                .addKeyValue("error", "Get \"" + url + "/members\": " + why)
                 .log("failed to get cluster response");
     }
 
@@ -61,7 +63,9 @@ public final class HttpRemoteCluster implements RemoteCluster {
         try {
             members = HttpMembers.members(answered.body());
         } catch (IOException malformed) {
-            LOG.atWarn().addKeyValue("address", url + "/members").addKeyValue("error", malformed.getMessage())
+            LOG.atWarn()
+                    .addKeyValue("address", url + "/members")
+                    .addKeyValue("error", malformed.getMessage())
                     .log("failed to unmarshal cluster response");
             return null;
         }
@@ -69,7 +73,10 @@ public final class HttpRemoteCluster implements RemoteCluster {
         try {
             return new Found(Long.parseUnsignedLong(id == null ? "" : id, 16), members);
         } catch (NumberFormatException malformed) {
-            LOG.atWarn().addKeyValue("address", url + "/members").addKeyValue("header", id).addKeyValue("error", malformed.getMessage())
+            LOG.atWarn()
+                    .addKeyValue("address", url + "/members")
+                    .addKeyValue("header", id)
+                    .addKeyValue("error", malformed.getMessage())
                     .log("failed to parse cluster ID");
             return null;
         }
@@ -82,8 +89,11 @@ public final class HttpRemoteCluster implements RemoteCluster {
             try {
                 return ResolvedUrls.of(peerUrls);
             } catch (UnknownHostException unknown) {
-                LOG.atWarn().addKeyValue("url", peerUrls).addKeyValue("error", "lookup " + unknown.getMessage() + ": no such host")
-                        .addKeyValue("retry-interval", "1s").log("failed to resolve URL Host");
+                LOG.atWarn()
+                        .addKeyValue("url", peerUrls)
+                        .addKeyValue("error", "lookup " + unknown.getMessage() + ": no such host")
+                        .addKeyValue("retry-interval", "1s")
+                        .log("failed to resolve URL Host");
             }
             if (System.nanoTime() > deadline) return RemoteCluster.super.resolved(peerUrls);
             try {
@@ -101,9 +111,12 @@ public final class HttpRemoteCluster implements RemoteCluster {
         if (body == null) return null;
         try {
             Json answer = Json.parse(body);
-            return new Versions(answer.get("etcdserver").text(), answer.get("etcdcluster").text());
+            return new Versions(
+                    answer.get("etcdserver").text(), answer.get("etcdcluster").text());
         } catch (IOException malformed) {
-            LOG.atWarn().addKeyValue("address", peerUrls).addKeyValue("error", malformed.getMessage())
+            LOG.atWarn()
+                    .addKeyValue("address", peerUrls)
+                    .addKeyValue("error", malformed.getMessage())
                     .log("failed to unmarshal response");
             return null;
         }
@@ -117,7 +130,10 @@ public final class HttpRemoteCluster implements RemoteCluster {
             case "true" -> true;
             case "false" -> false;
             default -> {
-                LOG.atWarn().addKeyValue("address", peerUrls).addKeyValue("error", body.toUtf8()).log("failed to convert response");
+                LOG.atWarn()
+                        .addKeyValue("address", peerUrls)
+                        .addKeyValue("error", body.toUtf8())
+                        .log("failed to convert response");
                 yield null;
             }
         };
@@ -126,7 +142,8 @@ public final class HttpRemoteCluster implements RemoteCluster {
     private @Nullable Bytes ask(List<String> peerUrls, String path) {
         for (String url : peerUrls) {
             switch (get(url, path, SMALL_NANOS)) {
-                case Answered answered when answered.status() == 200 -> {
+                case Answered answered
+                when answered.status() == 200 -> {
                     return answered.body();
                 }
                 case Answered answered -> logUnreachable(url + path, "status " + answered.status());

@@ -31,7 +31,8 @@ public final class InitialHashCheck {
     public static void run(LocalMember member, OtherMembers others) throws StartError, InterruptedException {
         String id = Member.hex(member.id());
         long limitNanos = member.setup().requestTimeoutNanos();
-        LOG.atInfo().addKeyValue("local-member-id", id)
+        LOG.atInfo()
+                .addKeyValue("local-member-id", id)
                 .addKeyValue("timeout", limitNanos / (double) TimeUnit.SECONDS.toNanos(1) + "s")
                 .log("starting initial corruption check");
         KeysHash own = HashMonitor.ownHash(member);
@@ -46,7 +47,8 @@ public final class InitialHashCheck {
     }
 
     /** Members that do not answer hold nothing up. */
-    private static List<PeerHash> await(CompletableFuture<List<PeerHash>> answers, long limitNanos) throws InterruptedException {
+    private static List<PeerHash> await(CompletableFuture<List<PeerHash>> answers, long limitNanos)
+            throws InterruptedException {
         try {
             return answers.get(limitNanos, TimeUnit.NANOSECONDS);
         } catch (TimeoutException late) {

@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks whoever leads, again and again while there is no leader or no answer, for as long as a request may take. Safe for all threads;
- * answers come on the loop given.
+ * Asks whoever leads, again and again while there is no leader or no answer, for as long as a request may take. Safe
+ * for all threads; answers come on the loop given.
  */
 public final class LeaderCalls {
 
@@ -33,12 +33,15 @@ public final class LeaderCalls {
     }
 
     void promote(Loop loop, long id, @Nullable String token, Consumer<Reconfiguration.Result> then) {
-        this.<List<Member>>ask(loop, (leader, timeout, answer) -> others.promote(leader, id, token, timeout, answer),
-                reply -> then.accept(switch (reply) {
-                    case Reply.Got(List<Member> members) -> new Reconfiguration.Result.Changed(members);
-                    case Reply.Refused(Refusal why) -> new Reconfiguration.Result.Refused(why);
-                    case Reply.Unreachable(String _) -> new Reconfiguration.Result.Refused(Refusal.TIMEOUT);
-                }));
+        this.<List<Member>>ask(
+                loop,
+                (leader, timeout, answer) -> others.promote(leader, id, token, timeout, answer),
+                reply -> then.accept(
+                        switch (reply) {
+                            case Reply.Got(List<Member> members) -> new Reconfiguration.Result.Changed(members);
+                            case Reply.Refused(Refusal why) -> new Reconfiguration.Result.Refused(why);
+                            case Reply.Unreachable(String _) -> new Reconfiguration.Result.Refused(Refusal.TIMEOUT);
+                        }));
     }
 
     void renewLease(Loop loop, long id, Consumer<Reply<Long>> then) {
@@ -55,7 +58,8 @@ public final class LeaderCalls {
 
     private <T> void attempt(Loop loop, Attempt<T> attempt, long deadlineNanos, Consumer<Reply<T>> then) {
         long left = deadlineNanos - loop.nanoTime();
-        Member leader = member.membership().member(member.consensus().leadership().leader());
+        Member leader =
+                member.membership().member(member.consensus().leadership().leader());
         boolean led = leader != null && !leader.peerUrls().isEmpty();
         if (left <= 0) {
             then.accept(new Reply.Refused<>(led ? Refusal.TIMEOUT : Refusal.NO_LEADER));
@@ -66,9 +70,15 @@ public final class LeaderCalls {
             again.run();
             return;
         }
-        attempt.at(leader, left, reply -> loop.execute(() -> {
-            if (reply instanceof Reply.Unreachable<T>) again.run();
-            else then.accept(reply);
-        }));
+        attempt.at(
+                leader,
+                left,
+                reply -> loop.execute(() -> {
+                    if (reply instanceof Reply.Unreachable<T>) {
+                        again.run();
+                    } else {
+                        then.accept(reply);
+                    }
+                }));
     }
 }

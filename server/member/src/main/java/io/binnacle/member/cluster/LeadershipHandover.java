@@ -26,7 +26,10 @@ public final class LeadershipHandover {
         notifyAll();
     }
 
-    /** Hands over if this member leads others, and waits for that, up to the request timeout. On the thread that stops the member. */
+    /**
+     * Hands over if this member leads others, and waits for that, up to the request timeout. On the thread that stops
+     * the member.
+     */
     public void run() {
         if (member.membership().member(member.id()) == null) return; // removed, or never one of them
         long leader = member.consensus().leadership().leader();
@@ -43,28 +46,37 @@ public final class LeadershipHandover {
             logFailure("etcdserver: unhealthy cluster");
             return;
         }
-        LOG.atInfo().addKeyValue("local-member-id", Member.hex(member.id()))
+        LOG.atInfo()
+                .addKeyValue("local-member-id", Member.hex(member.id()))
                 .addKeyValue("current-leader-member-id", Member.hex(leader))
-                .addKeyValue("transferee-member-id", Member.hex(heir.id())).log("leadership transfer starting");
+                .addKeyValue("transferee-member-id", Member.hex(heir.id()))
+                .log("leadership transfer starting");
         long began = member.clock().nanoTime();
         member.transferLeadership(heir.id());
         if (!awaitLeader(heir.id(), began + member.setup().requestTimeoutNanos())) {
             logFailure("etcdserver: request timed out, leader transfer took too long");
             return;
         }
-        LOG.atInfo().addKeyValue("local-member-id", Member.hex(member.id()))
-                .addKeyValue("old-leader-member-id", Member.hex(leader)).addKeyValue("new-leader-member-id", Member.hex(heir.id()))
-                .addKeyValue("took", TimeUnit.NANOSECONDS.toMillis(member.clock().nanoTime() - began) + "ms")
+        LOG.atInfo()
+                .addKeyValue("local-member-id", Member.hex(member.id()))
+                .addKeyValue("old-leader-member-id", Member.hex(leader))
+                .addKeyValue("new-leader-member-id", Member.hex(heir.id()))
+                .addKeyValue(
+                        "took", TimeUnit.NANOSECONDS.toMillis(member.clock().nanoTime() - began) + "ms")
                 .log("leadership transfer finished");
     }
 
     private void log(String what, long leader) {
-        LOG.atInfo().addKeyValue("local-member-id", Member.hex(member.id()))
-                .addKeyValue("current-leader-member-id", Member.hex(leader)).log(what);
+        LOG.atInfo()
+                .addKeyValue("local-member-id", Member.hex(member.id()))
+                .addKeyValue("current-leader-member-id", Member.hex(leader))
+                .log(what);
     }
 
     private void logFailure(String why) {
-        LOG.atWarn().addKeyValue("local-member-id", Member.hex(member.id())).addKeyValue("error", why)
+        LOG.atWarn()
+                .addKeyValue("local-member-id", Member.hex(member.id()))
+                .addKeyValue("error", why)
                 .log("leadership transfer failed");
     }
 
@@ -83,7 +95,8 @@ public final class LeadershipHandover {
 
     private synchronized boolean awaitLeader(long id, long deadlineNanos) {
         while (member.consensus().leadership().leader() != id) {
-            long leftMillis = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - member.clock().nanoTime());
+            long leftMillis =
+                    TimeUnit.NANOSECONDS.toMillis(deadlineNanos - member.clock().nanoTime());
             if (leftMillis <= 0) return false;
             try {
                 wait(leftMillis);

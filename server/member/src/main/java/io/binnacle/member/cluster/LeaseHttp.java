@@ -35,20 +35,33 @@ final class LeaseHttp {
     }
 
     void renew(HttpExchange exchange) {
-        this.<LeaseKeepAliveRequest>read(exchange, LeaseKeepAliveRequest.parser(), request ->
-                renew(exchange, request.getID()));
+        this.<LeaseKeepAliveRequest>read(
+                exchange, LeaseKeepAliveRequest.parser(), request -> renew(exchange, request.getID()));
     }
 
     private void renew(HttpExchange exchange, long id) {
         switch (LeaderLeases.renewHere(member, id)) {
             case Leases.Renewal.Renewed(long ttl) ->
-                    respond(exchange, LeaseKeepAliveResponse.newBuilder().setID(id).setTTL(ttl).build());
+                respond(
+                        exchange,
+                        LeaseKeepAliveResponse.newBuilder()
+                                .setID(id)
+                                .setTTL(ttl)
+                                .build());
             case Leases.Renewal.Unknown() -> PeerHttp.error(exchange, 404, NOT_FOUND);
-            case Leases.Renewal.Checkpointed() -> LeaderLeases.forgetCheckpoint(member, exchange.loop(), id, () -> {
-                if (!exchange.ended()) renew(exchange, id);
-            }, _ -> {
-                if (!exchange.ended()) PeerHttp.error(exchange, 400, NOT_PRIMARY); // the caller has to ask again
-            });
+            case Leases.Renewal.Checkpointed() ->
+                LeaderLeases.forgetCheckpoint(
+                        member,
+                        exchange.loop(),
+                        id,
+                        () -> {
+                            if (!exchange.ended()) renew(exchange, id);
+                        },
+                        _ -> {
+                            if (!exchange.ended()) {
+                                PeerHttp.error(exchange, 400, NOT_PRIMARY); // the caller has to ask again
+                            }
+                        });
             case Leases.Renewal.Expired(Lease lease) -> whenRevoked(exchange, lease);
             case Leases.Renewal.NotPrimary() -> PeerHttp.error(exchange, 400, NOT_PRIMARY);
         }
@@ -56,17 +69,25 @@ final class LeaseHttp {
 
     /** A lease that has expired is gone once it is revoked; where that takes too long, the caller has to ask again. */
     private void whenRevoked(HttpExchange exchange, Lease lease) {
-        RevocationWait.await(lease, exchange.loop(), member.setup().requestTimeoutNanos(), () -> {
-            if (!exchange.ended()) renew(exchange, lease.id()); // it is gone, or another leads
-        }, () -> {
-            if (!exchange.ended()) PeerHttp.error(exchange, 400, NOT_PRIMARY);
-        });
+        RevocationWait.await(
+                lease,
+                exchange.loop(),
+                member.setup().requestTimeoutNanos(),
+                () -> {
+                    if (!exchange.ended()) renew(exchange, lease.id()); // it is gone, or another leads
+                },
+                () -> {
+                    if (!exchange.ended()) PeerHttp.error(exchange, 400, NOT_PRIMARY);
+                });
     }
 
     void times(HttpExchange exchange) {
         this.<LeaseInternalRequest>read(exchange, LeaseInternalRequest.parser(), request -> {
-            if (request.hasLeaseTimeToLiveRequest()) times(exchange, request.getLeaseTimeToLiveRequest());
-            else PeerHttp.error(exchange, 400, "error unmarshalling request"); // etcd drops the connection here
+            if (request.hasLeaseTimeToLiveRequest()) {
+                times(exchange, request.getLeaseTimeToLiveRequest());
+            } else {
+                PeerHttp.error(exchange, 400, "error unmarshalling request"); // etcd drops the connection here
+            }
         });
     }
 
@@ -79,10 +100,16 @@ final class LeaseHttp {
                         .setTTL(times.ttlSeconds())
                         .setGrantedTTL(times.grantedSeconds());
                 for (Bytes key : times.keys()) response.addKeys(ByteString.copyFrom(key.asByteBuffer()));
-                respond(exchange, LeaseInternalResponse.newBuilder().setLeaseTimeToLiveResponse(response).build());
+                respond(
+                        exchange,
+                        LeaseInternalResponse.newBuilder()
+                                .setLeaseTimeToLiveResponse(response)
+                                .build());
             }
-            case Reply.Refused(Refusal why) when why == Refusal.LEASE_NOT_FOUND -> PeerHttp.error(exchange, 404, NOT_FOUND);
-            case Reply.Refused<LeaseTimes> _, Reply.Unreachable<LeaseTimes> _ -> PeerHttp.error(exchange, 500, NOT_PRIMARY);
+            case Reply.Refused(Refusal why)
+            when why == Refusal.LEASE_NOT_FOUND -> PeerHttp.error(exchange, 404, NOT_FOUND);
+            case Reply.Refused<LeaseTimes> _, Reply.Unreachable<LeaseTimes> _ ->
+                PeerHttp.error(exchange, 500, NOT_PRIMARY);
         }
     }
 
@@ -92,24 +119,31 @@ final class LeaseHttp {
             PeerHttp.error(exchange, 405, "Method Not Allowed");
             return;
         }
-        exchange.readAll(BODY_BYTES_MAX, body -> {
-            T request;
-            try {
-                request = parser.parseFrom(body.asByteBuffer());
-            } catch (InvalidProtocolBufferException _) {
-                PeerHttp.error(exchange, 400, "error unmarshalling request");
-                return;
-            }
-            LeaderLeases.whenSure(member, exchange.loop(), () -> caughtUp(exchange, () -> then.accept(request)), () -> {
-                if (!exchange.ended()) PeerHttp.error(exchange, 400, NOT_PRIMARY);
-            });
-        }, () -> PeerHttp.error(exchange, 413, "request body too large"));
+        exchange.readAll(
+                BODY_BYTES_MAX,
+                body -> {
+                    T request;
+                    try {
+                        request = parser.parseFrom(body.asByteBuffer());
+                    } catch (InvalidProtocolBufferException _) {
+                        PeerHttp.error(exchange, 400, "error unmarshalling request");
+                        return;
+                    }
+                    LeaderLeases.whenSure(
+                            member, exchange.loop(), () -> caughtUp(exchange, () -> then.accept(request)), () -> {
+                                if (!exchange.ended()) PeerHttp.error(exchange, 400, NOT_PRIMARY);
+                            });
+                },
+                () -> PeerHttp.error(exchange, 413, "request body too large"));
     }
 
     private void caughtUp(HttpExchange exchange, Runnable then) {
         if (exchange.ended()) return;
-        CatchUp.await(member, exchange.loop(), then, () -> PeerHttp.error(exchange, 408,
-                "waiting for node to catch up its applied index has timed out"));
+        CatchUp.await(
+                member,
+                exchange.loop(),
+                then,
+                () -> PeerHttp.error(exchange, 408, "waiting for node to catch up its applied index has timed out"));
     }
 
     private static void respond(HttpExchange exchange, MessageLite message) {

@@ -23,9 +23,11 @@ public final class MembershipLog implements Agent {
         this.member = member;
         this.seen = member.membership();
         for (Member each : seen.members()) {
-            ofCluster().addKeyValue("recovered-remote-peer-id", Member.hex(each.id()))
+            ofCluster()
+                    .addKeyValue("recovered-remote-peer-id", Member.hex(each.id()))
                     .addKeyValue("recovered-remote-peer-urls", each.peerUrls())
-                    .addKeyValue("recovered-remote-peer-is-learner", each.learner()).log("recovered/added member from store");
+                    .addKeyValue("recovered-remote-peer-is-learner", each.learner())
+                    .log("recovered/added member from store");
         }
         SemVer version = seen.clusterVersion();
         if (version == null) return;
@@ -34,7 +36,8 @@ public final class MembershipLog implements Agent {
     }
 
     private LoggingEventBuilder ofCluster() {
-        return LOG.atInfo().addKeyValue("cluster-id", Member.hex(member.clusterId()))
+        return LOG.atInfo()
+                .addKeyValue("cluster-id", Member.hex(member.clusterId()))
                 .addKeyValue("local-member-id", Member.hex(member.id()));
     }
 
@@ -52,9 +55,11 @@ public final class MembershipLog implements Agent {
         for (Member each : now.members()) changed(before.member(each.id()), each);
         for (Member each : before.members()) {
             if (now.member(each.id()) != null) continue;
-            ofCluster().addKeyValue("removed-remote-peer-id", Member.hex(each.id()))
+            ofCluster()
+                    .addKeyValue("removed-remote-peer-id", Member.hex(each.id()))
                     .addKeyValue("removed-remote-peer-urls", each.peerUrls())
-                    .addKeyValue("removed-remote-peer-is-learner", each.learner()).log("removed member");
+                    .addKeyValue("removed-remote-peer-is-learner", each.learner())
+                    .log("removed member");
         }
         versionChanged(before.clusterVersion(), now.clusterVersion());
         return 1;
@@ -62,20 +67,31 @@ public final class MembershipLog implements Agent {
 
     private void changed(@Nullable Member before, Member now) {
         if (before == null) {
-            ofCluster().addKeyValue("added-peer-id", Member.hex(now.id())).addKeyValue("added-peer-peer-urls", now.peerUrls())
-                    .addKeyValue("added-peer-is-learner", now.learner()).log("added member");
+            ofCluster()
+                    .addKeyValue("added-peer-id", Member.hex(now.id()))
+                    .addKeyValue("added-peer-peer-urls", now.peerUrls())
+                    .addKeyValue("added-peer-is-learner", now.learner())
+                    .log("added member");
         } else if (before.learner() && !now.learner()) {
             ofCluster().addKeyValue("promoted-member-id", Member.hex(now.id())).log("promote member");
         } else if (!before.peerUrls().equals(now.peerUrls())) {
-            ofCluster().addKeyValue("updated-remote-peer-id", Member.hex(now.id()))
+            ofCluster()
+                    .addKeyValue("updated-remote-peer-id", Member.hex(now.id()))
                     .addKeyValue("updated-remote-peer-urls", now.peerUrls())
-                    .addKeyValue("updated-remote-peer-is-learner", now.learner()).log("updated member");
+                    .addKeyValue("updated-remote-peer-is-learner", now.learner())
+                    .log("updated member");
         }
     }
 
     private void versionChanged(@Nullable SemVer before, @Nullable SemVer now) {
         if (now == null || now.equals(before)) return;
-        if (before == null) ofCluster().addKeyValue("cluster-version", now.majorMinor()).log("set initial cluster version");
-        else ofCluster().addKeyValue("from", before.majorMinor()).addKeyValue("to", now.majorMinor()).log("updated cluster version");
+        if (before == null) {
+            ofCluster().addKeyValue("cluster-version", now.majorMinor()).log("set initial cluster version");
+        } else {
+            ofCluster()
+                    .addKeyValue("from", before.majorMinor())
+                    .addKeyValue("to", now.majorMinor())
+                    .log("updated cluster version");
+        }
     }
 }

@@ -6,8 +6,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What members ask of each other outside the log: over HTTP between processes ({@link HttpMembers}), directly in a simulator. Nothing
- * blocks; each question is answered once, on any thread, within its time and a little.
+ * What members ask of each other outside the log: over HTTP between processes ({@link HttpMembers}), directly in a
+ * simulator. Nothing blocks; each question is answered once, on any thread, within its time and a little.
  */
 public interface OtherMembers {
 

@@ -11,6 +11,12 @@ import java.util.function.Consumer;
 public interface PeerCalls {
 
     /** Tries the URLs in turn until one answers, whatever the status; within the time in all. */
-    void call(List<String> urls, String method, String path, Metadata headers, Bytes body, long timeoutNanos,
+    void call(
+            List<String> urls,
+            String method,
+            String path,
+            Metadata headers,
+            Bytes body,
+            long timeoutNanos,
             Consumer<PeerAnswer> then);
 }

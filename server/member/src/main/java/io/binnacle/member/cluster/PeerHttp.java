@@ -42,8 +42,12 @@ public final class PeerHttp {
      * @param permission whether these credentials, null for none, are an administrator's; null if so
      * @param offload runs what reads the whole database
      */
-    public PeerHttp(LocalMember member, Reconfiguration changes, Function<Refusal, String> texts,
-            Function<@Nullable String, @Nullable Refusal> permission, Offload offload) {
+    public PeerHttp(
+            LocalMember member,
+            Reconfiguration changes,
+            Function<Refusal, String> texts,
+            Function<@Nullable String, @Nullable Refusal> permission,
+            Offload offload) {
         this.member = member;
         this.changes = changes;
         this.texts = texts;
@@ -55,8 +59,12 @@ public final class PeerHttp {
     /** All of it, and {@code otherwise} for what is not part of it. */
     public HttpHandler routes(HttpHandler otherwise) {
         return HttpRoutes.builder(otherwise)
-                .exact("/version", allow("GET", exchange ->
-                        exchange.respond(200, Metadata.of("Content-Type", "application/json"), versions(member))))
+                .exact(
+                        "/version",
+                        allow(
+                                "GET",
+                                exchange -> exchange.respond(
+                                        200, Metadata.of("Content-Type", "application/json"), versions(member))))
                 .exact("/members", allow("GET", this::members))
                 .prefix(PROMOTE, allow("POST", this::promote))
                 .exact("/members/hashkv", allow("GET", hashes::hash))
@@ -80,14 +88,17 @@ public final class PeerHttp {
                 handler.handle(exchange);
                 return;
             }
-            Metadata headers = Metadata.of("Allow", method, "Content-Type", "text/plain; charset=utf-8",
-                    "X-Content-Type-Options", "nosniff");
+            Metadata headers = Metadata.of(
+                    "Allow", method, "Content-Type", "text/plain; charset=utf-8", "X-Content-Type-Options", "nosniff");
             exchange.respond(405, headers, Bytes.utf8("Method Not Allowed\n"));
         };
     }
 
     private void members(HttpExchange exchange) {
-        exchange.respond(200, ofCluster("Content-Type", "application/json"), list(member.membership().members()));
+        exchange.respond(
+                200,
+                ofCluster("Content-Type", "application/json"),
+                list(member.membership().members()));
     }
 
     private static Bytes list(List<Member> members) {
@@ -107,12 +118,16 @@ public final class PeerHttp {
 
     /** An error in words, as Go's HTTP library writes them. */
     static void error(HttpExchange exchange, int status, String text) {
-        exchange.respond(status, Metadata.of("Content-Type", "text/plain; charset=utf-8", "X-Content-Type-Options", "nosniff"),
+        exchange.respond(
+                status,
+                Metadata.of("Content-Type", "text/plain; charset=utf-8", "X-Content-Type-Options", "nosniff"),
                 Bytes.utf8(text + "\n"));
     }
 
     private void errorOfCluster(HttpExchange exchange, int status, String text) {
-        exchange.respond(status, ofCluster("Content-Type", "text/plain; charset=utf-8", "X-Content-Type-Options", "nosniff"),
+        exchange.respond(
+                status,
+                ofCluster("Content-Type", "text/plain; charset=utf-8", "X-Content-Type-Options", "nosniff"),
                 Bytes.utf8(text + "\n"));
     }
 
@@ -132,26 +147,35 @@ public final class PeerHttp {
             refusePromotion(exchange, id, denied);
             return;
         }
-        changes.promote(exchange.loop(), id, token, member.clock().nanoTime() + PROMOTION_NANOS,
+        changes.promote(
+                exchange.loop(),
+                id,
+                token,
+                member.clock().nanoTime() + PROMOTION_NANOS,
                 result -> exchange.loop().execute(() -> {
                     switch (result) {
                         case Reconfiguration.Result.Changed(List<Member> members) ->
-                                exchange.respond(200, ofCluster("Content-Type", "application/json"), list(members));
+                            exchange.respond(200, ofCluster("Content-Type", "application/json"), list(members));
                         case Reconfiguration.Result.Refused(Refusal why) -> refusePromotion(exchange, id, why);
                     }
                 }));
     }
 
     private void refusePromotion(HttpExchange exchange, long id, Refusal why) {
-        LOG.atWarn().addKeyValue("member-id", Member.hex(id)).addKeyValue("error", texts.apply(why))
+        LOG.atWarn()
+                .addKeyValue("member-id", Member.hex(id))
+                .addKeyValue("error", texts.apply(why))
                 .log("failed to promote a member");
         String text = promotionText(why, texts);
         switch (why) {
             case MEMBER_NOT_FOUND -> errorOfCluster(exchange, 404, text);
             case MEMBER_NOT_LEARNER, LEARNER_NOT_READY -> errorOfCluster(exchange, 412, text);
             case USER_EMPTY, PERMISSION_DENIED, INVALID_AUTH_TOKEN -> errorOfCluster(exchange, 403, text);
-            default -> exchange.respond(500, ofCluster("Content-Type", "application/json"),
-                    Bytes.utf8("{\"message\":\"Internal Server Error\"}"));
+            default ->
+                exchange.respond(
+                        500,
+                        ofCluster("Content-Type", "application/json"),
+                        Bytes.utf8("{\"message\":\"Internal Server Error\"}"));
         }
     }
 
@@ -168,14 +192,18 @@ public final class PeerHttp {
         member.readBarrier(new LinearizableRead() {
             @Override
             public void ready() {
-                exchange.loop().execute(() -> exchange.respond(200, ofCluster("Content-Type", "text/plain"),
-                        Bytes.utf8(Boolean.toString(member.membership().downgrade().enabled()))));
+                exchange.loop()
+                        .execute(() -> exchange.respond(
+                                200,
+                                ofCluster("Content-Type", "text/plain"),
+                                Bytes.utf8(Boolean.toString(
+                                        member.membership().downgrade().enabled()))));
             }
 
             @Override
             public void refused(Refusal why) {
-                exchange.loop().execute(() ->
-                        errorOfCluster(exchange, 500, "failed linearized read: " + texts.apply(why)));
+                exchange.loop()
+                        .execute(() -> errorOfCluster(exchange, 500, "failed linearized read: " + texts.apply(why)));
             }
         });
     }

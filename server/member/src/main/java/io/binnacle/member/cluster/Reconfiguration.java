@@ -90,14 +90,21 @@ public final class Reconfiguration {
                     ? "rejecting member add request; not enough healthy members"
                     : "rejecting member add request; local member has not been connected to majority peers, "
                             + "reconfigure breaks active quorum";
-            LOG.atWarn().addKeyValue("local-member-id", Member.hex(member.id()))
+            LOG.atWarn()
+                    .addKeyValue("local-member-id", Member.hex(member.id()))
                     .addKeyValue("requested-member-add", newcomer.toJson().toUtf8())
-                    .addKeyValue("error", refusal.toString()).log(why);
+                    .addKeyValue("error", refusal.toString())
+                    .log(why);
             then.accept(new Result.Refused(refusal));
             return;
         }
-        propose(newcomer.learner() ? ConfChangeType.ADD_LEARNER_NODE : ConfChangeType.ADD_NODE, newcomer.id(),
-                newcomer.toJson(), deadlineNanos, then, then);
+        propose(
+                newcomer.learner() ? ConfChangeType.ADD_LEARNER_NODE : ConfChangeType.ADD_NODE,
+                newcomer.id(),
+                newcomer.toJson(),
+                deadlineNanos,
+                then,
+                then);
     }
 
     /** Removes a member, this one perhaps. */
@@ -108,9 +115,11 @@ public final class Reconfiguration {
                     ? "rejecting member remove request; not enough healthy members"
                     : "rejecting member remove request; local member has not been connected to all peers, "
                             + "reconfigure breaks active quorum";
-            LOG.atWarn().addKeyValue("local-member-id", Member.hex(member.id()))
+            LOG.atWarn()
+                    .addKeyValue("local-member-id", Member.hex(member.id()))
                     .addKeyValue("requested-member-remove", Member.hex(id))
-                    .addKeyValue("error", refusal.toString()).log(why);
+                    .addKeyValue("error", refusal.toString())
+                    .log(why);
             then.accept(new Result.Refused(refusal));
             return;
         }
@@ -118,8 +127,8 @@ public final class Reconfiguration {
     }
 
     /**
-     * Moves a member to other peer URLs, which are kept in the order given. What no member could dial is refused, since it would end
-     * every etcd process that applies it; about itself alone a member may say anything.
+     * Moves a member to other peer URLs, which are kept in the order given. What no member could dial is refused, since
+     * it would end every etcd process that applies it; about itself alone a member may say anything.
      */
     public void update(long id, List<String> peerUrls, long deadlineNanos, Caller then) {
         Membership.State cluster = member.membership();
@@ -128,13 +137,18 @@ public final class Reconfiguration {
             then.accept(new Result.Refused(Refusal.MEMBER_BAD_URLS));
             return;
         }
-        propose(ConfChangeType.UPDATE_NODE, id, new Member(id, peerUrls, false, "", List.of()).toJson(), deadlineNanos, then,
+        propose(
+                ConfChangeType.UPDATE_NODE,
+                id,
+                new Member(id, peerUrls, false, "", List.of()).toJson(),
+                deadlineNanos,
+                then,
                 then);
     }
 
     /**
-     * Gives a learner a vote. Only the leader knows how far its log is, so it is asked, for up to the request timeout, if that is
-     * another.
+     * Gives a learner a vote. Only the leader knows how far its log is, so it is asked, for up to the request timeout,
+     * if that is another.
      *
      * @param loop on which this is called, and which waits
      * @param token credentials to pass on, null for none
@@ -142,10 +156,12 @@ public final class Reconfiguration {
     public void promote(Loop loop, long id, @Nullable String token, long deadlineNanos, Caller then) {
         Consumer<Result> here = result -> {
             switch (result) {
-                case Result.Refused(Refusal why) when why == Refusal.NOT_LEADER ->
-                        loop.execute(() -> leader.promote(loop, id, token, then));
+                case Result.Refused(Refusal why)
+                when why == Refusal.NOT_LEADER -> loop.execute(() -> leader.promote(loop, id, token, then));
                 case Result.Refused(Refusal why) -> {
-                    refusedPromotions.computeIfAbsent(why, first -> new LongAdder()).increment();
+                    refusedPromotions
+                            .computeIfAbsent(why, first -> new LongAdder())
+                            .increment();
                     then.accept(result);
                 }
                 case Result.Changed _ -> {
@@ -154,11 +170,18 @@ public final class Reconfiguration {
                 }
             }
         };
-        CatchUp.await(member, loop, () -> member.matches(matches -> {
-            Refusal refusal = mayPromote(id, matches);
-            if (refusal != null) here.accept(new Result.Refused(refusal));
-            else propose(ConfChangeType.ADD_NODE, id, promotionOf(id), deadlineNanos, here, then);
-        }), () -> here.accept(new Result.Refused(Refusal.TIMEOUT_WAIT_APPLIED)));
+        CatchUp.await(
+                member,
+                loop,
+                () -> member.matches(matches -> {
+                    Refusal refusal = mayPromote(id, matches);
+                    if (refusal != null) {
+                        here.accept(new Result.Refused(refusal));
+                    } else {
+                        propose(ConfChangeType.ADD_NODE, id, promotionOf(id), deadlineNanos, here, then);
+                    }
+                }),
+                () -> here.accept(new Result.Refused(Refusal.TIMEOUT_WAIT_APPLIED)));
     }
 
     /** How many learners this member has promoted as leader. */
@@ -179,15 +202,18 @@ public final class Reconfiguration {
         Long learners = matches.get(id);
         if (learners == null) return Refusal.MEMBER_NOT_FOUND;
         if (learners * 10 < leaders * READY_TENTHS) {
-            LOG.atError().addKeyValue("learner-ready-percent", learners / (double) leaders)
+            LOG.atError()
+                    .addKeyValue("learner-ready-percent", learners / (double) leaders)
                     .addKeyValue("ready-percent-threshold", READY_TENTHS / 10.0)
                     .log("rejecting promote learner: learner is not ready");
             return Refusal.LEARNER_NOT_READY;
         }
         Refusal refusal = strict ? check().mayPromote() : null;
         if (refusal != null) {
-            LOG.atWarn().addKeyValue("local-member-id", Member.hex(member.id()))
-                    .addKeyValue("requested-member-remove-id", Member.hex(id)).addKeyValue("error", refusal.toString())
+            LOG.atWarn()
+                    .addKeyValue("local-member-id", Member.hex(member.id()))
+                    .addKeyValue("requested-member-remove-id", Member.hex(id))
+                    .addKeyValue("error", refusal.toString())
                     .log("rejecting member promote request; not enough healthy members");
         }
         return refusal;
@@ -199,17 +225,29 @@ public final class Reconfiguration {
     }
 
     private ReconfigurationCheck check() {
-        return new ReconfigurationCheck(member.membership(), member.id(), member::activeSince, member.clock().nanoTime());
+        return new ReconfigurationCheck(
+                member.membership(),
+                member.id(),
+                member::activeSince,
+                member.clock().nanoTime());
     }
 
-    private void propose(ConfChangeType type, long id, @Nullable Bytes context, long deadlineNanos, Consumer<Result> then, Caller caller) {
+    private void propose(
+            ConfChangeType type,
+            long id,
+            @Nullable Bytes context,
+            long deadlineNanos,
+            Consumer<Result> then,
+            Caller caller) {
         member.proposeConfChange(type, id, context, deadlineNanos, new Completion() {
             @Override
             public void complete(Outcome outcome) {
-                then.accept(switch (outcome) {
-                    case Outcome.Done _ -> new Result.Changed(member.membership().members());
-                    case Outcome.Refused(Refusal why) -> new Result.Refused(why);
-                });
+                then.accept(
+                        switch (outcome) {
+                            case Outcome.Done _ ->
+                                new Result.Changed(member.membership().members());
+                            case Outcome.Refused(Refusal why) -> new Result.Refused(why);
+                        });
             }
 
             @Override

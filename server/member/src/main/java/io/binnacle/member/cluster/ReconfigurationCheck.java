@@ -23,7 +23,8 @@ record ReconfigurationCheck(Membership.State cluster, long self, LongUnaryOperat
     static final long HEALTHY_NANOS = 5_000_000_000L;
 
     /** Whether a voter or a learner may be added; null if so. */
-    @Nullable Refusal mayAdd(boolean learner) {
+    @Nullable
+    Refusal mayAdd(boolean learner) {
         int voters = cluster.voters();
         int started = started(0);
         boolean secondOfTwo = voters == 1 && started == 1;
@@ -33,7 +34,8 @@ record ReconfigurationCheck(Membership.State cluster, long self, LongUnaryOperat
     }
 
     /** Whether a member may be removed; null if so. */
-    @Nullable Refusal mayRemove(long id) {
+    @Nullable
+    Refusal mayRemove(long id) {
         Member member = cluster.member(id);
         if (member != null && member.learner()) return null;
         boolean votes = member != null;
@@ -44,7 +46,8 @@ record ReconfigurationCheck(Membership.State cluster, long self, LongUnaryOperat
     }
 
     /** Whether a learner may get a vote; null if so. It counts as started, since its log was seen to be filled. */
-    @Nullable Refusal mayPromote() {
+    @Nullable
+    Refusal mayPromote() {
         return started(0) + 1 < quorum(cluster.voters() + 1) ? Refusal.NOT_ENOUGH_STARTED : null;
     }
 

@@ -4,8 +4,8 @@ import io.binnacle.member.apply.Lease;
 import io.binnacle.rpc.Loop;
 
 /**
- * The wait until a lease that has expired is revoked, or until another member decides about it. That may take for ever, as while a damaged
- * database forbids all writes, so it has a limit. On the loop given.
+ * The wait until a lease that has expired is revoked, or until another member decides about it. That may take for ever,
+ * as while a damaged database forbids all writes, so it has a limit. On the loop given.
  */
 final class RevocationWait {
 

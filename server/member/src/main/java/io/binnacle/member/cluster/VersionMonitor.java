@@ -41,6 +41,7 @@ public final class VersionMonitor implements Agent {
     private final long downgradeCheckNanos;
     /** What came of questions. */
     private final Queue<Runnable> inbox = new MpscVarHandleArrayQueue<>(INBOX_MAX);
+
     private long decideNanos;
     private long followNanos;
     private long downgradeNanos;
@@ -79,13 +80,17 @@ public final class VersionMonitor implements Agent {
         }
         long now = member.clock().nanoTime();
         Leadership leadership = member.consensus().leadership();
-        boolean begun = leadership.local() && leadership.term() != termSeen
+        boolean begun = leadership.local()
+                && leadership.term() != termSeen
                 && member.published().appliedTerm() == leadership.term();
         if (begun || now - decideNanos >= 0) {
             termSeen = begun ? leadership.term() : termSeen;
             decideNanos = now + PERIOD_NANOS;
-            if (leadership.local()) survey(this::decide);
-            else if (!surveyed && isMixed()) survey(_ -> {}); // for its warnings
+            if (leadership.local()) {
+                survey(this::decide);
+            } else if (!surveyed && isMixed()) {
+                survey(_ -> {}); // for its warnings
+            }
             surveyed = true;
             work++;
         }
@@ -143,15 +148,26 @@ public final class VersionMonitor implements Agent {
         SemVer wanted = VersionRules.clusterVersion(current, state.downgrade(), VersionSurvey.lowest(servers));
         if (wanted == null || proposing) return;
         if (current == null) {
-            LOG.atInfo().addKeyValue("cluster-version", wanted.majorMinor())
+            LOG.atInfo()
+                    .addKeyValue("cluster-version", wanted.majorMinor())
                     .log("setting up initial cluster version using v3 API");
         } else {
-            LOG.atInfo().addKeyValue("from", current.majorMinor()).addKeyValue("to", wanted.majorMinor())
+            LOG.atInfo()
+                    .addKeyValue("from", current.majorMinor())
+                    .addKeyValue("to", wanted.majorMinor())
                     .log("updating cluster version using v3 API");
         }
-        Bytes request = Bytes.of(ClusterVersionSetRequest.newBuilder().setVer(wanted.toString()).build().toByteArray());
-        propose(Kind.CLUSTER_VERSION_SET, request, "failed to update cluster version",
-                () -> LOG.atInfo().addKeyValue("cluster-version", wanted.majorMinor()).log("cluster version is updated"));
+        Bytes request = Bytes.of(ClusterVersionSetRequest.newBuilder()
+                .setVer(wanted.toString())
+                .build()
+                .toByteArray());
+        propose(
+                Kind.CLUSTER_VERSION_SET,
+                request,
+                "failed to update cluster version",
+                () -> LOG.atInfo()
+                        .addKeyValue("cluster-version", wanted.majorMinor())
+                        .log("cluster version is updated"));
     }
 
     private void endDowngrade(Map<Long, @Nullable SemVer> servers) {
@@ -161,15 +177,19 @@ public final class VersionMonitor implements Agent {
             SemVer version = server.getValue();
             if (version == null) return;
             if (version.isSameMinor(target)) continue;
-            LOG.atWarn().addKeyValue("remote-member-id", Member.hex(server.getKey()))
+            LOG.atWarn()
+                    .addKeyValue("remote-member-id", Member.hex(server.getKey()))
                     .addKeyValue("current-server-version", version.minorOnly().toString())
                     .addKeyValue("target-version", target.minorOnly().toString())
                     .log("remotes server has mismatching etcd version");
             return;
         }
         LOG.atInfo().addKeyValue("cluster-version", target.toString()).log("the cluster has been downgraded");
-        propose(Kind.DOWNGRADE_INFO_SET, Bytes.of(DowngradeInfoSetRequest.getDefaultInstance().toByteArray()),
-                "failed to cancel downgrade", () -> {});
+        propose(
+                Kind.DOWNGRADE_INFO_SET,
+                Bytes.of(DowngradeInfoSetRequest.getDefaultInstance().toByteArray()),
+                "failed to cancel downgrade",
+                () -> {});
     }
 
     private void propose(Kind kind, Bytes request, String failure, Runnable then) {
@@ -178,8 +198,10 @@ public final class VersionMonitor implements Agent {
             proposing = false;
             switch (outcome) {
                 case Outcome.Done _ -> then.run();
-                case Outcome.Refused(var why) when why == Refusal.STOPPED -> LOG.atDebug().log("the member stops: " + failure);
-                case Outcome.Refused(var why) -> LOG.atWarn().addKeyValue("error", why.toString()).log(failure);
+                case Outcome.Refused(var why)
+                when why == Refusal.STOPPED -> LOG.atDebug().log("the member stops: " + failure);
+                case Outcome.Refused(var why) ->
+                    LOG.atWarn().addKeyValue("error", why.toString()).log(failure);
             }
         });
     }
@@ -190,17 +212,22 @@ public final class VersionMonitor implements Agent {
         boolean taken = member.onApply(() -> {
             SemVer stored = StorageVersion.of(member.backend());
             if (stored != null && stored.isSameMinor(cluster)) return;
-            // An older release cannot read the log from before the lower version, and people stop this one once they see that version.
+            // An older release cannot read the log from before the lower version, and people stop this one once they
+            // see that version.
             if (stored != null && cluster.isBelow(stored) && member.snapshotPending()) return;
-            LOG.atInfo().addKeyValue("cluster-version", cluster.toString())
+            LOG.atInfo()
+                    .addKeyValue("cluster-version", cluster.toString())
                     .addKeyValue("storage-version", stored == null ? "3.5.0" : stored.toString())
                     .log("cluster version differs from storage version.");
             if (stored == null && FIRST_STORED.isBelow(cluster)) logUpdated(FIRST_STORED);
             logUpdated(cluster.minorOnly());
             StorageVersion.set(member.backend(), cluster);
             if (!member.membership().downgrade().enabled()) return;
-            LOG.atInfo().addKeyValue("target-version", member.membership().downgrade().target())
-                    .addKeyValue("server-version", SemVer.SERVER.toString()).log("The server is ready to downgrade");
+            LOG.atInfo()
+                    .addKeyValue(
+                            "target-version", member.membership().downgrade().target())
+                    .addKeyValue("server-version", SemVer.SERVER.toString())
+                    .log("The server is ready to downgrade");
         });
         if (!taken) versionSeen = null; // too much waits there now: look again at the next turn
     }

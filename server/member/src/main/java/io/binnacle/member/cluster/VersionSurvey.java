@@ -57,11 +57,15 @@ final class VersionSurvey {
     private @Nullable SemVer parsed(Member of, String server) {
         SemVer version = SemVer.parse(server);
         if (version == null) {
-            LOG.atWarn().addKeyValue("remote-member-id", Member.hex(of.id())).addKeyValue("remote-member-version", server)
+            LOG.atWarn()
+                    .addKeyValue("remote-member-id", Member.hex(of.id()))
+                    .addKeyValue("remote-member-version", server)
                     .log("failed to parse server version of remote member");
         } else if (SemVer.SERVER.isBelow(version)) {
-            LOG.atWarn().addKeyValue("local-member-version", SemVer.SERVER.toString())
-                    .addKeyValue("remote-member-id", Member.hex(of.id())).addKeyValue("remote-member-version", server)
+            LOG.atWarn()
+                    .addKeyValue("local-member-version", SemVer.SERVER.toString())
+                    .addKeyValue("remote-member-id", Member.hex(of.id()))
+                    .addKeyValue("remote-member-version", server)
                     .log("leader found higher-versioned member");
         } else {
             warnOfPatch(of, version);
@@ -72,13 +76,19 @@ final class VersionSurvey {
     private void warnOfPatch(Member of, SemVer version) {
         SemVer needed = VersionRules.patchNeeded(version);
         if (version.equals(warnedOf.put(of.id(), version)) || needed == null) return;
-        LOG.atWarn().addKeyValue("remote-member-id", Member.hex(of.id())).addKeyValue("remote-member-version", version.toString())
+        LOG.atWarn()
+                .addKeyValue("remote-member-id", Member.hex(of.id()))
+                .addKeyValue("remote-member-version", version.toString())
                 .addKeyValue("needed-version", needed.toString())
-                .log("a member of an old patch release carries out writes that others refuse; bring it to the needed version first");
+                .log("a member of an old patch release carries out writes that others refuse; bring it to the"
+                        + " needed version first");
     }
 
     private static @Nullable SemVer failed(Member of, String why) {
-        LOG.atWarn().addKeyValue("remote-member-id", Member.hex(of.id())).addKeyValue("error", why).log("failed to get version");
+        LOG.atWarn()
+                .addKeyValue("remote-member-id", Member.hex(of.id()))
+                .addKeyValue("error", why)
+                .log("failed to get version");
         return null;
     }
 

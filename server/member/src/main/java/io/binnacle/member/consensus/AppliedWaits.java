@@ -12,7 +12,8 @@ final class AppliedWaits {
     private static final int WAITS_MAX = 1 << 16;
 
     private final Queue<AppliedWait> arriving = new MpscVarHandleArrayQueue<>(WAITS_MAX);
-    private final PriorityQueue<AppliedWait> waiting = new PriorityQueue<>((a, b) -> Long.compare(a.index(), b.index()));
+    private final PriorityQueue<AppliedWait> waiting =
+            new PriorityQueue<>((a, b) -> Long.compare(a.index(), b.index()));
     private volatile boolean closed;
 
     /** Joins; false if too many wait or nothing is applied any more, and then nobody is called. Any thread. */
@@ -25,9 +26,13 @@ final class AppliedWaits {
         int taken = 0;
         for (AppliedWait wait = arriving.poll(); wait != null; wait = arriving.poll()) {
             taken++;
-            if (wait.index() <= publishedIndex) wait.then().run();
-            else if (waiting.size() < WAITS_MAX) waiting.add(wait);
-            else wait.refused().accept(Refusal.TOO_MANY_REQUESTS);
+            if (wait.index() <= publishedIndex) {
+                wait.then().run();
+            } else if (waiting.size() < WAITS_MAX) {
+                waiting.add(wait);
+            } else {
+                wait.refused().accept(Refusal.TOO_MANY_REQUESTS);
+            }
         }
         return taken;
     }
@@ -44,9 +49,14 @@ final class AppliedWaits {
         return waiting.isEmpty();
     }
 
-    /** Refuses those whose time is over. All wait equally long, and who came first waits for the lowest index, but for a moment. */
+    /**
+     * Refuses those whose time is over. All wait equally long, and who came first waits for the lowest index, but for a
+     * moment.
+     */
     void expire(long nowNanos) {
-        for (AppliedWait wait = waiting.peek(); wait != null && wait.deadlineNanos() - nowNanos <= 0; wait = waiting.peek()) {
+        for (AppliedWait wait = waiting.peek();
+                wait != null && wait.deadlineNanos() - nowNanos <= 0;
+                wait = waiting.peek()) {
             waiting.remove();
             wait.refused().accept(Refusal.TIMEOUT);
         }
@@ -55,8 +65,12 @@ final class AppliedWaits {
     /** Refuses all, and whoever comes from now on: the member stops. */
     void close() {
         closed = true;
-        for (AppliedWait wait = arriving.poll(); wait != null; wait = arriving.poll()) wait.refused().accept(Refusal.STOPPED);
-        for (AppliedWait wait = waiting.poll(); wait != null; wait = waiting.poll()) wait.refused().accept(Refusal.STOPPED);
+        for (AppliedWait wait = arriving.poll(); wait != null; wait = arriving.poll()) {
+            wait.refused().accept(Refusal.STOPPED);
+        }
+        for (AppliedWait wait = waiting.poll(); wait != null; wait = waiting.poll()) {
+            wait.refused().accept(Refusal.STOPPED);
+        }
     }
 
     int size() {

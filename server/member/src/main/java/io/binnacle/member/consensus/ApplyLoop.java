@@ -45,6 +45,7 @@ public final class ApplyLoop implements Agent, ApplyEvents {
 
     /** Batches that may wait here; the consensus agent gives out no more before. */
     static final int BATCHES_MAX = 64;
+
     private static final int TASKS_MAX = 1 << 16;
 
     /** Watches and other listeners; called by this agent once per batch, after the state was published. */
@@ -75,7 +76,10 @@ public final class ApplyLoop implements Agent, ApplyEvents {
 
     /** What the loop asks of the rest of the member. */
     interface Upwards {
-        /** A batch is applied, or a snapshot taken over: the core is told, with the membership changes that were in it; {@code then} runs when they are in force. */
+        /**
+         * A batch is applied, or a snapshot taken over: the core is told, with the membership changes that were in it;
+         * {@code then} runs when they are in force.
+         */
         void applied(Message batch, List<ConfChange> changes, Runnable then);
 
         /** A large entry is being applied: who shares this thread and cannot wait takes a turn. */
@@ -101,6 +105,7 @@ public final class ApplyLoop implements Agent, ApplyEvents {
     private final List<Answer> answers = new ArrayList<>();
     /** Of changes of the membership, which the core is to put in force first. */
     private final List<Answer> changeAnswers = new ArrayList<>();
+
     private final PhysicalCompactions compactions;
     private final List<EventBatch> changes = new ArrayList<>();
     private final List<ConfChange> appliedChanges = new ArrayList<>();
@@ -121,12 +126,22 @@ public final class ApplyLoop implements Agent, ApplyEvents {
     private boolean dirty = true;
     /** Of the file state that the published view stands on, or an older one. */
     private long fileStates;
+
     private volatile Published published;
     private volatile boolean closed;
 
     /** The state as restored; {@code appliedIndex} and {@code appliedTerm} are those of the log's beginning. */
-    ApplyLoop(Backend backend, Replica replica, Quota quota, int learnersMax, SnapshotInstall install, PendingCalls pending,
-            RequestEnds ends, Clock clock, long appliedIndex, long appliedTerm) {
+    ApplyLoop(
+            Backend backend,
+            Replica replica,
+            Quota quota,
+            int learnersMax,
+            SnapshotInstall install,
+            PendingCalls pending,
+            RequestEnds ends,
+            Clock clock,
+            long appliedIndex,
+            long appliedTerm) {
         this.backend = backend;
         this.quota = quota;
         this.learnersMax = learnersMax;
@@ -147,8 +162,15 @@ public final class ApplyLoop implements Agent, ApplyEvents {
 
     private Applier applierOf(Replica of) {
         of.store().betweenChanges(this::turnOfOthers);
-        return new Applier(of.store(), new KvExecutor(of.store(), of.leases()), of.leases(), of.auth(), of.alarms(),
-                of.membership(), quota, this);
+        return new Applier(
+                of.store(),
+                new KvExecutor(of.store(), of.leases()),
+                of.leases(),
+                of.auth(),
+                of.alarms(),
+                of.membership(),
+                quota,
+                this);
     }
 
     /** In the middle of a transaction, which knows nothing of disks: {@link #doWork} tells of what fails as it was. */
@@ -187,7 +209,10 @@ public final class ApplyLoop implements Agent, ApplyEvents {
         return new Position(appliedIndex, appliedTerm, replica.membership().state());
     }
 
-    /** Whether the database is at that position: after a start it may be ahead, until the log is as far; for what {@link #execute} runs. */
+    /**
+     * Whether the database is at that position: after a start it may be ahead, until the log is as far; for what
+     * {@link #execute} runs.
+     */
     boolean databaseIsThere() {
         return appliedIndex >= appliedBefore;
     }
@@ -197,7 +222,10 @@ public final class ApplyLoop implements Agent, ApplyEvents {
         return backend.checkpoint();
     }
 
-    /** Hands over a batch of committed entries, or a stored snapshot; false if too many wait already. Consensus agent only. */
+    /**
+     * Hands over a batch of committed entries, or a stored snapshot; false if too many wait already. Consensus agent
+     * only.
+     */
     boolean offer(Message batch) {
         return batches.offer(batch);
     }
@@ -207,12 +235,18 @@ public final class ApplyLoop implements Agent, ApplyEvents {
         return batches.size() < BATCHES_MAX - 2;
     }
 
-    /** Runs something on this agent between two batches, and publishes what it changed; false if too much waits, or it ends. Any thread. */
+    /**
+     * Runs something on this agent between two batches, and publishes what it changed; false if too much waits, or it
+     * ends. Any thread.
+     */
     boolean execute(Runnable task) {
         return !closed && tasks.offer(task);
     }
 
-    /** Calls back once an entry is applied and published; false if too much waits, or this agent ends: then nobody is called. Any thread. */
+    /**
+     * Calls back once an entry is applied and published; false if too much waits, or this agent ends: then nobody is
+     * called. Any thread.
+     */
     boolean whenApplied(AppliedWait wait) {
         return waits.add(wait);
     }
@@ -222,7 +256,10 @@ public final class ApplyLoop implements Agent, ApplyEvents {
         return closed;
     }
 
-    /** Whether a snapshot is still to be written; begins it if one was asked for while another was under way. On this agent only. */
+    /**
+     * Whether a snapshot is still to be written; begins it if one was asked for while another was under way. On this
+     * agent only.
+     */
     boolean snapshotPending() {
         if (snapshots == null) return false;
         snapshots.maybeTrigger(position());
@@ -272,7 +309,8 @@ public final class ApplyLoop implements Agent, ApplyEvents {
             dirty = true;
         }
         if (leaseKeeper != null) work += leaseKeeper.doWork(appliedTerm);
-        if (backend.fileStates() != fileStates) dirty = true; // else an idle member would hold the pages of an old state
+        // else an idle member would hold the pages of an old state
+        if (backend.fileStates() != fileStates) dirty = true;
         if (dirty) publish(maintained > 0);
         answerAll();
         compactions.commit();
@@ -348,8 +386,11 @@ public final class ApplyLoop implements Agent, ApplyEvents {
         if (waiting == null) return;
         Answer answer = new Answer(waiting, request.kind(), applied.outcome());
         CompactionJob physical = applied.physical();
-        if (physical == null) answers.add(answer);
-        else if (!compactions.add(answer, physical)) answers.add(answer.with(Refusal.TOO_MANY_REQUESTS));
+        if (physical == null) {
+            answers.add(answer);
+        } else if (!compactions.add(answer, physical)) {
+            answers.add(answer.with(Refusal.TOO_MANY_REQUESTS));
+        }
     }
 
     private static RaftRequest decode(long index, Bytes data) {
@@ -424,6 +465,11 @@ public final class ApplyLoop implements Agent, ApplyEvents {
 
     /** How much waits here for an answer or a turn. This agent only. */
     int waiting() {
-        return batches.size() + tasks.size() + answers.size() + changeAnswers.size() + compactions.size() + waits.size();
+        return batches.size()
+                + tasks.size()
+                + answers.size()
+                + changeAnswers.size()
+                + compactions.size()
+                + waits.size();
     }
 }

@@ -88,7 +88,8 @@ final class ClusterBootstrap {
             }
             if (named.getKey().equals(setup.name())) memberId = id;
         }
-        return new Decision(memberId, MemberIds.cluster(List.copyOf(founders.keySet())), List.copyOf(founders.values()), List.of());
+        return new Decision(
+                memberId, MemberIds.cluster(List.copyOf(founders.keySet())), List.copyOf(founders.values()), List.of());
     }
 
     private List<String> ownUrls() throws StartError {
@@ -119,10 +120,15 @@ final class ClusterBootstrap {
         List<String> here = asMany ? remote.resolved(advertised) : advertised;
         List<String> there = asMany ? remote.resolved(ownUrls) : ownUrls;
         if (here.equals(there)) return;
-        List<String> unadvertised = ownUrls.stream().filter(url -> !advertised.contains(url)).toList();
+        List<String> unadvertised =
+                ownUrls.stream().filter(url -> !advertised.contains(url)).toList();
         if (unadvertised.isEmpty()) {
             throw new StartError("--initial-advertise-peer-urls has "
-                    + String.join(",", advertised.stream().filter(url -> !ownUrls.contains(url)).toList())
+                    + String.join(
+                            ",",
+                            advertised.stream()
+                                    .filter(url -> !ownUrls.contains(url))
+                                    .toList())
                     + " but missing from --initial-cluster=" + entries(advertised));
         }
         String how = "len(" + quoted(advertised) + ") != len(" + quoted(ownUrls) + ")";
@@ -131,8 +137,8 @@ final class ClusterBootstrap {
             while (here.get(at).equals(there.get(at))) at++;
             how = "resolved urls: \"" + here.get(at) + "\" != \"" + there.get(at) + "\"";
         }
-        throw new StartError("--initial-cluster has " + entries(unadvertised) + " but missing from --initial-advertise-peer-urls="
-                + String.join(",", advertised) + " (" + how + ")");
+        throw new StartError("--initial-cluster has " + entries(unadvertised)
+                + " but missing from --initial-advertise-peer-urls=" + String.join(",", advertised) + " (" + how + ")");
     }
 
     private String entries(List<String> urls) {
@@ -158,14 +164,19 @@ final class ClusterBootstrap {
         checkDistinct();
         RemoteCluster.Found found = remote.members(otherUrls(), JOINER_ASKS_NANOS);
         if (found == null) {
-            throw new StartError("cannot fetch cluster info from peer urls: could not retrieve cluster information from the given URLs");
+            throw new StartError(
+                    "cannot fetch cluster info from peer urls: could not retrieve cluster information from the given"
+                            + " URLs");
         }
         Map<String, Member> byName = match(found);
         checkVersions(found.members(), byName.get(setup.name()));
         long learners = found.members().stream().filter(Member::learner).count();
         if (learners > setup.learnersMax()) throw new StartError("membership: too many learner members in cluster");
         Member self = byName.get(setup.name());
-        if (self == null) throw new StartError("couldn't find local name \"" + setup.name() + "\" in the initial cluster configuration");
+        if (self == null) {
+            throw new StartError(
+                    "couldn't find local name \"" + setup.name() + "\" in the initial cluster configuration");
+        }
         return new Decision(self.id(), found.clusterId(), List.of(), found.members());
     }
 
@@ -177,8 +188,11 @@ final class ClusterBootstrap {
         List<Member> others = new ArrayList<>();
         for (Member member : found.members()) {
             String name = nameOf(member);
-            if (name == null) others.add(member);
-            else byName.put(name, member);
+            if (name == null) {
+                others.add(member);
+            } else {
+                byName.put(name, member);
+            }
         }
         if (others.isEmpty()) return byName; // names are looked up only where the texts differ: that may take a while
         Map<List<String>, String> names = new HashMap<>();
@@ -188,8 +202,9 @@ final class ClusterBootstrap {
         for (Member member : others) {
             String name = names.get(remote.resolved(member.peerUrls()));
             if (name == null) {
-                throw new StartError("error validating peerURLs " + text(found) + ": PeerURLs: no match found for existing member ("
-                        + Member.hex(member.id()) + ", " + list(member.peerUrls()) + "), last resolver error (<nil>)");
+                throw new StartError("error validating peerURLs " + text(found)
+                        + ": PeerURLs: no match found for existing member (" + Member.hex(member.id()) + ", "
+                        + list(member.peerUrls()) + "), last resolver error (<nil>)");
             }
             byName.put(name, member);
         }
@@ -206,11 +221,15 @@ final class ClusterBootstrap {
 
     private static String text(RemoteCluster.Found found) {
         List<String> members = new ArrayList<>();
-        for (Member member : found.members().stream().sorted(Comparator.comparing(Member::id, Long::compareUnsigned)).toList()) {
-            members.add("&{ID:" + Member.hex(member.id()) + " RaftAttributes:{PeerURLs:" + list(member.peerUrls()) + " IsLearner:"
-                    + member.learner() + "} Attributes:{Name:" + member.name() + " ClientURLs:" + list(member.clientUrls()) + "}}");
+        for (Member member : found.members().stream()
+                .sorted(Comparator.comparing(Member::id, Long::compareUnsigned))
+                .toList()) {
+            members.add("&{ID:" + Member.hex(member.id()) + " RaftAttributes:{PeerURLs:" + list(member.peerUrls())
+                    + " IsLearner:" + member.learner() + "} Attributes:{Name:" + member.name() + " ClientURLs:"
+                    + list(member.clientUrls()) + "}}");
         }
-        return "{ClusterID:" + Member.hex(found.clusterId()) + " Members:[" + String.join(" ", members) + "] RemovedMemberIDs:[]}";
+        return "{ClusterID:" + Member.hex(found.clusterId()) + " Members:[" + String.join(" ", members)
+                + "] RemovedMemberIDs:[]}";
     }
 
     private static String list(List<String> urls) {

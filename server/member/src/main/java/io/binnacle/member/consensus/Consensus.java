@@ -30,7 +30,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The agent that drives the consensus core: it drains all that waits into the core, takes one {@code Ready}, and hands
  * entries to the log writer, committed ones to the apply loop and messages to the transport. The core's storage
- * acknowledgements come back through {@link #stored} and {@link #applied}, and with them what other members are promised.
+ * acknowledgements come back through {@link #stored} and {@link #applied}, and with them what other members are
+ * promised.
  *
  * <p>Other threads only put things into its inboxes and read the few volatile facts.
  */
@@ -42,6 +43,7 @@ public final class Consensus implements Agent {
     private static final int PROPOSALS_PER_TURN = 4096;
     /** Messages of other members that are taken before time goes on here. */
     private static final int MESSAGES_PER_TURN = 1024;
+
     private static final Logger LOG = LoggerFactory.getLogger("raft"); // as the core's own lines
 
     private final RaftNode raft;
@@ -68,13 +70,21 @@ public final class Consensus implements Agent {
     private final Queue<Fetched> fetched = new MpscVarHandleArrayQueue<>(2 * LogWriter.READS_MAX);
     /** For the apply loop, which has no room for it; bounded by the bytes that the core gives out unapplied. */
     private final ArrayDeque<Message> toApply = new ArrayDeque<>();
-    /** A stored snapshot that the apply loop takes over, and batches stored after it: the core hears of them when it has. */
+    /**
+     * A stored snapshot that the apply loop takes over, and batches stored after it: the core hears of them when it
+     * has.
+     */
     private final ArrayDeque<Message> installing = new ArrayDeque<>();
+
     private Consumer<Leadership> leadershipListener = leadership -> {};
     private volatile Leadership leadership = Leadership.NONE;
     private volatile long committed;
-    /** The entry from which on the state here holds all that anybody has acknowledged, {@link Long#MAX_VALUE} where only a quorum knows. */
+    /**
+     * The entry from which on the state here holds all that anybody has acknowledged, {@link Long#MAX_VALUE} where only
+     * a quorum knows.
+     */
     private volatile long localReadsFrom = Long.MAX_VALUE;
+
     private volatile boolean closed;
     private volatile long leaderChanges;
 
@@ -82,8 +92,20 @@ public final class Consensus implements Agent {
 
     private record AppliedBatch(Message batch, List<ConfChange> changes, Runnable then) {}
 
-    Consensus(RaftNode raft, MemoryStorage log, LogWriter logWriter, ApplyLoop apply, PendingCalls pending, PeerInbox fromPeers,
-            Peers peers, Transport transport, Clock clock, Waker waker, MemberSetup setup, RequestEnds ends, MemberLimits limits) {
+    Consensus(
+            RaftNode raft,
+            MemoryStorage log,
+            LogWriter logWriter,
+            ApplyLoop apply,
+            PendingCalls pending,
+            PeerInbox fromPeers,
+            Peers peers,
+            Transport transport,
+            Clock clock,
+            Waker waker,
+            MemberSetup setup,
+            RequestEnds ends,
+            MemberLimits limits) {
         this.raft = raft;
         this.log = log;
         this.logWriter = logWriter;
@@ -149,8 +171,8 @@ public final class Consensus implements Agent {
     }
 
     /**
-     * Whether a read of the newest published state needs no round trip to be linearizable: no other member has a vote, and none can have
-     * answered a client for what is not applied here yet.
+     * Whether a read of the newest published state needs no round trip to be linearizable: no other member has a vote,
+     * and none can have answered a client for what is not applied here yet.
      */
     boolean readsLocally() {
         return apply.published().appliedIndex() >= localReadsFrom;
@@ -193,12 +215,16 @@ public final class Consensus implements Agent {
 
     /** Entries that were asked of the log; none if it does not hold them any more. Log writer only. */
     void fetched(long low, EntrySlice entries) {
-        Check.that(fetched.offer(new Fetched(low, entries, entries.isEmpty())), "more came back from the log than was asked for");
+        Check.that(
+                fetched.offer(new Fetched(low, entries, entries.isEmpty())),
+                "more came back from the log than was asked for");
     }
 
     /** Entries could not be asked of the log now. This agent only. */
     void notFetched(long low) {
-        Check.that(fetched.offer(new Fetched(low, EntrySlice.EMPTY, false)), "more came back from the log than was asked for");
+        Check.that(
+                fetched.offer(new Fetched(low, EntrySlice.EMPTY, false)),
+                "more came back from the log than was asked for");
     }
 
     /** A batch is durable. Log writer only. */
@@ -208,7 +234,9 @@ public final class Consensus implements Agent {
 
     /** A batch is applied, a snapshot taken over; {@code then} runs when its changes are in force. Apply agent only. */
     void applied(Message batch, List<ConfChange> changes, Runnable then) {
-        Check.that(appliedBatches.offer(new AppliedBatch(batch, changes, then)), "more batches came back from apply than went there");
+        Check.that(
+                appliedBatches.offer(new AppliedBatch(batch, changes, then)),
+                "more batches came back from apply than went there");
     }
 
     @Override
@@ -219,7 +247,13 @@ public final class Consensus implements Agent {
     @Override
     public int doWork() {
         // Time passes first: what arrived in the meantime ends the silence that it counts.
-        int work = takeStored() + takeApplied() + takeFetched() + tick() + takeMessages() + takeInbox() + transfers.doWork();
+        int work = takeStored()
+                + takeApplied()
+                + takeFetched()
+                + tick()
+                + takeMessages()
+                + takeInbox()
+                + transfers.doWork();
         while (!toApply.isEmpty() && apply.hasRoom()) hand(toApply.poll());
         if (logWriter.hasRoom() && raft.hasReady()) {
             handle(raft.ready());
@@ -237,8 +271,11 @@ public final class Consensus implements Agent {
     public void onClose() {
         closed = true;
         try {
-            for (Runnable task = inbox.poll(); task != null; task = inbox.poll()) task.run(); // who waits is then known below
-            for (AppliedBatch batch = appliedBatches.poll(); batch != null; batch = appliedBatches.poll()) batch.then().run();
+            // who waits is then known below
+            for (Runnable task = inbox.poll(); task != null; task = inbox.poll()) task.run();
+            for (AppliedBatch batch = appliedBatches.poll(); batch != null; batch = appliedBatches.poll()) {
+                batch.then().run();
+            }
         } finally {
             proposals.refuseAll(Refusal.STOPPED);
             reads.refuseAll(Refusal.STOPPED);
@@ -316,8 +353,11 @@ public final class Consensus implements Agent {
     private int takeFetched() {
         int work = 0;
         for (Fetched next = fetched.poll(); next != null; next = fetched.poll()) {
-            if (next.entries().isEmpty()) log.fetchFailed(next.low());
-            else log.supply(next.low(), next.entries());
+            if (next.entries().isEmpty()) {
+                log.fetchFailed(next.low());
+            } else {
+                log.supply(next.low(), next.entries());
+            }
             if (next.gone()) kept.lost();
             work++;
         }
@@ -334,8 +374,12 @@ public final class Consensus implements Agent {
 
     private int takeMessages() {
         int work = 0;
-        for (Message next = null; work < MESSAGES_PER_TURN && (next = fromPeers.nextMessage()) != null; work++) raft.step(next);
-        for (long id = fromPeers.nextUnreachable(); id != 0; id = fromPeers.nextUnreachable()) raft.reportUnreachable(id);
+        for (Message next = null; work < MESSAGES_PER_TURN && (next = fromPeers.nextMessage()) != null; work++) {
+            raft.step(next);
+        }
+        for (long id = fromPeers.nextUnreachable(); id != 0; id = fromPeers.nextUnreachable()) {
+            raft.reportUnreachable(id);
+        }
         for (var report = fromPeers.nextSnapshotReport(); report != null; report = fromPeers.nextSnapshotReport()) {
             transfers.ended(report.to(), report.delivered());
         }
@@ -371,7 +415,8 @@ public final class Consensus implements Agent {
     private void handle(Ready ready) {
         if (ready.softState() != null || ready.hardState() != null) publishLeadership();
         committed = raft.committed();
-        // A learner that has its vote before this member knows may answer clients for all that the messages below tell it.
+        // A learner that has its vote before this member knows may answer clients for all that the messages below tell
+        // it.
         if (leadership.leadsAlone() && peers.count() > 0) localReadsFrom = committed;
         for (ReadState answer : ready.readStates()) {
             ReadBarriers.Released released = reads.answered(answer);
@@ -386,13 +431,19 @@ public final class Consensus implements Agent {
                 apply(message);
             }
         }
-        if (candidacy.isEmpty()) send(ready.messages());
-        else send(ready.messages().stream().filter(message -> message.type() != MessageType.VOTE).toList());
+        if (candidacy.isEmpty()) {
+            send(ready.messages());
+        } else {
+            send(ready.messages().stream()
+                    .filter(message -> message.type() != MessageType.VOTE)
+                    .toList());
+        }
     }
 
     /**
-     * What asks for votes. It shows the end of a log and stands for a vote of one's own, so it waits until both are durable: after a loss of
-     * power the same member may ask again in the same term, with a shorter log, and must not count what was granted to the longer one.
+     * What asks for votes. It shows the end of a log and stands for a vote of one's own, so it waits until both are
+     * durable: after a loss of power the same member may ask again in the same term, with a shorter log, and must not
+     * count what was granted to the longer one.
      */
     private static List<Message> candidacy(List<Message> messages) {
         List<Message> candidacy = List.of();
@@ -405,8 +456,11 @@ public final class Consensus implements Agent {
     }
 
     private void apply(Message batch) {
-        if (toApply.isEmpty() && apply.hasRoom()) hand(batch);
-        else toApply.add(batch);
+        if (toApply.isEmpty() && apply.hasRoom()) {
+            hand(batch);
+        } else {
+            toApply.add(batch);
+        }
     }
 
     private void hand(Message batch) {
@@ -432,23 +486,33 @@ public final class Consensus implements Agent {
 
     private void release(ReadBarriers.Released released) {
         List<LinearizableRead> readers = released.readers();
-        boolean taken = apply.whenApplied(new AppliedWait(released.index(), clock.nanoTime() + timeoutNanos,
-                () -> readers.forEach(LinearizableRead::ready), why -> readers.forEach(reader -> reader.refused(why))));
+        boolean taken = apply.whenApplied(new AppliedWait(
+                released.index(),
+                clock.nanoTime() + timeoutNanos,
+                () -> readers.forEach(LinearizableRead::ready),
+                why -> readers.forEach(reader -> reader.refused(why))));
         if (!taken) readers.forEach(reader -> reader.refused(Refusal.TOO_MANY_REQUESTS));
     }
 
     private boolean isSoleVoter() {
         ConfState members = raft.confState();
-        return members.voters().size() == 1 && members.voters().getFirst() == raft.id() && members.votersOutgoing().isEmpty();
+        return members.voters().size() == 1
+                && members.voters().getFirst() == raft.id()
+                && members.votersOutgoing().isEmpty();
     }
 
     private void publishLeadership() {
-        Leadership now = new Leadership(raft.leader(), raft.role() == Role.LEADER, raft.term(),
-                isSoleVoter() && raft.leadsWithCommit());
+        Leadership now = new Leadership(
+                raft.leader(), raft.role() == Role.LEADER, raft.term(), isSoleVoter() && raft.leadsWithCommit());
         Leadership before = leadership;
         if (now.equals(before)) return;
-        if (!now.leadsAlone()) localReadsFrom = Long.MAX_VALUE;
-        else if (!before.leadsAlone()) localReadsFrom = raft.committed(); // others have perhaps applied it, and answered
+        if (!now.leadsAlone()) {
+            localReadsFrom = Long.MAX_VALUE;
+        }
+        // others have perhaps applied it, and answered
+        else if (!before.leadsAlone()) {
+            localReadsFrom = raft.committed();
+        }
         if (now.leader() != before.leader()) {
             if (before.leader() != NodeId.NONE) sayOfLeader("lost", before.leader(), now.term());
             if (now.leader() != NodeId.NONE) {

@@ -109,8 +109,10 @@ public final class DataDirectory {
             make(directory);
         } catch (IOException failed) {
             String why = String.valueOf(failed.getMessage());
-            throw new StartError(what + ": mkdir " + directory + ": " + why.substring(why.lastIndexOf(": ") + 1).strip()
-                    .toLowerCase(Locale.ROOT), failed);
+            throw new StartError(
+                    what + ": mkdir " + directory + ": "
+                            + why.substring(why.lastIndexOf(": ") + 1).strip().toLowerCase(Locale.ROOT),
+                    failed);
         }
         try {
             try (DiskFile file = disk.open(probe, Disk.Open.CREATE_OR_TRUNCATE)) {
@@ -149,7 +151,9 @@ public final class DataDirectory {
         try {
             if (parent != null) disk.syncDirectory(parent);
         } catch (IOException notOurs) {
-            LOG.atDebug().addKeyValue("path", String.valueOf(parent)).addKeyValue("error", notOurs.getMessage())
+            LOG.atDebug()
+                    .addKeyValue("path", String.valueOf(parent))
+                    .addKeyValue("error", notOurs.getMessage())
                     .log("the directory above was not synced");
         }
     }

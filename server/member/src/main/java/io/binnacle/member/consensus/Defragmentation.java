@@ -26,20 +26,31 @@ final class Defragmentation {
         DefragmentJob job = backend.defragment();
         job.onSettled(() -> {
             if (job.state() != DefragmentJob.State.DONE) {
-                LOG.atWarn().addKeyValue("path", file.toString()).addKeyValue("state", job.state()).log("the defragmentation has ended early");
+                LOG.atWarn()
+                        .addKeyValue("path", file.toString())
+                        .addKeyValue("state", job.state())
+                        .log("the defragmentation has ended early");
                 return;
             }
             long sizeNow = backend.sizeBytes();
             long usedNow = backend.sizeInUseBytes();
-            sizes(LOG.atInfo().addKeyValue("path", file.toString()).addKeyValue("current-db-size-bytes-diff", sizeNow - size)
-                    .addKeyValue("current-db-size-in-use-bytes-diff", usedNow - used), sizeNow, usedNow)
-                    .addKeyValue("took", GoDuration.format(clock.nanoTime() - began)).log("finished defragmenting directory");
+            sizes(
+                            LOG.atInfo()
+                                    .addKeyValue("path", file.toString())
+                                    .addKeyValue("current-db-size-bytes-diff", sizeNow - size)
+                                    .addKeyValue("current-db-size-in-use-bytes-diff", usedNow - used),
+                            sizeNow,
+                            usedNow)
+                    .addKeyValue("took", GoDuration.format(clock.nanoTime() - began))
+                    .log("finished defragmenting directory");
         });
         return job;
     }
 
     private static LoggingEventBuilder sizes(LoggingEventBuilder line, long size, long used) {
-        return line.addKeyValue("current-db-size-bytes", size).addKeyValue("current-db-size", HumanBytes.format(size))
-                .addKeyValue("current-db-size-in-use-bytes", used).addKeyValue("current-db-size-in-use", HumanBytes.format(used));
+        return line.addKeyValue("current-db-size-bytes", size)
+                .addKeyValue("current-db-size", HumanBytes.format(size))
+                .addKeyValue("current-db-size-in-use-bytes", used)
+                .addKeyValue("current-db-size-in-use", HumanBytes.format(used));
     }
 }

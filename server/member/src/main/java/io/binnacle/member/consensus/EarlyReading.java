@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the keys of a database that another member has sent while it is still on its way to the disk, which takes about as long. A help
- * and no more: the database is taken over when it is durable and raft wants it, whether or not it was read before. One at a time. Safe for
- * all threads.
+ * Reads the keys of a database that another member has sent while it is still on its way to the disk, which takes about
+ * as long. A help and no more: the database is taken over when it is durable and raft wants it, whether or not it was
+ * read before. One at a time. Safe for all threads.
  */
 final class EarlyReading {
 
@@ -32,8 +32,12 @@ final class EarlyReading {
     private static final class Course {
         final long index;
         boolean ended;
-        @Nullable Database read;
-        @Nullable Consumer<@Nullable Database> taker; // who waits for its end
+
+        @Nullable
+        Database read;
+
+        @Nullable
+        Consumer<@Nullable Database> taker; // who waits for its end
 
         Course(long index) {
             this.index = index;
@@ -42,15 +46,21 @@ final class EarlyReading {
 
     private final MemberWorld world;
     private @Nullable Course course;
-    /** Readings that newer ones have overtaken and that have not ended yet: their files can't be opened again before. */
+    /**
+     * Readings that newer ones have overtaken and that have not ended yet: their files can't be opened again before.
+     */
     private final List<Course> overtaken = new ArrayList<>();
+
     private long reached; // no database up to this index is wanted
 
     EarlyReading(MemberWorld world) {
         this.world = world;
     }
 
-    /** The database of the snapshot at an index has come as a whole. Nothing happens if one as new as that is being read. */
+    /**
+     * The database of the snapshot at an index has come as a whole. Nothing happens if one as new as that is being
+     * read.
+     */
     synchronized void begin(long index, Path file) {
         if (index <= reached || (course != null && course.index >= index)) return;
         drop();
@@ -64,7 +74,9 @@ final class EarlyReading {
         try {
             read = read(file);
         } catch (IOException | RuntimeException unreadable) { // who takes the database over meets it again, and says so
-            LOG.atInfo().addKeyValue("path", file.toString()).addKeyValue("error", String.valueOf(unreadable.getMessage()))
+            LOG.atInfo()
+                    .addKeyValue("path", file.toString())
+                    .addKeyValue("error", String.valueOf(unreadable.getMessage()))
                     .log("a received database could not be read early");
         }
         Consumer<@Nullable Database> taker;
@@ -75,8 +87,11 @@ final class EarlyReading {
             overtaken.remove(begun);
             if (course == begun) return;
         }
-        if (taker != null) taker.accept(read);
-        else if (read != null) read.backend().close();
+        if (taker != null) {
+            taker.accept(read);
+        } else if (read != null) {
+            read.backend().close();
+        }
     }
 
     private @Nullable Database read(Path file) throws IOException {
@@ -84,8 +99,12 @@ final class EarlyReading {
         Backend backend = BoltBackend.openReceived(world.disk(), file, world.backend(), world.clock());
         boolean done = false;
         try {
-            Object fileKey = world.disk().fileKey(file); // after it was opened: if it was renamed before, there is no file, or another one
-            Database read = new Database(fileKey, backend, StoredKeys.read(backend, world.readAhead(), world.limits().store()));
+            // after it was opened: if it was renamed before, there is no file, or another one
+            Object fileKey = world.disk().fileKey(file);
+            Database read = new Database(
+                    fileKey,
+                    backend,
+                    StoredKeys.read(backend, world.readAhead(), world.limits().store()));
             done = true;
             return read;
         } finally {
@@ -127,7 +146,10 @@ final class EarlyReading {
         Course old = course;
         course = null;
         if (old == null) return;
-        if (!old.ended) overtaken.add(old); // and closed at its end, unless somebody takes it
-        else if (old.read != null) old.read.backend().close();
+        if (!old.ended) {
+            overtaken.add(old); // and closed at its end, unless somebody takes it
+        } else if (old.read != null) {
+            old.read.backend().close();
+        }
     }
 }

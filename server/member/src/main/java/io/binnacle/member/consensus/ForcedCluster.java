@@ -37,10 +37,14 @@ record ForcedCluster(List<Entry> entries, List<Entry> added, long commit) {
         HardState state = contents.state() == null ? new HardState(0, 0, 0) : contents.state();
         long commit = Math.max(state.commit(), consistentIndex);
         List<Entry> kept = new ArrayList<>();
-        for (Entry entry : contents.entries()) if (entry.index() <= commit) kept.add(entry);
+        for (Entry entry : contents.entries()) {
+            if (entry.index() <= commit) kept.add(entry);
+        }
         int dropped = contents.entries().size() - kept.size();
         if (dropped > 0) {
-            LOG.atInfo().addKeyValue("entry-index", commit).addKeyValue("number-of-discarded-wal-entries", dropped)
+            LOG.atInfo()
+                    .addKeyValue("entry-index", commit)
+                    .addKeyValue("number-of-discarded-wal-entries", dropped)
                     .log("discarding uncommitted WAL entries");
         }
         long last = kept.isEmpty() ? at.index() : kept.getLast().index();
@@ -50,8 +54,11 @@ record ForcedCluster(List<Entry> entries, List<Entry> added, long commit) {
             added.add(new Entry(CONF_CHANGE, true, state.term(), last, change));
         }
         kept.addAll(added);
-        LOG.atInfo().addKeyValue("cluster-id", Member.hex(clusterId)).addKeyValue("local-member-id", Member.hex(self))
-                .addKeyValue("commit-index", commit).log("forcing restart member");
+        LOG.atInfo()
+                .addKeyValue("cluster-id", Member.hex(clusterId))
+                .addKeyValue("local-member-id", Member.hex(self))
+                .addKeyValue("commit-index", commit)
+                .log("forcing restart member");
         return new ForcedCluster(kept, added, Math.max(commit, last));
     }
 
@@ -68,7 +75,7 @@ record ForcedCluster(List<Entry> entries, List<Entry> added, long commit) {
             switch (change.type()) {
                 case ADD_NODE, ADD_LEARNER_NODE -> members.add(change.nodeId());
                 case REMOVE_NODE -> members.remove(change.nodeId());
-                case UPDATE_NODE -> { } // stays who it is
+                case UPDATE_NODE -> {} // stays who it is
             }
         }
         return members;

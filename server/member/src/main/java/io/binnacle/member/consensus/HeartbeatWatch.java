@@ -9,7 +9,10 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Says when a leader sends a heartbeat more than two intervals after the one before: it is held up. A part of the consensus agent. */
+/**
+ * Says when a leader sends a heartbeat more than two intervals after the one before: it is held up. A part of the
+ * consensus agent.
+ */
 final class HeartbeatWatch {
 
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatWatch.class);
@@ -33,11 +36,13 @@ final class HeartbeatWatch {
         long exceeded = now - before - 2 * intervalNanos;
         if (exceeded <= 0) return;
         counts.lateHeartbeats.increment();
-        LOG.atWarn().addKeyValue("to", Member.hex(to))
+        LOG.atWarn()
+                .addKeyValue("to", Member.hex(to))
                 .addKeyValue("heartbeat-interval", GoDuration.format(intervalNanos))
                 .addKeyValue("expected-duration", GoDuration.format(2 * intervalNanos))
                 .addKeyValue("exceeded-duration", GoDuration.format(exceeded))
-                .log("leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk");
+                .log("leader failed to send out heartbeat on time; took too long, leader is overloaded likely from"
+                        + " slow disk");
     }
 
     /** Who leads has changed: what was sent before counts no more. */

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How much of the log is kept for other members: the last entries for all, and for one that gets a snapshot everything behind it until it
- * has caught up, else it would need another one at once. A part of the consensus agent.
+ * How much of the log is kept for other members: the last entries for all, and for one that gets a snapshot everything
+ * behind it until it has caught up, else it would need another one at once. A part of the consensus agent.
  */
 final class KeptLog {
 
@@ -18,7 +18,10 @@ final class KeptLog {
     private static final long TRIM_ENTRIES_MAX = 100;
     /** How long a member that has its snapshot may make no progress. */
     private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(30);
-    /** What may be kept for one member beside twice its database: with more to read than that, another snapshot is the shorter way. */
+    /**
+     * What may be kept for one member beside twice its database: with more to read than that, another snapshot is the
+     * shorter way.
+     */
     private static final long BYTES_MIN = 1L << 30;
 
     private final RaftNode raft;
@@ -29,6 +32,7 @@ final class KeptLog {
     private final long bytesMin;
     /** By the member's id. */
     private final Map<Long, Latecomer> latecomers = new HashMap<>();
+
     private volatile long firstIndex;
 
     KeptLog(RaftNode raft, MemoryStorage log, Clock clock, MemberSetup setup) {
@@ -50,6 +54,7 @@ final class KeptLog {
         private int sending;
         /** Of all that was ever appended: from there on the log is not kept for this one. */
         private long bytesMax;
+
         private long match;
         private long progressNanos;
         private volatile boolean outgrown;
@@ -73,7 +78,10 @@ final class KeptLog {
         }
     }
 
-    /** The first entry that another member may still be sent. Memory may let go of it, so the log's files must not. Any thread. */
+    /**
+     * The first entry that another member may still be sent. Memory may let go of it, so the log's files must not. Any
+     * thread.
+     */
     long firstIndex() {
         return firstIndex;
     }
@@ -124,7 +132,8 @@ final class KeptLog {
 
     private void cut(long upTo) {
         if (upTo < log.firstIndex()) return;
-        log.createSnapshot(raft.applied(), raft.confState(), null); // what a member that needs older entries is told to take
+        // what a member that needs older entries is told to take
+        log.createSnapshot(raft.applied(), raft.confState(), null);
         log.compact(upTo);
         firstIndex = log.firstIndex();
     }

@@ -6,7 +6,8 @@ package io.binnacle.member.consensus;
  * @param leader id of the leader, 0 if none is known
  * @param local whether that is this member
  * @param term this member's term
- * @param soleVoter whether this member is the only one with a vote and has committed in its term: nothing is committed without it
+ * @param soleVoter whether this member is the only one with a vote and has committed in its term: nothing is committed
+ *     without it
  */
 public record Leadership(long leader, boolean local, long term, boolean soleVoter) {
 

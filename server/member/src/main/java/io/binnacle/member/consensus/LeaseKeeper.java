@@ -52,7 +52,8 @@ final class LeaseKeeper {
         long nanos = clock.nanoTime();
         if (nanos - nextNanos < 0) return 0;
         nextNanos = nanos + PERIOD_NANOS;
-        if (!leases.primary() || !consensus.leadsSurely()) return 0; // another leader may have renewed what is over here
+        // another leader may have renewed what is over here
+        if (!leases.primary() || !consensus.leadsSurely()) return 0;
         List<Long> expired = leases.takeExpired(EXPIRED_MAX, nanos);
         for (Long id : expired) revocation.propose(id, now.term());
         return expired.size();

@@ -74,7 +74,13 @@ public final class LocalMember {
     private final Semaphore clientCheckpoints = new Semaphore(CLIENT_CHECKPOINTS_MAX);
     private volatile boolean closed;
 
-    LocalMember(long id, long clusterId, MemberSetup setup, MemberParts parts, Waker waker, long wallMillis,
+    LocalMember(
+            long id,
+            long clusterId,
+            MemberSetup setup,
+            MemberParts parts,
+            Waker waker,
+            long wallMillis,
             Runnable meanwhile) {
         this.id = id;
         this.clusterId = clusterId;
@@ -83,13 +89,14 @@ public final class LocalMember {
         this.logFiles = new AgentGroup("wal-files", List.of(parts.segmentPipeline(), parts.purge()));
         this.waker = waker;
         this.meanwhile = meanwhile;
-        this.proposals = new Proposals(parts.consensus(), new RequestIds(id, wallMillis), parts.clock(), waker,
-                setup.requestTimeoutNanos());
+        this.proposals = new Proposals(
+                parts.consensus(), new RequestIds(id, wallMillis), parts.clock(), waker, setup.requestTimeoutNanos());
         this.publication = new Publication(this);
         this.quota = parts.quota();
         parts.consensus().connect(this::leadershipChanged);
         parts.logWriter().connect(parts.consensus());
-        LeaseKeeper keeper = new LeaseKeeper(this::leases, parts.clock(), parts.consensus(), this::revokeExpired, setup.electionNanos());
+        LeaseKeeper keeper = new LeaseKeeper(
+                this::leases, parts.clock(), parts.consensus(), this::revokeExpired, setup.electionNanos());
         parts.apply().connect(new FromApply(), parts.snapshots(), keeper);
     }
 
@@ -184,7 +191,9 @@ public final class LocalMember {
         return parts.clock();
     }
 
-    /** The version of the database's layout as last published, {@code 3.5.0} while it says nothing, as etcd shows it. */
+    /**
+     * The version of the database's layout as last published, {@code 3.5.0} while it says nothing, as etcd shows it.
+     */
     public SemVer storageVersion() {
         Published now = hold();
         try {
@@ -201,7 +210,8 @@ public final class LocalMember {
      * @throws MemberClosed when the agent that publishes has ended
      */
     public Published hold() {
-        while (!closed && !parts.apply().closed()) { // a state that was let go between the two looks has a successor, so this ends
+        // a state that was let go between the two looks has a successor, so this ends
+        while (!closed && !parts.apply().closed()) {
             Published now = parts.apply().published();
             if (now.kv().acquire()) return now;
         }
@@ -213,7 +223,9 @@ public final class LocalMember {
         return Check.present(hash(revision, () -> true));
     }
 
-    /** The same, null if {@code wanted}, which is asked every few milliseconds, says that nobody waits for it any more. */
+    /**
+     * The same, null if {@code wanted}, which is asked every few milliseconds, says that nobody waits for it any more.
+     */
     public @Nullable HashAnswer hash(long revision, BooleanSupplier wanted) {
         long began = parts.clock().nanoTime();
         Published now = hold();
@@ -233,7 +245,10 @@ public final class LocalMember {
         return List.of(parts.consensus(), parts.logWriter(), parts.apply(), publication, parts.selfRemoval());
     }
 
-    /** The agent that finds what a compaction may delete; it wants a thread of its own, as do the next and the database's committer. */
+    /**
+     * The agent that finds what a compaction may delete; it wants a thread of its own, as do the next and the
+     * database's committer.
+     */
     public Agent compactor() {
         return parts.compactor();
     }
@@ -244,8 +259,8 @@ public final class LocalMember {
     }
 
     /**
-     * The agent that makes log segments ahead of their need and removes old ones: both may take a disk so long that nobody should wait
-     * for it.
+     * The agent that makes log segments ahead of their need and removes old ones: both may take a disk so long that
+     * nobody should wait for it.
      */
     public Agent logFiles() {
         return logFiles;
@@ -267,8 +282,8 @@ public final class LocalMember {
     }
 
     /**
-     * Lets a linearizable read go on: at once where what is applied here is all that anybody has acknowledged, else after a round
-     * with the others. {@code reader} is called once, on this thread or an agent's.
+     * Lets a linearizable read go on: at once where what is applied here is all that anybody has acknowledged, else
+     * after a round with the others. {@code reader} is called once, on this thread or an agent's.
      */
     public void readBarrier(LinearizableRead reader) {
         if (parts.consensus().readsLocally()) {
@@ -276,12 +291,19 @@ public final class LocalMember {
             return;
         }
         long deadline = parts.clock().nanoTime() + setup.requestTimeoutNanos();
-        boolean taken = parts.consensus().execute(() -> parts.consensus().reads().add(reader, deadline));
-        if (taken) waker.wake();
-        else reader.refused(Refusal.TOO_MANY_REQUESTS);
+        boolean taken =
+                parts.consensus().execute(() -> parts.consensus().reads().add(reader, deadline));
+        if (taken) {
+            waker.wake();
+        } else {
+            reader.refused(Refusal.TOO_MANY_REQUESTS);
+        }
     }
 
-    /** Runs something on the apply agent and publishes what it changed; false if too much waits there, and nothing will run. */
+    /**
+     * Runs something on the apply agent and publishes what it changed; false if too much waits there, and nothing will
+     * run.
+     */
     public boolean onApply(Runnable task) {
         if (!parts.apply().execute(task)) return false;
         waker.wake();
@@ -302,8 +324,8 @@ public final class LocalMember {
     public boolean checkpoint(Consumer<ClientCheckpoint> then) {
         if (!clientCheckpoints.tryAcquire()) return false;
         boolean taken = onApply(() -> {
-            ClientCheckpoint checkpoint = new ClientCheckpoint(parts.backend().checkpoint(), store().revision(),
-                    clientCheckpoints);
+            ClientCheckpoint checkpoint =
+                    new ClientCheckpoint(parts.backend().checkpoint(), store().revision(), clientCheckpoints);
             checkpoint.whenSettled(() -> then.accept(checkpoint));
         });
         if (!taken) clientCheckpoints.release();
@@ -321,7 +343,8 @@ public final class LocalMember {
     }
 
     /**
-     * Has the other members told of this one through the log: tried again until it is done. Call once; from then on the agents do it.
+     * Has the other members told of this one through the log: tried again until it is done. Call once; from then on the
+     * agents do it.
      */
     public void publish() {
         publication.begin();
@@ -330,8 +353,10 @@ public final class LocalMember {
 
     /** This member has published itself. */
     void published(Attributes attributes) {
-        LOG.atInfo().addKeyValue("local-member-id", Member.hex(id))
-                .addKeyValue("local-member-attributes",
+        LOG.atInfo()
+                .addKeyValue("local-member-id", Member.hex(id))
+                .addKeyValue(
+                        "local-member-attributes",
                         "{Name:" + attributes.getName() + " ClientURLs:" + attributes.getClientUrlsList() + "}")
                 .addKeyValue("cluster-id", Member.hex(clusterId))
                 .addKeyValue("publish-timeout", GoDuration.format(setup.requestTimeoutNanos()))
@@ -340,28 +365,38 @@ public final class LocalMember {
     }
 
     /**
-     * Puts a change of the membership into the log, under an id of its own. It waits while there is no leader to take it, or another change
-     * is not applied yet; once it is taken, it has as long as any request. What becomes of it is told when this member has applied it and
-     * its core has put it in force.
+     * Puts a change of the membership into the log, under an id of its own. It waits while there is no leader to take
+     * it, or another change is not applied yet; once it is taken, it has as long as any request. What becomes of it is
+     * told when this member has applied it and its core has put it in force.
      *
      * @param nodeId the member that it is about
      * @param context what the entry says of that member, null for a removal
      * @param deadlineNanos when to give up waiting, on the monotonic clock; {@link Long#MAX_VALUE}: never
      * @param then called once, on any agent's thread or on this one
      */
-    public void proposeConfChange(ConfChangeType type, long nodeId, @Nullable Bytes context, long deadlineNanos, Completion then) {
+    public void proposeConfChange(
+            ConfChangeType type, long nodeId, @Nullable Bytes context, long deadlineNanos, Completion then) {
         ConfChange change = new ConfChange(proposals.nextId(), true, type, nodeId, context);
         Proposal proposal = new Proposal(change.id(), Bytes.EMPTY, deadlineNanos, then);
-        if (parts.consensus().propose(proposal, change)) waker.wake();
-        else then.complete(new Outcome.Refused(Refusal.TOO_MANY_REQUESTS));
+        if (parts.consensus().propose(proposal, change)) {
+            waker.wake();
+        } else {
+            then.complete(new Outcome.Refused(Refusal.TOO_MANY_REQUESTS));
+        }
     }
 
-    /** Asks the leader, this member or another, to hand over to a voter; {@link Consensus#leadership} shows whether it has. */
+    /**
+     * Asks the leader, this member or another, to hand over to a voter; {@link Consensus#leadership} shows whether it
+     * has.
+     */
     public void transferLeadership(long to) {
         if (parts.consensus().execute(() -> parts.consensus().raft().transferLeader(to))) waker.wake();
     }
 
-    /** How far each member's log is known to match this one's, by id; nothing on a member that does not lead. Called on an agent's thread. */
+    /**
+     * How far each member's log is known to match this one's, by id; nothing on a member that does not lead. Called on
+     * an agent's thread.
+     */
     public void matches(Consumer<Map<Long, Long>> then) {
         raftStatus(status -> {
             Map<Long, Long> matches = new HashMap<>();
@@ -372,12 +407,19 @@ public final class LocalMember {
 
     /** What the core knows, for operators; null if too much waits for it. Called on an agent's thread. */
     public void raftStatus(Consumer<@Nullable Status> then) {
-        boolean taken = parts.consensus().execute(() -> then.accept(parts.consensus().raft().status()));
-        if (taken) waker.wake();
-        else then.accept(null);
+        boolean taken = parts.consensus()
+                .execute(() -> then.accept(parts.consensus().raft().status()));
+        if (taken) {
+            waker.wake();
+        } else {
+            then.accept(null);
+        }
     }
 
-    /** Since when a member has been reachable without a break, on the monotonic clock; {@link Transport#INACTIVE} while it is not. */
+    /**
+     * Since when a member has been reachable without a break, on the monotonic clock; {@link Transport#INACTIVE} while
+     * it is not.
+     */
     public long activeSince(long memberId) {
         return parts.transport().activeSince(memberId);
     }
@@ -401,8 +443,8 @@ public final class LocalMember {
     }
 
     /**
-     * Runs something on the apply agent once this entry is applied and published, unless that takes longer than a request may; false if too
-     * much waits, and nothing will run.
+     * Runs something on the apply agent once this entry is applied and published, unless that takes longer than a
+     * request may; false if too much waits, and nothing will run.
      */
     public boolean whenApplied(long index, Runnable then) {
         long deadline = parts.clock().nanoTime() + setup.requestTimeoutNanos();
@@ -411,7 +453,9 @@ public final class LocalMember {
         return true;
     }
 
-    /** Adds who hears of every change of the leadership, on an agent's thread; before the agents run. Must not block. */
+    /**
+     * Adds who hears of every change of the leadership, on an agent's thread; before the agents run. Must not block.
+     */
     public void onLeadership(Consumer<Leadership> listener) {
         leadershipListeners.add(listener);
     }
@@ -443,7 +487,8 @@ public final class LocalMember {
     }
 
     private void revokeExpired(long leaseId, long term) {
-        Bytes request = Bytes.of(LeaseRevokeRequest.newBuilder().setID(leaseId).build().toByteArray());
+        Bytes request =
+                Bytes.of(LeaseRevokeRequest.newBuilder().setID(leaseId).build().toByteArray());
         AuthView auth = published().auth();
         counts().leasesExpired.increment();
         Identity root = auth.enabled() ? new Identity(AuthView.ROOT, auth.revision()) : Identity.NONE;
@@ -454,14 +499,16 @@ public final class LocalMember {
 
         @Override
         public void applied(Message batch, List<ConfChange> changes, Runnable then) {
-            if (!changes.isEmpty() || batch.snapshot() != null) parts.selfRemoval().look(membership());
+            if (!changes.isEmpty() || batch.snapshot() != null) {
+                parts.selfRemoval().look(membership());
+            }
             parts.consensus().applied(batch, changes, then);
         }
 
         @Override
         public void turn() throws IOException {
-            // The core agents share a thread, and a leader whose heart does not beat for an election timeout is none. What this hands
-            // to the loop waits in queues until the entry is applied.
+            // The core agents share a thread, and a leader whose heart does not beat for an election timeout is none.
+            // What this hands to the loop waits in queues until the entry is applied.
             meanwhile.run();
             parts.logWriter().turnWithinEntry();
             parts.consensus().doWork();

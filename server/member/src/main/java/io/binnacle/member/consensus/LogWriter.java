@@ -53,6 +53,7 @@ final class LogWriter implements Agent {
     private long newestSnapshot;
     /** In the middle of a large entry nothing is written before. */
     private long restUntilNanos;
+
     private volatile long syncs;
 
     /** The log's newest snapshot is at {@code newestSnapshot}; so many batches may wait. */
@@ -104,8 +105,11 @@ final class LogWriter implements Agent {
     @Override
     public int doWork() throws IOException {
         for (Message batch = batches.poll(); batch != null; batch = batches.poll()) {
-            if (batch.snapshot() != null) receive(batch, batch.snapshot());
-            else wal.append(stateOf(batch), recordsOf(batch.entries()));
+            if (batch.snapshot() != null) {
+                receive(batch, batch.snapshot());
+            } else {
+                wal.append(stateOf(batch), recordsOf(batch.entries()));
+            }
             turn.add(batch);
         }
         int work = turn.size();
@@ -131,8 +135,8 @@ final class LogWriter implements Agent {
     }
 
     /**
-     * A turn in the middle of a large entry, whose end others wait for: the disk gets half of the time at most, but what waits never fills
-     * the room, since then the core could not even send heartbeats.
+     * A turn in the middle of a large entry, whose end others wait for: the disk gets half of the time at most, but
+     * what waits never fills the room, since then the core could not even send heartbeats.
      */
     void turnWithinEntry() throws IOException {
         long began = clock.nanoTime();
@@ -161,12 +165,16 @@ final class LogWriter implements Agent {
         wal.persist();
         newestSnapshot = received.index();
         wal.release(received.index());
-        // An older received database stays: it may be about to be taken over. The next snapshot of this member deletes it.
+        // An older received database stays: it may be about to be taken over. The next snapshot of this member deletes
+        // it.
     }
 
-    /** The order of durability rule 4: the database is durable, then the hard state, the file, the record; then release. */
+    /**
+     * The order of durability rule 4: the database is durable, then the hard state, the file, the record; then release.
+     */
     private void save(SnapshotTask task) throws IOException {
-        if (task.index() <= newestSnapshot) { // one from another member came meanwhile; the newest record must be the last
+        // one from another member came meanwhile; the newest record must be the last
+        if (task.index() <= newestSnapshot) {
             task.done().run();
             return;
         }
@@ -188,7 +196,9 @@ final class LogWriter implements Agent {
         counts.snapSaves.observeNanos(clock.nanoTime() - began);
     }
 
-    /** Reads entries back that are no longer in memory; consensus is told through {@code then}, on this agent's thread. */
+    /**
+     * Reads entries back that are no longer in memory; consensus is told through {@code then}, on this agent's thread.
+     */
     private void read(ReadTask task) throws IOException {
         task.then().accept(entriesOf(wal.read(task.low(), task.high(), task.maxBytes())));
     }
@@ -215,14 +225,19 @@ final class LogWriter implements Agent {
         io.binnacle.raft.Entry[] entries = new io.binnacle.raft.Entry[records.size()];
         for (int at = 0; at < entries.length; at++) {
             Entry record = records.get(at);
-            entries[at] = new io.binnacle.raft.Entry(types[record.type()], record.typeSet(), record.term(), record.index(),
-                    record.data());
+            entries[at] = new io.binnacle.raft.Entry(
+                    types[record.type()], record.typeSet(), record.term(), record.index(), record.data());
         }
         return EntrySlice.of(entries);
     }
 
     private static ConfState recordOf(io.binnacle.raft.ConfState members) {
-        return new ConfState(members.voters(), members.learners(), members.votersOutgoing(), members.learnersNext(),
-                members.autoLeave(), members.autoLeaveSet());
+        return new ConfState(
+                members.voters(),
+                members.learners(),
+                members.votersOutgoing(),
+                members.learnersNext(),
+                members.autoLeave(),
+                members.autoLeaveSet());
     }
 }

@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Promotions that the log knows and the database does not: releases of etcd 3.5 did not always store them there. A member that took such
- * a voter for a learner would count another majority than those that know better. Nobody ever loses a vote but by leaving, so whoever had
- * one has it still.
+ * Promotions that the log knows and the database does not: releases of etcd 3.5 did not always store them there. A
+ * member that took such a voter for a learner would count another majority than those that know better. Nobody ever
+ * loses a vote but by leaving, so whoever had one has it still.
  */
 final class LostPromotions {
 
@@ -27,22 +27,30 @@ final class LostPromotions {
 
     private LostPromotions() {}
 
-    /** Gives learners their votes that had them in the log's snapshot, or by an entry that the database covers; before agents run. */
+    /**
+     * Gives learners their votes that had them in the log's snapshot, or by an entry that the database covers; before
+     * agents run.
+     */
     static void makeGood(Membership membership, Backend backend, WalSnapshot at, List<Entry> entries) {
-        List<Member> learners = membership.state().members().stream().filter(Member::learner).toList();
+        List<Member> learners =
+                membership.state().members().stream().filter(Member::learner).toList();
         if (learners.isEmpty()) return;
-        Set<Long> voters = new HashSet<>(at.confState() == null ? List.of() : at.confState().voters());
+        Set<Long> voters = new HashSet<>(
+                at.confState() == null ? List.of() : at.confState().voters());
         for (Entry entry : entries) {
             if (entry.index() > backend.consistentIndex()) break;
             if (entry.type() == EntryType.CONF_CHANGE.number()
                     && MembershipChange.of(EntryType.CONF_CHANGE, entry.data()) instanceof ConfChange change
-                    && change.type() == ConfChangeType.ADD_NODE && ConfChanges.isPromotion(entry.index(), change)) {
+                    && change.type() == ConfChangeType.ADD_NODE
+                    && ConfChanges.isPromotion(entry.index(), change)) {
                 voters.add(change.nodeId());
             }
         }
         for (Member learner : learners) {
             if (!voters.contains(learner.id())) continue;
-            LOG.atWarn().addKeyValue("member-id", Member.hex(learner.id())).addKeyValue("snapshot-index", at.index())
+            LOG.atWarn()
+                    .addKeyValue("member-id", Member.hex(learner.id()))
+                    .addKeyValue("snapshot-index", at.index())
                     .log("the database has a member as learner that is a voter by the log; it is one from now on");
             membership.promote(learner.id());
             backend.maintained();

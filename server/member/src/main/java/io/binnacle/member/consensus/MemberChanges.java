@@ -17,9 +17,10 @@ import java.util.List;
 import java.util.function.LongFunction;
 
 /**
- * Changes of the membership on their way into the log. A leader makes an empty entry of one that it is given before the last one is
- * applied, and nobody is ever told; so they wait here and go one after the other. What the core has taken may still be lost with its
- * leader, or at a leader that does not wait: it is given up after the request timeout. A part of the consensus agent.
+ * Changes of the membership on their way into the log. A leader makes an empty entry of one that it is given before the
+ * last one is applied, and nobody is ever told; so they wait here and go one after the other. What the core has taken
+ * may still be lost with its leader, or at a leader that does not wait: it is given up after the request timeout. A
+ * part of the consensus agent.
  */
 final class MemberChanges {
 
@@ -48,7 +49,12 @@ final class MemberChanges {
     private final ArrayDeque<Message> forwarded = new ArrayDeque<>();
 
     /** {@code whyLost} says why one came to nothing that the core took at that time. */
-    MemberChanges(RaftNode raft, Succession succession, PendingCalls pending, RequestEnds ends, long timeoutNanos,
+    MemberChanges(
+            RaftNode raft,
+            Succession succession,
+            PendingCalls pending,
+            RequestEnds ends,
+            long timeoutNanos,
             LongFunction<Refusal> whyLost) {
         this.raft = raft;
         this.succession = succession;
@@ -70,7 +76,9 @@ final class MemberChanges {
     /** Keeps a proposal of another member if it is a change that cannot be made now; false: it is for the core. */
     boolean hold(Message proposal, long nowNanos) {
         EntrySlice entries = proposal.entries();
-        if (entries.size() != 1 || !entries.get(0).changesMembership() || isFree(changeOf(proposal), nowNanos)) return false;
+        if (entries.size() != 1 || !entries.get(0).changesMembership() || isFree(changeOf(proposal), nowNanos)) {
+            return false;
+        }
         return forwarded.size() < CHANGES_MAX && forwarded.add(proposal);
     }
 
@@ -88,14 +96,22 @@ final class MemberChanges {
     void propose(long nowNanos) {
         // Whoever sent them gives them up in time; what a lead was handed over for goes on to the next leader.
         if (raft.role() != Role.LEADER && !succession.isRecent(nowNanos)) forwarded.clear();
-        while (!forwarded.isEmpty() && raft.leader() != NodeId.NONE && isFree(changeOf(forwarded.element()), nowNanos)) {
+        while (!forwarded.isEmpty()
+                && raft.leader() != NodeId.NONE
+                && isFree(changeOf(forwarded.element()), nowNanos)) {
             raft.step(forwarded.remove());
         }
-        while (!waiting.isEmpty() && raft.leader() != NodeId.NONE && isFree(waiting.element().change(), nowNanos)) {
+        while (!waiting.isEmpty()
+                && raft.leader() != NodeId.NONE
+                && isFree(waiting.element().change(), nowNanos)) {
             Change next = waiting.remove();
-            if (!next.isWanted()) refuse(next, false, Refusal.CANCELED, nowNanos);
-            else if (raft.proposeConfChange(next.change()) == StepResult.OK) taken.add(new Change(next.proposal(), next.change(), nowNanos));
-            else refuse(next, false, Refusal.PROPOSAL_DROPPED, nowNanos);
+            if (!next.isWanted()) {
+                refuse(next, false, Refusal.CANCELED, nowNanos);
+            } else if (raft.proposeConfChange(next.change()) == StepResult.OK) {
+                taken.add(new Change(next.proposal(), next.change(), nowNanos));
+            } else {
+                refuse(next, false, Refusal.PROPOSAL_DROPPED, nowNanos);
+            }
         }
     }
 

@@ -9,6 +9,19 @@ import io.binnacle.member.apply.SlowRequests;
 import io.binnacle.wal.SegmentPipeline;
 
 /** What {@link MemberStart} has put together for {@link LocalMember}. */
-record MemberParts(Clock clock, Backend backend, Quota quota, ApplyLoop apply, LogWriter logWriter, Consensus consensus,
-        Snapshots snapshots, Transport transport, SelfRemoval selfRemoval, Agent compactor, SegmentPipeline segmentPipeline,
-        LogPurge purge, MemberCounts counts, SlowRequests slow, SnapshotInstall install) {}
+record MemberParts(
+        Clock clock,
+        Backend backend,
+        Quota quota,
+        ApplyLoop apply,
+        LogWriter logWriter,
+        Consensus consensus,
+        Snapshots snapshots,
+        Transport transport,
+        SelfRemoval selfRemoval,
+        Agent compactor,
+        SegmentPipeline segmentPipeline,
+        LogPurge purge,
+        MemberCounts counts,
+        SlowRequests slow,
+        SnapshotInstall install) {}

@@ -12,12 +12,30 @@ import java.util.Map;
  * @param logBytesMax what of the log is kept in memory at most; older entries are read back
  * @param quotaBytes limit of the database, negative for none
  */
-public record MemberSetup(String name, Path dataDir, Path walDir, Map<String, List<String>> initialCluster,
-        String initialClusterToken, boolean joinsExisting, List<String> advertisePeerUrls,
-        List<String> advertiseClientUrls, long tickNanos, int electionTicks, boolean preVote, boolean tickAdvance,
-        long requestTimeoutNanos, long snapshotCount, long catchupEntries, int snapshotsMax, int walsMax,
-        long quotaBytes, int compactionBatch,
-        long compactionPauseNanos, int learnersMax, boolean forceNewCluster, long logBytesMax) {
+public record MemberSetup(
+        String name,
+        Path dataDir,
+        Path walDir,
+        Map<String, List<String>> initialCluster,
+        String initialClusterToken,
+        boolean joinsExisting,
+        List<String> advertisePeerUrls,
+        List<String> advertiseClientUrls,
+        long tickNanos,
+        int electionTicks,
+        boolean preVote,
+        boolean tickAdvance,
+        long requestTimeoutNanos,
+        long snapshotCount,
+        long catchupEntries,
+        int snapshotsMax,
+        int walsMax,
+        long quotaBytes,
+        int compactionBatch,
+        long compactionPauseNanos,
+        int learnersMax,
+        boolean forceNewCluster,
+        long logBytesMax) {
 
     /** An election timeout in nanoseconds. */
     public long electionNanos() {

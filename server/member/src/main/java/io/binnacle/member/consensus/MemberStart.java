@@ -71,10 +71,12 @@ public final class MemberStart {
     /**
      * The log as found or made, with the ids that it carries.
      *
-     * @param founders the members that are put into an empty log; none into one that is not empty or is filled by others
+     * @param founders the members that are put into an empty log; none into one that is not empty or is filled by
+     *     others
      * @param known members of a cluster that is joined
      */
-    private record OpenLog(Wal wal, WalSnapshot at, long memberId, long clusterId, List<Member> founders, List<Member> known) {
+    private record OpenLog(
+            Wal wal, WalSnapshot at, long memberId, long clusterId, List<Member> founders, List<Member> known) {
 
         boolean founded() {
             return !founders.isEmpty();
@@ -92,7 +94,8 @@ public final class MemberStart {
         ClusterBootstrap.Decision decision = hasLog ? null : bootstrap.decide(); // before anything is written
         directory.prepare();
         boolean hadDatabase = disk.exists(directory.db());
-        Backend backend = openDatabase(); // its lock guards the directory: nothing else in there is read or changed before
+        // its lock guards the directory: nothing else in there is read or changed before
+        Backend backend = openDatabase();
         boolean done = false;
         try {
             directory.clean();
@@ -129,12 +132,19 @@ public final class MemberStart {
     private Backend openDatabase() throws StartError, IOException {
         long began = clock.nanoTime();
         try {
-            Backend backend = BoltBackend.open(disk, directory.db(), world.backend(), clock,
-                    () -> LOG.atInfo().addKeyValue("path", directory.db().toString())
+            Backend backend = BoltBackend.open(
+                    disk,
+                    directory.db(),
+                    world.backend(),
+                    clock,
+                    () -> LOG.atInfo()
+                            .addKeyValue("path", directory.db().toString())
                             .addKeyValue("took", TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - began) / 1000.0 + "s")
                             .log("db file is flocked by another process, or taking too long"));
-            LOG.atInfo().addKeyValue("path", directory.db().toString())
-                    .addKeyValue("took", TimeUnit.NANOSECONDS.toMicros(clock.nanoTime() - began) / 1000.0 + "ms").log("opened backend db");
+            LOG.atInfo()
+                    .addKeyValue("path", directory.db().toString())
+                    .addKeyValue("took", TimeUnit.NANOSECONDS.toMicros(clock.nanoTime() - began) / 1000.0 + "ms")
+                    .log("opened backend db");
             LOG.atInfo().addKeyValue("index", backend.consistentIndex()).log("restore consistentIndex");
             return backend;
         } catch (InterruptedException interrupted) {
@@ -148,26 +158,33 @@ public final class MemberStart {
     private static void checkStorageVersion(Backend backend, boolean hadDatabase) throws StartError {
         SemVer stored = StorageVersion.of(backend);
         if (hadDatabase && stored != null && SemVer.SERVER.isBelow(stored)) {
-            throw new StartError("Failed to validate schema: version \"" + stored + "\" is not supported, this member is "
-                    + SemVer.SERVER);
+            throw new StartError("Failed to validate schema: version \"" + stored
+                    + "\" is not supported, this member is " + SemVer.SERVER);
         }
     }
 
     private OpenLog openLog(WalSnapshot at, Backend backend) throws StartError, IOException {
         Wal wal = openLog(at, backend.consistentIndex());
         Metadata metadata = metadataOf(wal.contents());
-        boolean empty = at.index() == 0 && wal.contents().entries().isEmpty() && wal.contents().state() == null
+        boolean empty = at.index() == 0
+                && wal.contents().entries().isEmpty()
+                && wal.contents().state() == null
                 && backend.consistentIndex() == 0;
         if (!empty) {
             long size = backend.sizeBytes();
             long used = backend.sizeInUseBytes();
-            LOG.atInfo().addKeyValue("backend-size-bytes", size).addKeyValue("backend-size", HumanBytes.format(size))
-                    .addKeyValue("backend-size-in-use-bytes", used).addKeyValue("backend-size-in-use", HumanBytes.format(used))
+            LOG.atInfo()
+                    .addKeyValue("backend-size-bytes", size)
+                    .addKeyValue("backend-size", HumanBytes.format(size))
+                    .addKeyValue("backend-size-in-use-bytes", used)
+                    .addKeyValue("backend-size-in-use", HumanBytes.format(used))
                     .log("recovered v3 backend");
             HardState state = wal.contents().state();
-            LOG.atInfo().addKeyValue("cluster-id", Member.hex(metadata.getClusterID()))
+            LOG.atInfo()
+                    .addKeyValue("cluster-id", Member.hex(metadata.getClusterID()))
                     .addKeyValue("local-member-id", Member.hex(metadata.getNodeID()))
-                    .addKeyValue("commit-index", state == null ? 0 : state.commit()).log("restarting local member");
+                    .addKeyValue("commit-index", state == null ? 0 : state.commit())
+                    .log("restarting local member");
             return new OpenLog(wal, at, metadata.getNodeID(), metadata.getClusterID(), List.of(), List.of());
         }
         ClusterBootstrap.Decision again = setup.joinsExisting() ? bootstrap.decide() : bootstrap.founders();
@@ -177,7 +194,9 @@ public final class MemberStart {
     }
 
     private static void logStarting(ClusterBootstrap.Decision ids) {
-        LOG.atInfo().addKeyValue("local-member-id", Member.hex(ids.memberId())).addKeyValue("cluster-id", Member.hex(ids.clusterId()))
+        LOG.atInfo()
+                .addKeyValue("local-member-id", Member.hex(ids.memberId()))
+                .addKeyValue("cluster-id", Member.hex(ids.clusterId()))
                 .log("starting local member");
     }
 
@@ -193,28 +212,36 @@ public final class MemberStart {
         } catch (WalException refused) {
             if (refused.kind() != WalException.Kind.ENTRIES_MISSING) throw refused;
             if (setup.forceNewCluster()) { // in etcd's words, which its tools and people's alerts look for
-                LOG.atError().addKeyValue("adjusted-commit-index", consistentIndex)
+                LOG.atError()
+                        .addKeyValue("adjusted-commit-index", consistentIndex)
                         .log("adjusted commit index is ahead of the last WAL entry");
             }
-            throw new StartError(refused.getMessage() + "; the database " + directory.db() + " holds entries up to " + consistentIndex
-                    + ": a part of the log is missing, as in a copy of a running member. Replace this member; or, if etcd ran here last and the"
-                    + " other members are well, start etcd here once, which heals it; or " + wayOut(), refused);
+            throw new StartError(
+                    refused.getMessage() + "; the database " + directory.db() + " holds entries up to "
+                            + consistentIndex
+                            + ": a part of the log is missing, as in a copy of a running member. Replace this member;"
+                            + " or, if etcd ran here last and the other members are well, start etcd here once, which"
+                            + " heals it; or " + wayOut(),
+                    refused);
         }
     }
 
     /** Of a database that is left alone. */
     private String wayOut() {
-        return "found a new cluster with what is in the database: etcdutl snapshot restore --skip-hash-check --data-dir NEW_DIRECTORY "
-                + directory.db() + ", and the --name, --initial-cluster and --initial-advertise-peer-urls that it will be started with";
+        return "found a new cluster with what is in the database: etcdutl snapshot restore --skip-hash-check"
+                + " --data-dir NEW_DIRECTORY "
+                + directory.db()
+                + ", and the --name, --initial-cluster and --initial-advertise-peer-urls that it will be started with";
     }
 
     /**
-     * A log without a single entry is that of a member which ended before its first entry was durable. It can have promised
-     * nothing, so it founds or joins its cluster again, under the ids that the log carries.
+     * A log without a single entry is that of a member which ended before its first entry was durable. It can have
+     * promised nothing, so it founds or joins its cluster again, under the ids that the log carries.
      */
     private void checkSame(Metadata metadata, ClusterBootstrap.Decision configured) throws StartError {
         if (configured.memberId() == metadata.getNodeID() && configured.clusterId() == metadata.getClusterID()) return;
-        throw new StartError("the log in " + directory.wal() + " was begun by member " + Member.hex(metadata.getNodeID())
+        throw new StartError("the log in " + directory.wal() + " was begun by member "
+                + Member.hex(metadata.getNodeID())
                 + " of cluster " + Member.hex(metadata.getClusterID()) + " and holds no entry, but the configuration "
                 + (configured.founds() ? "founds" : "joins as") + " member "
                 + Member.hex(configured.memberId()) + " of cluster " + Member.hex(configured.clusterId())
@@ -236,18 +263,27 @@ public final class MemberStart {
                     + backend.consistentIndex() + " but there is no log in " + directory.wal()
                     + ": restore the log, or " + wayOut());
         }
-        Metadata ids = Metadata.newBuilder().setNodeID(decision.memberId()).setClusterID(decision.clusterId()).build();
+        Metadata ids = Metadata.newBuilder()
+                .setNodeID(decision.memberId())
+                .setClusterID(decision.clusterId())
+                .build();
         Wal wal = opened(Wal.create(disk, directory.wal(), Bytes.of(ids.toByteArray()), world.log()));
         logStarting(decision);
-        return new OpenLog(wal, NO_SNAPSHOT, decision.memberId(), decision.clusterId(), decision.founders(), decision.known());
+        return new OpenLog(
+                wal, NO_SNAPSHOT, decision.memberId(), decision.clusterId(), decision.founders(), decision.known());
     }
 
     private LocalMember assemble(Backend backend, OpenLog log) throws IOException {
         MemberCounts counts = new MemberCounts();
         SlowRequests slow = new SlowRequests(counts);
-        Replica replica = Replica.restore(backend, setup, StoredKeys.read(backend, world.readAhead(), world.limits().store()), counts,
+        Replica replica = Replica.restore(
+                backend,
+                setup,
+                StoredKeys.read(backend, world.readAhead(), world.limits().store()),
+                counts,
                 world.limits().store());
-        LostPromotions.makeGood(replica.membership(), backend, log.at(), log.wal().contents().entries());
+        LostPromotions.makeGood(
+                replica.membership(), backend, log.at(), log.wal().contents().entries());
         Membership.State members = replica.membership().state();
         if (backend.appliedIndex() == 0) backend.entryApplied(0, 0);
         LOG.atInfo().addKeyValue("current-rev", replica.store().revision()).log("kvstore restored");
@@ -255,49 +291,126 @@ public final class MemberStart {
         Quota quota = new Quota(backend, setup.quotaBytes());
         PendingCalls pending = new PendingCalls();
         SnapFiles snapFiles = new SnapFiles(disk, directory.snap());
-        LogWriter logWriter = new LogWriter(log.wal(), snapFiles, log.at().index(), counts, clock, world.limits().logBatches());
+        LogWriter logWriter = new LogWriter(
+                log.wal(),
+                snapFiles,
+                log.at().index(),
+                counts,
+                clock,
+                world.limits().logBatches());
         Fetching fetching = new Fetching(logWriter);
         MemoryStorage memory = storage(members, log, backend, fetching);
         // What the database holds is not delivered again, as far as the log knows it to be committed.
-        long applied = Math.max(log.at().index(),
-                Math.min(backend.consistentIndex(), memory.initialState().hardState().commit()));
+        long applied = Math.max(
+                log.at().index(),
+                Math.min(
+                        backend.consistentIndex(),
+                        memory.initialState().hardState().commit()));
         SnapshotInstall install = new SnapshotInstall(backend, directory, setup, world, counts);
         RequestEnds ends = new RequestEnds(counts, slow, setup.requestTimeoutNanos());
-        ApplyLoop apply = new ApplyLoop(backend, replica, quota, setup.learnersMax(), install, pending, ends, clock, applied,
+        ApplyLoop apply = new ApplyLoop(
+                backend,
+                replica,
+                quota,
+                setup.learnersMax(),
+                install,
+                pending,
+                ends,
+                clock,
+                applied,
                 applied == 0 ? 0 : memory.term(applied));
-        Snapshots snapshots = new Snapshots(backend, logWriter, world.coreWaker(), setup.snapshotCount(), log.at().index());
+        Snapshots snapshots = new Snapshots(
+                backend,
+                logWriter,
+                world.coreWaker(),
+                setup.snapshotCount(),
+                log.at().index());
         if (isLeavingItsRelease(members, backend)) snapshots.force();
 
         RaftNode raft = new RaftNode(
-                new RaftConfig(log.memberId(), applied, setup.electionTicks(), 1, RaftLimits.etcd(),
+                new RaftConfig(
+                        log.memberId(),
+                        applied,
+                        setup.electionTicks(),
+                        1,
+                        RaftLimits.etcd(),
                         RaftOptions.production(setup.preVote())),
-                memory, world.random(), world.raftLogger());
-        if (log.founded()) raft.bootstrap(log.founders().stream().map(each -> new Peer(each.id(), each.toJson())).toList());
+                memory,
+                world.random(),
+                world.raftLogger());
+        if (log.founded()) {
+            raft.bootstrap(log.founders().stream()
+                    .map(each -> new Peer(each.id(), each.toJson()))
+                    .toList());
+        }
         Transport transport = world.transports().open(log.memberId(), log.clusterId());
         SelfRemoval selfRemoval = new SelfRemoval(log.memberId(), clock);
-        PeerInbox fromPeers = new PeerInbox(log.memberId(), id -> apply.published().membership().removed().contains(id),
-                world.coreWaker(), selfRemoval::refused, install);
+        PeerInbox fromPeers = new PeerInbox(
+                log.memberId(),
+                id -> apply.published().membership().removed().contains(id),
+                world.coreWaker(),
+                selfRemoval::refused,
+                install);
         transport.connect(fromPeers);
         List<Member> known = new ArrayList<>(log.known());
         known.addAll(log.founders());
-        known.addAll(members.members().isEmpty() ? StartState.named(log.wal().contents().entries()) : members.members());
+        known.addAll(
+                members.members().isEmpty()
+                        ? StartState.named(log.wal().contents().entries())
+                        : members.members());
         Peers peers = new Peers(log.memberId(), transport, known);
-        Consensus consensus = new Consensus(raft, memory, logWriter, apply, pending, fromPeers, peers, transport, clock,
-                world.coreWaker(), setup, ends, world.limits());
+        Consensus consensus = new Consensus(
+                raft,
+                memory,
+                logWriter,
+                apply,
+                pending,
+                fromPeers,
+                peers,
+                transport,
+                clock,
+                world.coreWaker(),
+                setup,
+                ends,
+                world.limits());
         fetching.consensus = consensus;
-        MemberParts parts = new MemberParts(clock, backend, quota, apply, logWriter, consensus, snapshots, transport,
-                selfRemoval, new ReplicaCompactor(apply, clock, world.coreWaker()), log.wal().pipeline(),
-                new LogPurge(clock, directory.wal(), disk, snapFiles, setup.snapshotsMax(), setup.walsMax()), counts, slow, install);
-        LocalMember member = new LocalMember(log.memberId(), log.clusterId(), setup, parts, world.coreWaker(), clock.wallMillis(),
+        MemberParts parts = new MemberParts(
+                clock,
+                backend,
+                quota,
+                apply,
+                logWriter,
+                consensus,
+                snapshots,
+                transport,
+                selfRemoval,
+                new ReplicaCompactor(apply, clock, world.coreWaker()),
+                log.wal().pipeline(),
+                new LogPurge(clock, directory.wal(), disk, snapFiles, setup.snapshotsMax(), setup.walsMax()),
+                counts,
+                slow,
+                install);
+        LocalMember member = new LocalMember(
+                log.memberId(),
+                log.clusterId(),
+                setup,
+                parts,
+                world.coreWaker(),
+                clock.wallMillis(),
                 world.meanwhile());
         if (!log.founded()) campaignAtOnce(raft); // a founder first applies its own addition
         return member;
     }
 
-    /** An older release is to take the directory over: the snapshot that it needs was perhaps not written before this member ended. */
+    /**
+     * An older release is to take the directory over: the snapshot that it needs was perhaps not written before this
+     * member ended.
+     */
     private static boolean isLeavingItsRelease(Membership.State members, Backend backend) {
         SemVer stored = StorageVersion.of(backend);
-        return stored != null && members.clusterVersion() != null && members.clusterVersion().isBelow(stored);
+        return stored != null
+                && members.clusterVersion() != null
+                && members.clusterVersion().isBelow(stored);
     }
 
     private MemoryStorage storage(Membership.State members, OpenLog log, Backend backend, Fetching fetching)
@@ -308,17 +421,20 @@ public final class MemberStart {
         List<Entry> entries = contents.entries();
         long commit = saved == null ? 0 : saved.commit();
         if (setup.forceNewCluster() && !log.founded()) {
-            ForcedCluster forced = ForcedCluster.of(log.memberId(), log.clusterId(), log.at(), contents, backend.consistentIndex());
+            ForcedCluster forced =
+                    ForcedCluster.of(log.memberId(), log.clusterId(), log.at(), contents, backend.consistentIndex());
             log.wal().append(null, forced.added());
             log.wal().flush();
             entries = forced.entries();
             commit = forced.commit();
         }
-        SnapshotMeta meta = new SnapshotMeta(StartState.confStateOf(members), log.at().index(), log.at().term());
+        SnapshotMeta meta = new SnapshotMeta(
+                StartState.confStateOf(members), log.at().index(), log.at().term());
         storage.applySnapshot(new Snapshot(meta, null));
         storage.append(LogWriter.entriesOf(entries));
-        // What the database holds was committed, even if the log has not heard of it: a commit index alone is not synced. Without this a
-        // leader that needs another's word for it could not help that one with a snapshot, since the database is ahead of what it may name.
+        // What the database holds was committed, even if the log has not heard of it: a commit index alone is not
+        // synced. Without this a leader that needs another's word for it could not help that one with a snapshot, since
+        // the database is ahead of what it may name.
         long held = backend.consistentIndex();
         if (held > commit && held <= storage.lastIndex() && storage.term(held) == backend.consistentTerm()) {
             commit = held;
@@ -357,7 +473,9 @@ public final class MemberStart {
         try {
             if (opened != null) opened.close();
         } catch (Exception failed) {
-            LOG.atWarn().addKeyValue("error", String.valueOf(failed.getMessage())).log("closing the " + what + " failed");
+            LOG.atWarn()
+                    .addKeyValue("error", String.valueOf(failed.getMessage()))
+                    .log("closing the " + what + " failed");
         }
     }
 }

@@ -22,16 +22,50 @@ import java.util.random.RandomGenerator;
  * @param transports makes what carries messages to the other members
  * @param remote asks a cluster that is to be joined
  * @param limits bounds that only heavy loads reach
- * @param meanwhile runs on the core thread in the middle of a large entry, before others take their turns there: time passes in a simulator
+ * @param meanwhile runs on the core thread in the middle of a large entry, before others take their turns there: time
+ *     passes in a simulator
  */
-public record MemberWorld(Disk disk, Clock clock, RandomGenerator random, RaftLogger raftLogger, Waker coreWaker,
-        BackendConfig backend, WalConfig log, Offload offload, ReadAhead readAhead, TransportFactory transports,
-        RemoteCluster remote, MemberLimits limits, Runnable meanwhile) {
+public record MemberWorld(
+        Disk disk,
+        Clock clock,
+        RandomGenerator random,
+        RaftLogger raftLogger,
+        Waker coreWaker,
+        BackendConfig backend,
+        WalConfig log,
+        Offload offload,
+        ReadAhead readAhead,
+        TransportFactory transports,
+        RemoteCluster remote,
+        MemberLimits limits,
+        Runnable meanwhile) {
 
     /** With the limits of production. */
-    public MemberWorld(Disk disk, Clock clock, RandomGenerator random, RaftLogger raftLogger, Waker coreWaker, BackendConfig backend,
-            WalConfig log, Offload offload, ReadAhead readAhead, TransportFactory transports, RemoteCluster remote) {
-        this(disk, clock, random, raftLogger, coreWaker, backend, log, offload, readAhead, transports, remote, MemberLimits.DEFAULT,
+    public MemberWorld(
+            Disk disk,
+            Clock clock,
+            RandomGenerator random,
+            RaftLogger raftLogger,
+            Waker coreWaker,
+            BackendConfig backend,
+            WalConfig log,
+            Offload offload,
+            ReadAhead readAhead,
+            TransportFactory transports,
+            RemoteCluster remote) {
+        this(
+                disk,
+                clock,
+                random,
+                raftLogger,
+                coreWaker,
+                backend,
+                log,
+                offload,
+                readAhead,
+                transports,
+                remote,
+                MemberLimits.DEFAULT,
                 () -> {});
     }
 }

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Turns the clock into the core's ticks, and notes when this member was away for so long that it cannot know whether it still leads.
- * A part of the consensus agent; {@link #isSure} is for any thread.
+ * Turns the clock into the core's ticks, and notes when this member was away for so long that it cannot know whether it
+ * still leads. A part of the consensus agent; {@link #isSure} is for any thread.
  */
 final class Pace {
 
@@ -27,6 +27,7 @@ final class Pace {
     private final String hexId;
     /** Whether the first election timeout may still be shortened. */
     private boolean advance;
+
     private long nextNanos;
     private volatile long tickedNanos;
     /** Whether this agent was away for so long that another member may lead by now. */
@@ -60,7 +61,8 @@ final class Pace {
         long now = clock.nanoTime();
         if (now - nextNanos < 0) return 0;
         if (tickedNanos == startedNanos && peers.count() > 0) {
-            LOG.atInfo().addKeyValue("election-ticks", electionTicks)
+            LOG.atInfo()
+                    .addKeyValue("election-ticks", electionTicks)
                     .log(advance ? "starting initial election tick advance" : "skipping initial election tick advance");
         }
         // A long pause does not count as many ticks: the others were not silent, this member was away.
@@ -83,9 +85,13 @@ final class Pace {
         advance = !late && !heard;
         if (heard) {
             int ticks = Math.max(0, electionTicks - 2);
-            LOG.atInfo().addKeyValue("local-member-id", hexId).addKeyValue("forward-ticks", ticks)
-                    .addKeyValue("forward-duration", GoDuration.format(ticks * tickNanos)).addKeyValue("election-ticks", electionTicks)
-                    .addKeyValue("election-timeout", GoDuration.format(electionTicks * tickNanos)).addKeyValue("active-remote-members", active)
+            LOG.atInfo()
+                    .addKeyValue("local-member-id", hexId)
+                    .addKeyValue("forward-ticks", ticks)
+                    .addKeyValue("forward-duration", GoDuration.format(ticks * tickNanos))
+                    .addKeyValue("election-ticks", electionTicks)
+                    .addKeyValue("election-timeout", GoDuration.format(electionTicks * tickNanos))
+                    .addKeyValue("active-remote-members", active)
                     .log("initialized peer connections; fast-forwarding election ticks");
         }
         return heard;
@@ -99,17 +105,19 @@ final class Pace {
             return;
         }
         asking = true;
-        reads.add(new LinearizableRead() {
-            @Override
-            public void ready() {
-                doubtful = false;
-                asking = false;
-            }
+        reads.add(
+                new LinearizableRead() {
+                    @Override
+                    public void ready() {
+                        doubtful = false;
+                        asking = false;
+                    }
 
-            @Override
-            public void refused(Refusal why) {
-                asking = false; // asked again with the next tick
-            }
-        }, clock.nanoTime() + electionTicks * tickNanos);
+                    @Override
+                    public void refused(Refusal why) {
+                        asking = false; // asked again with the next tick
+                    }
+                },
+                clock.nanoTime() + electionTicks * tickNanos);
     }
 }

@@ -14,8 +14,9 @@ import org.jctools.queues.varhandle.MpscVarHandleArrayQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What other members have sent and the transport has to report, until the consensus agent takes it. Proposals of others wait apart,
- * so that no number of them keeps a heartbeat waiting; each queue is bounded, and so are the bytes of both together.
+ * What other members have sent and the transport has to report, until the consensus agent takes it. Proposals of others
+ * wait apart, so that no number of them keeps a heartbeat waiting; each queue is bounded, and so are the bytes of both
+ * together.
  */
 final class PeerInbox implements TransportInbox {
 
@@ -36,6 +37,7 @@ final class PeerInbox implements TransportInbox {
     private final Queue<Message> proposals = new MpscVarHandleArrayQueue<>(PROPOSALS_MAX);
     /** One for each transfer, of which there are few; none may be lost, since the core waits for it. */
     private final Queue<SnapshotReport> snapshots = new ConcurrentLinkedQueue<>();
+
     private final Set<Long> unreachable = ConcurrentHashMap.newKeySet(); // at most one for each member
     private final AtomicLong bytes = new AtomicLong();
 
@@ -98,16 +100,19 @@ final class PeerInbox implements TransportInbox {
     // The consensus agent.
 
     /** The next message that is not a proposal, null if none waits. */
-    @Nullable Message nextMessage() {
+    @Nullable
+    Message nextMessage() {
         return taken(messages.poll());
     }
 
     /** The next proposal of another member, null if none waits. */
-    @Nullable Message nextProposal() {
+    @Nullable
+    Message nextProposal() {
         return taken(proposals.poll());
     }
 
-    @Nullable SnapshotReport nextSnapshotReport() {
+    @Nullable
+    SnapshotReport nextSnapshotReport() {
         return snapshots.poll();
     }
 

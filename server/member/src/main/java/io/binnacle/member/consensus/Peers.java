@@ -58,8 +58,11 @@ final class Peers {
     private void reach(Member member) {
         if (member.id() == self || member.id() == NodeId.NONE) return;
         List<String> before = urls.put(member.id(), member.peerUrls());
-        if (before == null) transport.addPeer(member.id(), member.peerUrls());
-        else if (!before.equals(member.peerUrls())) transport.updatePeer(member.id(), member.peerUrls());
+        if (before == null) {
+            transport.addPeer(member.id(), member.peerUrls());
+        } else if (!before.equals(member.peerUrls())) {
+            transport.updatePeer(member.id(), member.peerUrls());
+        }
     }
 
     private void forget(long id) {

@@ -12,20 +12,26 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls that wait for an entry to be applied. The consensus agent adds and expires, the apply agent takes; whoever takes
- * a call out answers it, so each is answered once.
+ * Calls that wait for an entry to be applied. The consensus agent adds and expires, the apply agent takes; whoever
+ * takes a call out answers it, so each is answered once.
  */
 final class PendingCalls {
 
     /** Data of entries that may be on their way through the log; one always may. */
     private static final long BYTES_MAX = 256L << 20;
 
-    /** Not the call itself, so that one that is never answered does not hold those in memory that came after it and were. */
+    /**
+     * Not the call itself, so that one that is never answered does not hold those in memory that came after it and
+     * were.
+     */
     private record Due(long id, long deadlineNanos) {}
 
     private final ConcurrentHashMap<Long, Proposal> byId = new ConcurrentHashMap<>();
-    /** In order of arrival, which is that of the deadlines, since all of these wait equally long. Consensus agent only. */
+    /**
+     * In order of arrival, which is that of the deadlines, since all of these wait equally long. Consensus agent only.
+     */
     private final ArrayDeque<Due> byDeadline = new ArrayDeque<>();
+
     private final AtomicLong bytes = new AtomicLong();
     private final long bytesMax;
 
@@ -38,8 +44,8 @@ final class PendingCalls {
     }
 
     /**
-     * Makes room for an entry whose call is to be added; false if there is none. Without it, clients could fill the memory in the time that
-     * requests wait for a leader or a disk. Any thread.
+     * Makes room for an entry whose call is to be added; false if there is none. Without it, clients could fill the
+     * memory in the time that requests wait for a leader or a disk. Any thread.
      */
     boolean reserve(Bytes entry) {
         int length = entry.length();
@@ -71,7 +77,8 @@ final class PendingCalls {
     }
 
     /** The call that waits for this request, which from now on is the caller's to answer; null if none does. */
-    @Nullable Proposal take(long requestId) {
+    @Nullable
+    Proposal take(long requestId) {
         Proposal taken = byId.remove(requestId);
         if (taken != null) free(taken.entry());
         return taken;

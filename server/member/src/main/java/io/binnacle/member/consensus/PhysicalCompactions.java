@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Those who wait until a compaction has freed its space: they are told when that shows, which takes a commit, one for all whose deletions
- * are through. A part of the apply agent; the committer ends the commit.
+ * Those who wait until a compaction has freed its space: they are told when that shows, which takes a commit, one for
+ * all whose deletions are through. A part of the apply agent; the committer ends the commit.
  */
 final class PhysicalCompactions {
 
@@ -22,6 +22,7 @@ final class PhysicalCompactions {
     private final List<Answer> freed = new ArrayList<>();
     /** Whether a commit for some is under way; ended by the committer. */
     private volatile boolean committing;
+
     private volatile boolean closed;
 
     /** {@code tell} takes answers on any agent's thread. */

@@ -9,7 +9,8 @@ import io.binnacle.member.apply.Completion;
  * @param id the request id inside the entry, by which its outcome finds back
  * @param entry the entry's data
  * @param deadlineNanos when to stop waiting, on the monotonic clock; {@link #PATIENT}: never
- * @param term the only term in which it may enter the log, and only that of this member as leader; {@link #ANY_TERM}: it does not matter
+ * @param term the only term in which it may enter the log, and only that of this member as leader; {@link #ANY_TERM}:
+ *     it does not matter
  * @param completion who waits
  */
 record Proposal(long id, Bytes entry, long deadlineNanos, long term, Completion completion) {

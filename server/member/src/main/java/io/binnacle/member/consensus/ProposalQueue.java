@@ -36,9 +36,16 @@ final class ProposalQueue {
     private final MemberChanges changes;
     /** Whether some have waited for a leader. */
     private boolean leaderless;
+
     private long electedNanos = Long.MIN_VALUE;
 
-    ProposalQueue(RaftNode raft, PendingCalls pending, Transport transport, Clock clock, MemberSetup setup, RequestEnds ends) {
+    ProposalQueue(
+            RaftNode raft,
+            PendingCalls pending,
+            Transport transport,
+            Clock clock,
+            MemberSetup setup,
+            RequestEnds ends) {
         this.raft = raft;
         this.pending = pending;
         this.transport = transport;
@@ -46,13 +53,17 @@ final class ProposalQueue {
         this.ends = ends;
         this.timeoutNanos = setup.requestTimeoutNanos();
         this.electionNanos = setup.electionNanos();
-        this.changes = new MemberChanges(raft, new Succession(raft, transport, timeoutNanos), pending, ends, timeoutNanos, this::timeout);
+        this.changes = new MemberChanges(
+                raft, new Succession(raft, transport, timeoutNanos), pending, ends, timeoutNanos, this::timeout);
     }
 
     void add(Proposal proposal) {
         pending.add(proposal);
-        if (waiting.size() < HELD_MAX) waiting.add(proposal);
-        else refuse(proposal, Refusal.TOO_MANY_REQUESTS);
+        if (waiting.size() < HELD_MAX) {
+            waiting.add(proposal);
+        } else {
+            refuse(proposal, Refusal.TOO_MANY_REQUESTS);
+        }
     }
 
     void add(Proposal proposal, ConfChange change) {
@@ -69,7 +80,10 @@ final class ProposalQueue {
         electedNanos = clock.nanoTime();
     }
 
-    /** Whether there is a leader to take proposals, this member or one that they are forwarded to, and it is not about to hand over. */
+    /**
+     * Whether there is a leader to take proposals, this member or one that they are forwarded to, and it is not about
+     * to hand over.
+     */
     boolean taken() {
         return raft.leader() != NodeId.NONE && !raft.handsOver();
     }
@@ -83,7 +97,8 @@ final class ProposalQueue {
             return;
         }
         for (Proposal proposal : waiting) {
-            if (proposal.term() != Proposal.ANY_TERM && !(raft.role() == Role.LEADER && raft.term() == proposal.term())) {
+            if (proposal.term() != Proposal.ANY_TERM
+                    && !(raft.role() == Role.LEADER && raft.term() == proposal.term())) {
                 refuse(proposal, Refusal.PROPOSAL_DROPPED);
                 continue;
             }
@@ -100,7 +115,9 @@ final class ProposalQueue {
 
     /** Ends those whose time is over: what the core has not even taken says so. */
     void expire(long nowNanos) {
-        for (Proposal next = waiting.peek(); next != null && next.deadlineNanos() - nowNanos <= 0; next = waiting.peek()) {
+        for (Proposal next = waiting.peek();
+                next != null && next.deadlineNanos() - nowNanos <= 0;
+                next = waiting.peek()) {
             waiting.poll();
             refuse(next, Refusal.DEADLINE_EXCEEDED);
         }

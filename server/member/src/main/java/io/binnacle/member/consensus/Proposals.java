@@ -32,8 +32,8 @@ public final class Proposals {
     }
 
     /**
-     * Whether the end of a lease is taken while apply lags up to twice as far as anything else may come (gate PriorityRequest).
-     * Told before the first request.
+     * Whether the end of a lease is taken while apply lags up to twice as far as anything else may come (gate
+     * PriorityRequest). Told before the first request.
      */
     public void favourRevocations(boolean favoured) {
         revocationsFavoured = favoured;
@@ -76,14 +76,18 @@ public final class Proposals {
             completion.complete(new Outcome.Refused(Refusal.REQUEST_TOO_LARGE));
             return;
         }
-        if (consensus.propose(new Proposal(id, entry, clock.nanoTime() + timeoutNanos, term, completion))) waker.wake();
-        else completion.complete(new Outcome.Refused(Refusal.TOO_MANY_REQUESTS));
+        if (consensus.propose(new Proposal(id, entry, clock.nanoTime() + timeoutNanos, term, completion))) {
+            waker.wake();
+        } else {
+            completion.complete(new Outcome.Refused(Refusal.TOO_MANY_REQUESTS));
+        }
     }
 
     /** What such a request would be refused for whoever makes it; null if it would enter the log. */
     public @Nullable Refusal refusal(Kind kind, Bytes request, int entryBytesMax) {
         if (isOverloaded(kind)) return Refusal.TOO_MANY_REQUESTS;
-        int entryBytes = RaftRequest.encode(kind, request, new RequestHeader(ids.next(), "", 0)).length();
+        int entryBytes = RaftRequest.encode(kind, request, new RequestHeader(ids.next(), "", 0))
+                .length();
         return entryBytes > entryBytesMax ? Refusal.REQUEST_TOO_LARGE : null;
     }
 

@@ -24,10 +24,14 @@ final class Publication implements Agent {
     private final Attributes attributes;
     /** The state that there was at the last proposal; null before, and once nothing is to be learned from another. */
     private volatile @Nullable MvccStore asked;
-    /** The term of the leader that has the proposal; 0 as long as there is no leader, negative before there is a proposal. */
+    /**
+     * The term of the leader that has the proposal; 0 as long as there is no leader, negative before there is a
+     * proposal.
+     */
     private long givenTerm = -1;
     /** Whether there is something to propose now. */
     private volatile boolean due;
+
     private volatile long notBeforeNanos;
 
     Publication(LocalMember member) {
@@ -64,8 +68,11 @@ final class Publication implements Agent {
                 .build()
                 .toByteArray());
         member.proposals().propose(Kind.CLUSTER_MEMBER_ATTR_SET, request, Identity.NONE, outcome -> {
-            if (outcome instanceof Outcome.Refused(Refusal why)) again(why);
-            else succeeded();
+            if (outcome instanceof Outcome.Refused(Refusal why)) {
+                again(why);
+            } else {
+                succeeded();
+            }
         });
         return 1;
     }
@@ -78,11 +85,18 @@ final class Publication implements Agent {
         givenTerm = now.term();
     }
 
-    /** A database came from the leader. Where it holds what was proposed, that entry will not be applied here, and nobody answers. */
+    /**
+     * A database came from the leader. Where it holds what was proposed, that entry will not be applied here, and
+     * nobody answers.
+     */
     private void takenOver() {
         asked = null;
         Member known = member.membership().member(member.id());
-        if (known != null && known.name().equals(attributes.getName()) && known.clientUrls().equals(attributes.getClientUrlsList())) succeeded();
+        if (known != null
+                && known.name().equals(attributes.getName())
+                && known.clientUrls().equals(attributes.getClientUrlsList())) {
+            succeeded();
+        }
     }
 
     private void succeeded() {
@@ -95,7 +109,9 @@ final class Publication implements Agent {
     /** Most refusals take the whole request timeout; those that come at once must not be met at once. */
     private void again(Refusal why) {
         if (member.isReady() || why == Refusal.STOPPED) return;
-        LOG.atWarn().addKeyValue("local-member-id", Member.hex(member.id())).addKeyValue("error", why.toString())
+        LOG.atWarn()
+                .addKeyValue("local-member-id", Member.hex(member.id()))
+                .addKeyValue("error", why.toString())
                 .log("failed to publish local member to cluster through raft");
         notBeforeNanos = member.clock().nanoTime() + member.setup().electionNanos();
         due = true;

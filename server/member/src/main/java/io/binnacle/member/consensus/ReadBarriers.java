@@ -37,9 +37,11 @@ final class ReadBarriers {
     private List<Waiting> gathering = new ArrayList<>();
     /** Asked for with {@link #context}; empty when no round is under way. */
     private List<Waiting> asked = new ArrayList<>();
+
     private long context;
     /** The first context of the round under way, which later ones repeat. */
     private long firstContext;
+
     private long askedNanos;
     private long leaderAsked;
 
@@ -57,8 +59,11 @@ final class ReadBarriers {
 
     /** Joins the next round. */
     void add(LinearizableRead reader, long deadlineNanos) {
-        if (gathering.size() >= WAITING_MAX) reader.refused(Refusal.TOO_MANY_REQUESTS);
-        else gathering.add(new Waiting(reader, deadlineNanos));
+        if (gathering.size() >= WAITING_MAX) {
+            reader.refused(Refusal.TOO_MANY_REQUESTS);
+        } else {
+            gathering.add(new Waiting(reader, deadlineNanos));
+        }
     }
 
     /** Starts a round if somebody waits and none is under way, or repeats one that got no answer. */
@@ -75,7 +80,8 @@ final class ReadBarriers {
             gathering = new ArrayList<>();
             firstContext = context + 1;
         } else if (now - askedNanos >= RETRY_NANOS) {
-            LOG.atWarn().addKeyValue("sent-request-id", Long.toUnsignedString(context))
+            LOG.atWarn()
+                    .addKeyValue("sent-request-id", Long.toUnsignedString(context))
                     .addKeyValue("retry-timeout", GoDuration.format(RETRY_NANOS))
                     .log("waiting for ReadIndex response took too long, retrying");
         } else if (leaderAsked != NodeId.NONE || raft.leader() == NodeId.NONE) {
@@ -87,14 +93,19 @@ final class ReadBarriers {
         raft.readIndex(Bytes.of(ByteBuffer.allocate(8).putLong(context).array()));
     }
 
-    /** The core answered; the readers of that round, to be let go when their index is applied, null for an old round. */
-    @Nullable Released answered(ReadState answer) {
+    /**
+     * The core answered; the readers of that round, to be let go when their index is applied, null for an old round.
+     */
+    @Nullable
+    Released answered(ReadState answer) {
         long id = answer.context().length() == 8 ? answer.context().longAt(0) : 0;
         if (asked.isEmpty()) return null;
         if (id < firstContext) {
             counts.slowReadIndexes.increment();
-            LOG.atWarn().addKeyValue("received-request-id", Long.toUnsignedString(id))
-                    .log("ignored out-of-date read index response; local node read indexes queueing up and waiting to be in sync with leader");
+            LOG.atWarn()
+                    .addKeyValue("received-request-id", Long.toUnsignedString(id))
+                    .log("ignored out-of-date read index response; local node read indexes queueing up and waiting"
+                            + " to be in sync with leader");
         }
         if (id != context) return null;
         List<LinearizableRead> readers = new ArrayList<>(asked.size());
@@ -108,7 +119,8 @@ final class ReadBarriers {
         expire(asked, nowNanos);
         if (waited && asked.isEmpty()) {
             counts.slowReadIndexes.increment();
-            LOG.atWarn().addKeyValue("timeout", GoDuration.format(timeoutNanos))
+            LOG.atWarn()
+                    .addKeyValue("timeout", GoDuration.format(timeoutNanos))
                     .log("timed out waiting for read index response (local node might have slow network)");
         }
         expire(gathering, nowNanos);

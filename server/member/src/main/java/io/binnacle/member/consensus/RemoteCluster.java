@@ -50,19 +50,25 @@ public interface RemoteCluster {
      * @param timeoutNanos for each URL
      * @return null if none did; why is logged for each
      */
-    @Nullable Found members(List<String> peerUrls, long timeoutNanos);
+    @Nullable
+    Found members(List<String> peerUrls, long timeoutNanos);
 
     /** The versions of the member behind these URLs ({@code GET /version}), null if it does not answer. */
-    @Nullable Versions versions(List<String> peerUrls);
+    @Nullable
+    Versions versions(List<String> peerUrls);
 
     /**
-     * Peer URLs with addresses in place of names, sorted; as they are where a name is not known, which may take a while to be found out: a
-     * member often starts before its own name is.
+     * Peer URLs with addresses in place of names, sorted; as they are where a name is not known, which may take a while
+     * to be found out: a member often starts before its own name is.
      */
     default List<String> resolved(List<String> peerUrls) {
         return peerUrls.stream().sorted().toList();
     }
 
-    /** Whether a downgrade is under way, as the member behind these URLs knows ({@code GET /downgrade/enabled}), null if it does not answer. */
-    @Nullable Boolean downgradeEnabled(List<String> peerUrls);
+    /**
+     * Whether a downgrade is under way, as the member behind these URLs knows ({@code GET /downgrade/enabled}), null if
+     * it does not answer.
+     */
+    @Nullable
+    Boolean downgradeEnabled(List<String> peerUrls);
 }

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The replicated state, as one database holds it: a received database makes a new one. The apply agent changes it; what other
- * threads may do with a part is said there.
+ * The replicated state, as one database holds it: a received database makes a new one. The apply agent changes it; what
+ * other threads may do with a part is said there.
  */
 public record Replica(MvccStore store, Leases leases, AuthStore auth, Alarms alarms, Membership membership) {
 
@@ -33,27 +33,41 @@ public record Replica(MvccStore store, Leases leases, AuthStore auth, Alarms ala
      * @param keys those of this database
      * @throws IOException if a record cannot be read
      */
-    static Replica restore(Backend backend, MemberSetup setup, StoredKeys keys, MemberCounts counts,
-            StoreLimits limits) throws IOException {
-        Leases leases = Leases.restore(backend, leaseTtlSecondsMin(setup), counts); // before the keys, which attach themselves
-        MvccConfig config = new MvccConfig(setup.compactionBatch(), setup.compactionPauseNanos(), counts.store, end -> log(end, backend))
+    static Replica restore(Backend backend, MemberSetup setup, StoredKeys keys, MemberCounts counts, StoreLimits limits)
+            throws IOException {
+        // before the keys, which attach themselves
+        Leases leases = Leases.restore(backend, leaseTtlSecondsMin(setup), counts);
+        MvccConfig config = new MvccConfig(
+                        setup.compactionBatch(), setup.compactionPauseNanos(), counts.store, end -> log(end, backend))
                 .with(limits);
-        MvccStore store = MvccStore.restore(backend, config,
-                (key, lease) -> leases.attach(lease, key), keys);
-        return new Replica(store, leases, AuthStore.restore(backend), Alarms.restore(backend, counts), Membership.restore(backend));
+        MvccStore store = MvccStore.restore(backend, config, (key, lease) -> leases.attach(lease, key), keys);
+        return new Replica(
+                store,
+                leases,
+                AuthStore.restore(backend),
+                Alarms.restore(backend, counts),
+                Membership.restore(backend));
     }
 
     private static void log(CompactionEnd end, Backend backend) {
         long size = backend.sizeBytes();
         long used = backend.sizeInUseBytes();
-        LOG.atInfo().addKeyValue("compact-revision", end.revision()).addKeyValue("took", GoDuration.format(end.nanos()))
-                .addKeyValue("number-of-keys-compacted", end.deleted()).addKeyValue("hash", Integer.toUnsignedLong(end.hash()))
-                .addKeyValue("current-db-size-bytes", size).addKeyValue("current-db-size", HumanBytes.format(size))
-                .addKeyValue("current-db-size-in-use-bytes", used).addKeyValue("current-db-size-in-use", HumanBytes.format(used))
+        LOG.atInfo()
+                .addKeyValue("compact-revision", end.revision())
+                .addKeyValue("took", GoDuration.format(end.nanos()))
+                .addKeyValue("number-of-keys-compacted", end.deleted())
+                .addKeyValue("hash", Integer.toUnsignedLong(end.hash()))
+                .addKeyValue("current-db-size-bytes", size)
+                .addKeyValue("current-db-size", HumanBytes.format(size))
+                .addKeyValue("current-db-size-in-use-bytes", used)
+                .addKeyValue("current-db-size-in-use", HumanBytes.format(used))
                 .log("finished scheduled compaction");
         if (!end.hashKept()) return;
-        LOG.atInfo().addKeyValue("hash", Integer.toUnsignedLong(end.hash())).addKeyValue("revision", end.revision())
-                .addKeyValue("compact-revision", end.previousRevision()).log("storing new hash");
+        LOG.atInfo()
+                .addKeyValue("hash", Integer.toUnsignedLong(end.hash()))
+                .addKeyValue("revision", end.revision())
+                .addKeyValue("compact-revision", end.previousRevision())
+                .log("storing new hash");
     }
 
     private static long leaseTtlSecondsMin(MemberSetup setup) {

@@ -5,7 +5,9 @@ import io.binnacle.member.apply.MemberCounts;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.SlowRequests;
 
-/** Counts what becomes of requests of this member, and how long it took. A part of the consensus and the apply agent. */
+/**
+ * Counts what becomes of requests of this member, and how long it took. A part of the consensus and the apply agent.
+ */
 final class RequestEnds {
 
     private final MemberCounts counts;
@@ -37,8 +39,11 @@ final class RequestEnds {
     /** A proposal was given up; as in etcd's series it counts as failed only if the core had not taken it. */
     void gaveUp(Proposal proposal, boolean taken, long nowNanos) {
         counts.failedProposals.increment();
-        if (proposal.entry().isEmpty() || proposal.deadlineNanos() == Proposal.PATIENT) return; // a change of the membership
-        counts.proposed.observe(RaftRequest.decode(proposal.entry()).kind(), taken,
+        // a change of the membership
+        if (proposal.entry().isEmpty() || proposal.deadlineNanos() == Proposal.PATIENT) return;
+        counts.proposed.observe(
+                RaftRequest.decode(proposal.entry()).kind(),
+                taken,
                 nowNanos - (proposal.deadlineNanos() - timeoutNanos));
     }
 }

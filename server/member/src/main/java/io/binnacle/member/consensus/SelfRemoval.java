@@ -61,8 +61,10 @@ final class SelfRemoval implements Agent {
         if (refused && !removed) begin();
         if (told || !removed || clock.nanoTime() - endNanos < 0) return 0;
         told = true;
-        LOG.atWarn().addKeyValue("local-member-id", Member.hex(self)).addKeyValue("error",
-                "the member has been permanently removed from the cluster").log("server error");
+        LOG.atWarn()
+                .addKeyValue("local-member-id", Member.hex(self))
+                .addKeyValue("error", "the member has been permanently removed from the cluster")
+                .log("server error");
         LOG.atWarn().log("data-dir used by this member must be removed");
         listener.run();
         return 1;

@@ -19,9 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes a received database over, off the apply thread, since the whole of it is read: the file becomes the database, then all
- * replicated state is read from it. Meanwhile the apply agent, whose part this is, touches neither backend nor state; readers
- * keep what they hold.
+ * Takes a received database over, off the apply thread, since the whole of it is read: the file becomes the database,
+ * then all replicated state is read from it. Meanwhile the apply agent, whose part this is, touches neither backend nor
+ * state; readers keep what they hold.
  */
 final class SnapshotInstall {
 
@@ -34,7 +34,10 @@ final class SnapshotInstall {
      * @param replica the state that the database holds, null if it could not be had
      * @param failure why not
      */
-    record Result(Message batch, @Nullable Replica replica, @Nullable Exception failure) {}
+    record Result(
+            Message batch,
+            @Nullable Replica replica,
+            @Nullable Exception failure) {}
 
     private final Backend backend;
     private final DataDirectory directory;
@@ -49,7 +52,8 @@ final class SnapshotInstall {
     private volatile boolean underWay;
     private volatile @Nullable Result result;
 
-    SnapshotInstall(Backend backend, DataDirectory directory, MemberSetup setup, MemberWorld world, MemberCounts counts) {
+    SnapshotInstall(
+            Backend backend, DataDirectory directory, MemberSetup setup, MemberWorld world, MemberCounts counts) {
         this.counts = counts;
         this.backend = backend;
         this.directory = directory;
@@ -82,7 +86,9 @@ final class SnapshotInstall {
         underWay = true;
         Snapshot snapshot = Check.present(batch.snapshot());
         Path file = directory.receivedDb(snapshot.index());
-        LOG.atInfo().addKeyValue("incoming-leader-snapshot-index", snapshot.index()).addKeyValue("path", file.toString())
+        LOG.atInfo()
+                .addKeyValue("incoming-leader-snapshot-index", snapshot.index())
+                .addKeyValue("path", file.toString())
                 .log("applying snapshot");
         offload.run(() -> early.take(snapshot.index(), read -> {
             result = take(batch, snapshot, file, read);
@@ -96,11 +102,12 @@ final class SnapshotInstall {
             StoredKeys keys = replace(file, read);
             long reached = backend.appliedIndex();
             if (reached < snapshot.index()) {
-                throw new IOException("database file (" + file + " index " + reached + ") does not match with snapshot (index "
-                        + snapshot.index() + ")");
+                throw new IOException("database file (" + file + " index " + reached
+                        + ") does not match with snapshot (index " + snapshot.index() + ")");
             }
             Replica replica = Replica.restore(backend, setup, keys, counts, limits);
-            LOG.atInfo().addKeyValue("incoming-leader-snapshot-index", snapshot.index())
+            LOG.atInfo()
+                    .addKeyValue("incoming-leader-snapshot-index", snapshot.index())
                     .addKeyValue("current-rev", replica.store().revision())
                     .addKeyValue("took", TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - began) / 1000.0 + "s")
                     .log("applied snapshot");
@@ -112,13 +119,17 @@ final class SnapshotInstall {
 
     /** Stands the backend on a file; the answer is what the file holds. */
     private StoredKeys replace(Path file, EarlyReading.@Nullable Database read) {
-        if (read == null) backend.replace(file);
-        else if (backend.replace(file, read.backend(), read.fileKey())) return read.keys();
+        if (read == null) {
+            backend.replace(file);
+        } else if (backend.replace(file, read.backend(), read.fileKey())) {
+            return read.keys();
+        }
         return StoredKeys.read(backend, readAhead, limits);
     }
 
     /** The outcome once there is one, which ends it; null before. */
-    @Nullable Result poll() {
+    @Nullable
+    Result poll() {
         Result done = result;
         if (done == null) return null;
         result = null;

@@ -29,6 +29,7 @@ final class SnapshotTransfers {
 
     /** Transfers at a time whose database is not closed yet; each holds back pages of the file. */
     static final int OPEN_MAX = 16;
+
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotTransfers.class);
 
     /** A pinned database, or none where it could not be had, for a message that waits for it. */
@@ -45,7 +46,14 @@ final class SnapshotTransfers {
     private final AtomicInteger open = new AtomicInteger();
     private volatile boolean closed;
 
-    SnapshotTransfers(RaftNode raft, ApplyLoop apply, Transport transport, Clock clock, Waker waker, MemberCounts counts, KeptLog kept) {
+    SnapshotTransfers(
+            RaftNode raft,
+            ApplyLoop apply,
+            Transport transport,
+            Clock clock,
+            Waker waker,
+            MemberCounts counts,
+            KeptLog kept) {
         this.counts = counts;
         this.raft = raft;
         this.apply = apply;
@@ -76,7 +84,8 @@ final class SnapshotTransfers {
         }
         ApplyLoop.Position at = apply.position();
         Bytes document = StartState.document(at.members());
-        Snapshot snapshot = new Snapshot(new SnapshotMeta(StartState.confStateOf(at.members()), at.index(), at.term()), document);
+        Snapshot snapshot =
+                new Snapshot(new SnapshotMeta(StartState.confStateOf(at.members()), at.index(), at.term()), document);
         Message message = Message.install(wanted.to(), wanted.from(), wanted.term(), snapshot);
         Checkpoint checkpoint = apply.checkpoint();
         checkpoint.onSettled(() -> {
@@ -110,8 +119,11 @@ final class SnapshotTransfers {
             return;
         }
         Snapshot snapshot = Check.present(next.message().snapshot());
-        LOG.atInfo().addKeyValue("snapshot-index", snapshot.index()).addKeyValue("remote-peer-id", Member.hex(to))
-                .addKeyValue("bytes", checkpoint.lengthBytes()).log("sending database snapshot");
+        LOG.atInfo()
+                .addKeyValue("snapshot-index", snapshot.index())
+                .addKeyValue("remote-peer-id", Member.hex(to))
+                .addKeyValue("bytes", checkpoint.lengthBytes())
+                .log("sending database snapshot");
         transport.sendSnapshot(next.message(), new Pinned(checkpoint, kept.sending(to, checkpoint.lengthBytes())));
     }
 
@@ -158,7 +170,9 @@ final class SnapshotTransfers {
 
         @Override
         public void read(long offset, ByteBuffer target) throws IOException {
-            if (receiver.outgrown()) throw new IOException("more was written meanwhile than another snapshot would take");
+            if (receiver.outgrown()) {
+                throw new IOException("more was written meanwhile than another snapshot would take");
+            }
             checkpoint.copyTo(offset, target);
         }
 

@@ -57,7 +57,8 @@ final class Snapshots {
         long appliedIndex = at.index();
         boolean due = forced || missed || appliedIndex - lastIndex > everyEntries;
         if (!due || underWay || (appliedIndex == lastIndex && !missed)) return;
-        LOG.atInfo().addKeyValue("local-member-applied-index", appliedIndex)
+        LOG.atInfo()
+                .addKeyValue("local-member-applied-index", appliedIndex)
                 .addKeyValue("local-member-snapshot-index", lastIndex)
                 .addKeyValue("local-member-snapshot-count", everyEntries)
                 .log("triggering snapshot");
@@ -70,8 +71,11 @@ final class Snapshots {
         checkpoint.onSettled(() -> {
             boolean ready = checkpoint.state() == Checkpoint.State.READY;
             checkpoint.close();
-            if (ready) handOver(at, data);
-            else miss();
+            if (ready) {
+                handOver(at, data);
+            } else {
+                miss();
+            }
         });
     }
 

@@ -31,7 +31,8 @@ public final class StartError extends Exception {
 
     /** The database cannot be opened at all; etcd ends with a panic there. */
     static StartError database(Path file, Throwable cause) {
-        return new StartError("failed to open database " + file + ": " + cause.getMessage(), cause, PANIC, file.toString());
+        return new StartError(
+                "failed to open database " + file + ": " + cause.getMessage(), cause, PANIC, file.toString());
     }
 
     /** The file that cannot be opened at all; empty for every other reason. */

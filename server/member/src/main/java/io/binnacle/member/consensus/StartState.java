@@ -30,8 +30,8 @@ final class StartState {
     }
 
     /**
-     * The members that entries add, whether committed or not: whom a member can talk to that has joined and ended again before it
-     * had applied anything.
+     * The members that entries add, whether committed or not: whom a member can talk to that has joined and ended again
+     * before it had applied anything.
      */
     static List<Member> named(List<Entry> entries) {
         List<Member> named = new ArrayList<>();
@@ -42,7 +42,10 @@ final class StartState {
         return named;
     }
 
-    /** Null where no member is described: whether that is damage is found out when the entry is applied, which it may never be. */
+    /**
+     * Null where no member is described: whether that is damage is found out when the entry is applied, which it may
+     * never be.
+     */
     private static @Nullable Member addedBy(Entry entry) {
         try {
             if (!(MembershipChange.of(EntryType.CONF_CHANGE, entry.data()) instanceof ConfChange change)) return null;
@@ -57,8 +60,8 @@ final class StartState {
     static Bytes document(Membership.State cluster) {
         List<MembershipDocument.Member> members = new ArrayList<>();
         for (Member member : cluster.members()) {
-            members.add(new MembershipDocument.Member(member.id(), member.name(), member.peerUrls(), member.clientUrls(),
-                    member.learner()));
+            members.add(new MembershipDocument.Member(
+                    member.id(), member.name(), member.peerUrls(), member.clientUrls(), member.learner()));
         }
         SemVer version = cluster.clusterVersion();
         List<Long> removed = new ArrayList<>(cluster.removed());

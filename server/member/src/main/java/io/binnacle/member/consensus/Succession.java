@@ -8,8 +8,9 @@ import io.binnacle.raft.confchange.MembershipChange;
 import io.binnacle.raft.core.RaftNode;
 
 /**
- * Has a leader hand over its lead before its own removal enters the log. So whoever leads afterwards knows that the removal is committed,
- * whatever becomes of the member that leaves, and nobody waits for an election. A part of the consensus agent.
+ * Has a leader hand over its lead before its own removal enters the log. So whoever leads afterwards knows that the
+ * removal is committed, whatever becomes of the member that leaves, and nobody waits for an election. A part of the
+ * consensus agent.
  */
 final class Succession {
 
@@ -17,6 +18,7 @@ final class Succession {
     private final Transport transport;
     /** In which a lead is handed over once at most: then the removal goes through the leader that it concerns. */
     private final long onceNanos;
+
     private boolean begun;
     private long begunNanos;
 
@@ -26,7 +28,10 @@ final class Succession {
         this.onceNanos = onceNanos;
     }
 
-    /** Whether another member is to lead before this change may be proposed, and takes over now; that lasts an election timeout at most. */
+    /**
+     * Whether another member is to lead before this change may be proposed, and takes over now; that lasts an election
+     * timeout at most.
+     */
     boolean comesBefore(MembershipChange change, long nowNanos) {
         if (raft.role() != Role.LEADER || !removesThis(change) || isRecent(nowNanos)) return false;
         long heir = heir();

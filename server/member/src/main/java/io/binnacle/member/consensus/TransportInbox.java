@@ -7,8 +7,8 @@ import java.nio.file.Path;
 public interface TransportInbox {
 
     /**
-     * A message came. A snapshot message is handed over only when the database behind it is durable in the snapshot folder under its
-     * index.
+     * A message came. A snapshot message is handed over only when the database behind it is durable in the snapshot
+     * folder under its index.
      *
      * @return false if it was dropped, because too much waits
      */

@@ -14,7 +14,15 @@ final class AppendDecoder implements StreamDecoder {
     private static final int ENTRIES_MAX = 1 << 20;
 
     /** What comes next. */
-    private enum Part { FORM, COUNT, ENTRY_LENGTH, ENTRY, COMMIT, MESSAGE_LENGTH, MESSAGE }
+    private enum Part {
+        FORM,
+        COUNT,
+        ENTRY_LENGTH,
+        ENTRY,
+        COMMIT,
+        MESSAGE_LENGTH,
+        MESSAGE
+    }
 
     private final long local;
     private final long remote;
@@ -38,7 +46,9 @@ final class AppendDecoder implements StreamDecoder {
     public void feed(Bytes bytes) throws BadFrame {
         gather.give(bytes);
         boolean going = true;
-        while (going && (gather.more() || (length == 0 && (part == Part.ENTRY || part == Part.MESSAGE)))) going = step();
+        while (going && (gather.more() || (length == 0 && (part == Part.ENTRY || part == Part.MESSAGE)))) {
+            going = step();
+        }
     }
 
     /** Takes one part; false if it is not complete. */
@@ -105,7 +115,9 @@ final class AppendDecoder implements StreamDecoder {
         Message message = RaftMessages.decode(encoded);
         if (message == null) throw new BadFrame("a message of an unknown type in msgappv2 stream");
         term = message.term();
-        index = message.entries().isEmpty() ? message.index() : message.entries().last().index();
+        index = message.entries().isEmpty()
+                ? message.index()
+                : message.entries().last().index();
         sink.message(message, encoded.length());
     }
 }

@@ -29,7 +29,10 @@ final class AppendEncoder implements StreamEncoder {
     @Override
     public long encode(Message message, ProtoWriter to) {
         EntrySlice entries = message.entries();
-        if (message.type() == MessageType.APP && message.index() == index && message.logTerm() == term && message.term() == term) {
+        if (message.type() == MessageType.APP
+                && message.index() == index
+                && message.logTerm() == term
+                && message.term() == term) {
             to.single(ENTRIES);
             to.bigEndian(entries.size());
             for (int at = 0; at < entries.size(); at++) {

@@ -4,8 +4,8 @@ import io.binnacle.base.Bytes;
 import java.util.Arrays;
 
 /**
- * Collects a wanted number of bytes from pieces. What lies within one piece is not copied; memory grows with what has arrived, not
- * with what was announced.
+ * Collects a wanted number of bytes from pieces. What lies within one piece is not copied; memory grows with what has
+ * arrived, not with what was announced.
  */
 final class Gather {
 
@@ -36,7 +36,8 @@ final class Gather {
         if (have == 0 && left >= wanted) return true;
         int taken = Math.min(wanted - have, left);
         if (collected.length < have + taken) {
-            collected = Arrays.copyOf(collected, (int) Math.min(wanted, Math.max(2L * collected.length, (long) have + taken)));
+            collected = Arrays.copyOf(collected, (int)
+                    Math.min(wanted, Math.max(2L * collected.length, (long) have + taken)));
         }
         System.arraycopy(piece.array(), piece.offset() + at, collected, have, taken);
         at += taken;

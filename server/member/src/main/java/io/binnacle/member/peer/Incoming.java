@@ -8,7 +8,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The way of a received message to consensus: whoever may not speak to this member is stopped here. Safe for all threads. */
+/**
+ * The way of a received message to consensus: whoever may not speak to this member is stopped here. Safe for all
+ * threads.
+ */
 final class Incoming {
 
     private static final Logger LOG = LoggerFactory.getLogger(Incoming.class);
@@ -42,12 +45,16 @@ final class Incoming {
     /** Whether it comes from a removed member or is meant for another one; both are logged. */
     boolean refuses(Message message) {
         if (inbox().removed(message.from())) {
-            LOG.atWarn().addKeyValue("local-member-id", self.hexId()).addKeyValue("removed-member-id", Member.hex(message.from()))
+            LOG.atWarn()
+                    .addKeyValue("local-member-id", self.hexId())
+                    .addKeyValue("removed-member-id", Member.hex(message.from()))
                     .log("rejected Raft message from removed member");
             return true;
         }
         if (message.to() != self.id()) {
-            LOG.atWarn().addKeyValue("local-member-id", self.hexId()).addKeyValue("mismatch-member-id", Member.hex(message.to()))
+            LOG.atWarn()
+                    .addKeyValue("local-member-id", self.hexId())
+                    .addKeyValue("mismatch-member-id", Member.hex(message.to()))
                     .log("rejected Raft message to mismatch member");
             return true;
         }

@@ -41,24 +41,39 @@ public record LocalPeer(long id, long clusterId, List<String> peerUrls, SemVer v
 
     /** The header fields of a request that carries a message. */
     Metadata postHeaders(String contentType) {
-        return Metadata.builder().add("User-Agent", "Go-http-client/1.1").add("Content-Type", contentType)
-                .add("X-Etcd-Cluster-Id", hexClusterId()).add("X-Min-Cluster-Version", CLUSTER_VERSION_MIN.toString())
-                .add("X-Peerurls", String.join(",", peerUrls)).add("X-Server-From", hexId())
-                .add("X-Server-Version", version.toString()).build();
+        return Metadata.builder()
+                .add("User-Agent", "Go-http-client/1.1")
+                .add("Content-Type", contentType)
+                .add("X-Etcd-Cluster-Id", hexClusterId())
+                .add("X-Min-Cluster-Version", CLUSTER_VERSION_MIN.toString())
+                .add("X-Peerurls", String.join(",", peerUrls))
+                .add("X-Server-From", hexId())
+                .add("X-Server-Version", version.toString())
+                .build();
     }
 
     /** The header fields of a request for a stream from another member. */
     Metadata streamHeaders(long to) {
-        return Metadata.builder().add("User-Agent", "Go-http-client/1.1").add("X-Etcd-Cluster-Id", hexClusterId())
-                .add("X-Min-Cluster-Version", CLUSTER_VERSION_MIN.toString()).add("X-Peerurls", String.join(",", peerUrls))
-                .add("X-Raft-To", Member.hex(to)).add("X-Server-From", hexId()).add("X-Server-Version", version.toString()).build();
+        return Metadata.builder()
+                .add("User-Agent", "Go-http-client/1.1")
+                .add("X-Etcd-Cluster-Id", hexClusterId())
+                .add("X-Min-Cluster-Version", CLUSTER_VERSION_MIN.toString())
+                .add("X-Peerurls", String.join(",", peerUrls))
+                .add("X-Raft-To", Member.hex(to))
+                .add("X-Server-From", hexId())
+                .add("X-Server-Version", version.toString())
+                .build();
     }
 
     /** Why a request is refused, in the words that callers look for; null if it is not. */
-    @Nullable String refusal(Metadata headers) {
+    @Nullable
+    String refusal(Metadata headers) {
         SemVer theirs = version(headers, "X-Server-Version");
         SemVer theirMinimum = version(headers, "X-Min-Cluster-Version");
-        if (theirs == null || theirMinimum == null || theirs.isBelow(CLUSTER_VERSION_MIN) || version.isBelow(theirMinimum)) {
+        if (theirs == null
+                || theirMinimum == null
+                || theirs.isBelow(CLUSTER_VERSION_MIN)
+                || version.isBelow(theirMinimum)) {
             return INCOMPATIBLE;
         }
         return hexClusterId().equals(headers.get("X-Etcd-Cluster-ID")) ? null : CLUSTER_MISMATCH;

@@ -1,6 +1,9 @@
 package io.binnacle.member.peer;
 
-/** Hears what is to be counted about other members. Called on any event loop and on the consensus agent's thread; must not block. */
+/**
+ * Hears what is to be counted about other members. Called on any event loop and on the consensus agent's thread; must
+ * not block.
+ */
 public interface PeerEvents {
 
     /** Hears nothing. */
@@ -18,7 +21,10 @@ public interface PeerEvents {
     /** A message could not be sent. */
     default void sendFailed(long to) {}
 
-    /** A message could not be read or taken; from a member (its id in hexadecimal), or an address where that is not known. */
+    /**
+     * A message could not be read or taken; from a member (its id in hexadecimal), or an address where that is not
+     * known.
+     */
     default void receiveFailed(String from) {}
 
     /** A smoothed round trip in nanoseconds. */

@@ -14,8 +14,15 @@ import java.util.concurrent.TimeUnit;
  * @param snapshotAnswerNanos how long the receiver may take to answer once it has all of a snapshot
  * @param snapshotBytesPerSecond at most this fast is a snapshot sent
  */
-public record PeerLimits(long connectNanos, long silenceNanos, long heartbeatNanos, long redialNanos, long postNanos,
-        long snapshotStallNanos, long snapshotAnswerNanos, long snapshotBytesPerSecond) {
+public record PeerLimits(
+        long connectNanos,
+        long silenceNanos,
+        long heartbeatNanos,
+        long redialNanos,
+        long postNanos,
+        long snapshotStallNanos,
+        long snapshotAnswerNanos,
+        long snapshotBytesPerSecond) {
 
     /** Messages that wait for one stream. */
     static final int STREAM_MESSAGES_MAX = 4096;
@@ -33,7 +40,14 @@ public record PeerLimits(long connectNanos, long silenceNanos, long heartbeatNan
      */
     public static PeerLimits of(long electionNanos, long silence) {
         long second = TimeUnit.SECONDS.toNanos(1);
-        return new PeerLimits(second + electionNanos, silence, silence / 3, second / 10, 10 * second, 30 * second, 300 * second,
+        return new PeerLimits(
+                second + electionNanos,
+                silence,
+                silence / 3,
+                second / 10,
+                10 * second,
+                30 * second,
+                300 * second,
                 1L << 30);
     }
 }

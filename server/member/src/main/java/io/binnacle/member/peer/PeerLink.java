@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * All that connects this member with one other. What dials belongs to one loop; {@link #send} and {@link #flush} are the consensus
- * agent's.
+ * All that connects this member with one other. What dials belongs to one loop; {@link #send} and {@link #flush} are
+ * the consensus agent's.
  */
 final class PeerLink {
 
@@ -53,9 +53,11 @@ final class PeerLink {
         this.loop = loop;
         this.urls = new UrlChoice(urls);
         this.status = new PeerStatus(id, around.clock(), around.events());
-        this.readers = full ? List.of(new StreamReader(this, StreamKind.APPEND), new StreamReader(this, StreamKind.MESSAGE))
+        this.readers = full
+                ? List.of(new StreamReader(this, StreamKind.APPEND), new StreamReader(this, StreamKind.MESSAGE))
                 : List.of();
-        this.probers = full ? List.of(new Prober(this, "ROUND_TRIPPER_RAFT_MESSAGE"), new Prober(this, "ROUND_TRIPPER_SNAPSHOT"))
+        this.probers = full
+                ? List.of(new Prober(this, "ROUND_TRIPPER_RAFT_MESSAGE"), new Prober(this, "ROUND_TRIPPER_SNAPSHOT"))
                 : List.of();
         this.quietUntilNanos = around.clock().nanoTime();
     }
@@ -114,7 +116,9 @@ final class PeerLink {
             if (stopped) return;
             pipeline.start();
             for (StreamKind _ : StreamKind.values()) { // they write once the other member has connected
-                LOG.atInfo().addKeyValue("local-member-id", self().hexId()).addKeyValue("remote-peer-id", Member.hex(id))
+                LOG.atInfo()
+                        .addKeyValue("local-member-id", self().hexId())
+                        .addKeyValue("remote-peer-id", Member.hex(id))
                         .log("started stream writer with remote peer");
             }
             readers.forEach(StreamReader::start);
@@ -150,8 +154,11 @@ final class PeerLink {
         if (writer == null && message.type() != MessageType.SNAP) writer = writer(StreamKind.MESSAGE);
         if (writer == null ? pipeline.offer(message) : writer.offer(message)) return;
         if (mayLog()) {
-            LOG.atWarn().addKeyValue("message-type", message.type().label()).addKeyValue("local-member-id", self().hexId())
-                    .addKeyValue("from", Member.hex(message.from())).addKeyValue("remote-peer-id", Member.hex(id))
+            LOG.atWarn()
+                    .addKeyValue("message-type", message.type().label())
+                    .addKeyValue("local-member-id", self().hexId())
+                    .addKeyValue("from", Member.hex(message.from()))
+                    .addKeyValue("remote-peer-id", Member.hex(id))
                     .addKeyValue("remote-peer-name", writer == null ? "pipeline" : "stream")
                     .addKeyValue("remote-peer-active", status.active())
                     .log("dropped internal Raft message since sending buffer is full");
@@ -160,7 +167,8 @@ final class PeerLink {
     }
 
     /** The stream that the other member has dialled; null while there is none. Any thread. */
-    @Nullable StreamWriter writer(StreamKind kind) {
+    @Nullable
+    StreamWriter writer(StreamKind kind) {
         return slot(kind).get();
     }
 
@@ -203,12 +211,18 @@ final class PeerLink {
         StreamWriter next = new StreamWriter(this, kind, exchange);
         next.start(headers);
         status.activate();
-        LOG.atInfo().addKeyValue("from", self().hexId()).addKeyValue("to", Member.hex(id))
-                .addKeyValue("stream-type", kind.label()).log("set message encoder");
+        LOG.atInfo()
+                .addKeyValue("from", self().hexId())
+                .addKeyValue("to", Member.hex(id))
+                .addKeyValue("stream-type", kind.label())
+                .log("set message encoder");
         StreamWriter before = slot(kind).getAndSet(next);
         if (before != null) before.close(true);
-        LOG.atInfo().addKeyValue("stream-writer-type", kind.label()).addKeyValue("local-member-id", self().hexId())
-                .addKeyValue("remote-peer-id", Member.hex(id)).log("established TCP streaming connection with remote peer");
+        LOG.atInfo()
+                .addKeyValue("stream-writer-type", kind.label())
+                .addKeyValue("local-member-id", self().hexId())
+                .addKeyValue("remote-peer-id", Member.hex(id))
+                .log("established TCP streaming connection with remote peer");
         if (stopped && slot(kind).compareAndSet(next, null)) next.close(false);
     }
 
@@ -227,8 +241,11 @@ final class PeerLink {
         if (around.incoming().take(message) != Incoming.Verdict.FULL) return;
         around.events().receiveFailed(Member.hex(id));
         if (!mayLog()) return;
-        LOG.atWarn().addKeyValue("message-type", message.type().label()).addKeyValue("local-member-id", self().hexId())
-                .addKeyValue("from", Member.hex(message.from())).addKeyValue("remote-peer-id", Member.hex(message.to()))
+        LOG.atWarn()
+                .addKeyValue("message-type", message.type().label())
+                .addKeyValue("local-member-id", self().hexId())
+                .addKeyValue("from", Member.hex(message.from()))
+                .addKeyValue("remote-peer-id", Member.hex(message.to()))
                 .addKeyValue("remote-peer-active", status.active())
                 .log("dropped internal Raft message since receiving buffer is full (overloaded network)");
     }
@@ -253,14 +270,16 @@ final class PeerLink {
             }
             case 412 -> {
                 if (text.equals(LocalPeer.CLUSTER_MISMATCH)) {
-                    LOG.atError().addKeyValue("remote-peer-id", Member.hex(id))
+                    LOG.atError()
+                            .addKeyValue("remote-peer-id", Member.hex(id))
                             .addKeyValue("remote-peer-cluster-id", headers.get("X-Etcd-Cluster-ID"))
                             .addKeyValue("local-member-cluster-id", self().hexClusterId())
                             .log("request sent was ignored due to cluster ID mismatch");
                     return text;
                 }
                 if (text.equals(LocalPeer.INCOMPATIBLE)) {
-                    LOG.atError().addKeyValue("remote-peer-id", Member.hex(id))
+                    LOG.atError()
+                            .addKeyValue("remote-peer-id", Member.hex(id))
                             .log("request sent was ignored by peer due to server version incompatibility");
                     return text;
                 }

@@ -36,11 +36,25 @@ public final class PeerRequests {
      * @param timeoutNanos for all of it
      * @param then hears the outcome, once, on an event loop; must not block
      */
-    public void call(List<String> urls, String method, String pathAndQuery, Metadata headers, Bytes body, long timeoutNanos,
+    public void call(
+            List<String> urls,
+            String method,
+            String pathAndQuery,
+            Metadata headers,
+            Bytes body,
+            long timeoutNanos,
             Consumer<PeerAnswer> then) {
         Loop loop = loops.get(Math.floorMod(turn.getAndIncrement(), loops.size()));
-        loop.execute(() -> new Request(loop, List.copyOf(urls), method, pathAndQuery, headers, body,
-                loop.nanoTime() + timeoutNanos, then).next("no URL to ask at"));
+        loop.execute(() -> new Request(
+                        loop,
+                        List.copyOf(urls),
+                        method,
+                        pathAndQuery,
+                        headers,
+                        body,
+                        loop.nanoTime() + timeoutNanos,
+                        then)
+                .next("no URL to ask at"));
     }
 
     /** One request. Owned by its loop. */
@@ -55,7 +69,14 @@ public final class PeerRequests {
         private final Consumer<PeerAnswer> then;
         private int tried;
 
-        Request(Loop loop, List<String> urls, String method, String path, Metadata headers, Bytes body, long deadlineNanos,
+        Request(
+                Loop loop,
+                List<String> urls,
+                String method,
+                String path,
+                Metadata headers,
+                Bytes body,
+                long deadlineNanos,
                 Consumer<PeerAnswer> then) {
             this.loop = loop;
             this.urls = urls;
@@ -98,8 +119,15 @@ public final class PeerRequests {
         }
 
         void open(HttpTarget target, long nanos) {
-            HttpClientCall opened = http.open(request.loop, target, request.method, request.path, request.headers,
-                    request.body.length(), nanos, this);
+            HttpClientCall opened = http.open(
+                    request.loop,
+                    target,
+                    request.method,
+                    request.path,
+                    request.headers,
+                    request.body.length(),
+                    nanos,
+                    this);
             call = opened;
             opened.write(request.body);
             opened.endBody();
@@ -120,8 +148,11 @@ public final class PeerRequests {
 
         @Override
         public void chunk(Bytes bytes) {
-            if (collected.size() + bytes.length() > ANSWER_BYTES_MAX) breakOff("the answer is too long");
-            else collected.write(bytes.array(), bytes.offset(), bytes.length());
+            if (collected.size() + bytes.length() > ANSWER_BYTES_MAX) {
+                breakOff("the answer is too long");
+            } else {
+                collected.write(bytes.array(), bytes.offset(), bytes.length());
+            }
         }
 
         @Override

@@ -33,13 +33,17 @@ public final class PeerRoutes {
 
     /** Adds them to a table. */
     public HttpRoutes.Builder addTo(HttpRoutes.Builder routes) {
-        return routes.exact("/raft", this::message).exact("/raft/snapshot", snapshots).exact("/raft/probing", this::probe)
+        return routes.exact("/raft", this::message)
+                .exact("/raft/snapshot", snapshots)
+                .exact("/raft/probing", this::probe)
                 .prefix("/raft/stream/", this::stream);
     }
 
     private void probe(HttpExchange exchange) {
         Instant now = Instant.ofEpochMilli(around.clock().wallMillis());
-        exchange.respond(200, Metadata.of("Content-Type", "text/plain; charset=utf-8"),
+        exchange.respond(
+                200,
+                Metadata.of("Content-Type", "text/plain; charset=utf-8"),
                 Bytes.utf8("{\"OK\":true,\"Now\":\"" + now + "\"}\n"));
     }
 
@@ -56,7 +60,9 @@ public final class PeerRoutes {
         try {
             message = RaftMessages.decode(body);
         } catch (BadFrame bad) {
-            LOG.atWarn().addKeyValue("local-member-id", self.hexId()).addKeyValue("error", bad.getMessage())
+            LOG.atWarn()
+                    .addKeyValue("local-member-id", self.hexId())
+                    .addKeyValue("error", bad.getMessage())
                     .log("failed to unmarshal Raft message");
             around.events().receiveFailed(exchange.remoteAddress());
             error(exchange, 400, "error unmarshalling raft message", clusterId());
@@ -66,7 +72,9 @@ public final class PeerRoutes {
             around.events().received(message.from(), body.length());
             Incoming.Verdict verdict = around.incoming().take(message);
             if (verdict != Incoming.Verdict.TAKEN) {
-                LOG.atWarn().addKeyValue("local-member-id", self.hexId()).addKeyValue("error", verdict.toString())
+                LOG.atWarn()
+                        .addKeyValue("local-member-id", self.hexId())
+                        .addKeyValue("error", verdict.toString())
                         .log("failed to process Raft message");
                 error(exchange, 500, "error processing raft message", clusterId());
                 return;
@@ -77,7 +85,11 @@ public final class PeerRoutes {
 
     private void stream(HttpExchange exchange) {
         if (!allowed(exchange, "GET")) return;
-        Metadata answer = Metadata.of("X-Etcd-Cluster-Id", self.hexClusterId(), "X-Server-Version", self.version().toString());
+        Metadata answer = Metadata.of(
+                "X-Etcd-Cluster-Id",
+                self.hexClusterId(),
+                "X-Server-Version",
+                self.version().toString());
         String refusal = refusal(exchange);
         if (refusal != null) {
             error(exchange, 412, refusal, answer);
@@ -91,10 +103,15 @@ public final class PeerRoutes {
         }
         Long from = idOf(path[4]);
         if (from == null) {
-            LOG.atWarn().addKeyValue("local-member-id", self.hexId()).addKeyValue("path", path[4]).log("failed to parse path into ID");
+            LOG.atWarn()
+                    .addKeyValue("local-member-id", self.hexId())
+                    .addKeyValue("path", path[4])
+                    .log("failed to parse path into ID");
             error(exchange, 404, "invalid from", answer);
         } else if (around.incoming().inbox().removed(from)) {
-            LOG.atWarn().addKeyValue("local-member-id", self.hexId()).addKeyValue("remote-peer-id-stream-handler", self.hexId())
+            LOG.atWarn()
+                    .addKeyValue("local-member-id", self.hexId())
+                    .addKeyValue("remote-peer-id-stream-handler", self.hexId())
                     .addKeyValue("remote-peer-id-from", Member.hex(from))
                     .log("rejected stream from remote peer because it was removed");
             error(exchange, 410, "removed member", answer);
@@ -108,14 +125,21 @@ public final class PeerRoutes {
         String to = exchange.headers().get("X-Raft-To");
         if (link == null) {
             metBy(exchange);
-            LOG.atWarn().addKeyValue("local-member-id", self.hexId()).addKeyValue("remote-peer-id-stream-handler", self.hexId())
-                    .addKeyValue("remote-peer-id-from", Member.hex(from)).addKeyValue("cluster-id", self.hexClusterId())
+            LOG.atWarn()
+                    .addKeyValue("local-member-id", self.hexId())
+                    .addKeyValue("remote-peer-id-stream-handler", self.hexId())
+                    .addKeyValue("remote-peer-id-from", Member.hex(from))
+                    .addKeyValue("cluster-id", self.hexClusterId())
                     .log("failed to find remote peer in cluster");
             error(exchange, 404, "error sender not found", answer);
         } else if (!self.hexId().equals(to)) {
-            LOG.atWarn().addKeyValue("local-member-id", self.hexId()).addKeyValue("remote-peer-id-stream-handler", self.hexId())
-                    .addKeyValue("remote-peer-id-header", to).addKeyValue("remote-peer-id-from", Member.hex(from))
-                    .addKeyValue("cluster-id", self.hexClusterId()).log("ignored streaming request; ID mismatch");
+            LOG.atWarn()
+                    .addKeyValue("local-member-id", self.hexId())
+                    .addKeyValue("remote-peer-id-stream-handler", self.hexId())
+                    .addKeyValue("remote-peer-id-header", to)
+                    .addKeyValue("remote-peer-id-from", Member.hex(from))
+                    .addKeyValue("cluster-id", self.hexClusterId())
+                    .log("ignored streaming request; ID mismatch");
             error(exchange, 412, "to field mismatch", answer);
         } else {
             link.attach(kind, exchange, answer);
@@ -150,15 +174,23 @@ public final class PeerRoutes {
     private @Nullable String refusal(HttpExchange exchange) {
         String refusal = self.refusal(exchange.headers());
         if (refusal != null) {
-            LOG.atWarn().addKeyValue("local-member-id", self.hexId()).addKeyValue("local-member-cluster-id", self.hexClusterId())
+            LOG.atWarn()
+                    .addKeyValue("local-member-id", self.hexId())
+                    .addKeyValue("local-member-cluster-id", self.hexClusterId())
                     .addKeyValue("local-member-server-version", self.version().toString())
-                    .addKeyValue("local-member-server-minimum-cluster-version", LocalPeer.CLUSTER_VERSION_MIN.toString())
+                    .addKeyValue(
+                            "local-member-server-minimum-cluster-version", LocalPeer.CLUSTER_VERSION_MIN.toString())
                     .addKeyValue("remote-peer-server-name", exchange.headers().get("X-Server-From"))
-                    .addKeyValue("remote-peer-server-version", exchange.headers().get("X-Server-Version"))
-                    .addKeyValue("remote-peer-server-minimum-cluster-version", exchange.headers().get("X-Min-Cluster-Version"))
+                    .addKeyValue(
+                            "remote-peer-server-version", exchange.headers().get("X-Server-Version"))
+                    .addKeyValue(
+                            "remote-peer-server-minimum-cluster-version",
+                            exchange.headers().get("X-Min-Cluster-Version"))
                     .addKeyValue("remote-peer-cluster-id", exchange.headers().get("X-Etcd-Cluster-ID"))
-                    .log(refusal.equals(LocalPeer.CLUSTER_MISMATCH) ? "request cluster ID mismatch"
-                            : "failed version compatibility check");
+                    .log(
+                            refusal.equals(LocalPeer.CLUSTER_MISMATCH)
+                                    ? "request cluster ID mismatch"
+                                    : "failed version compatibility check");
         }
         return refusal;
     }
@@ -181,7 +213,8 @@ public final class PeerRoutes {
 
     /** An answer in the form of Go's http.Error. */
     void error(HttpExchange exchange, int status, String text, Metadata more) {
-        Metadata.Builder headers = Metadata.builder().add("Content-Type", "text/plain; charset=utf-8")
+        Metadata.Builder headers = Metadata.builder()
+                .add("Content-Type", "text/plain; charset=utf-8")
                 .add("X-Content-Type-Options", "nosniff");
         for (int at = 0; at < more.size(); at++) headers.add(more.name(at), more.value(at));
         if (status == 500) headers.add("Connection", "close"); // etcd breaks the connection off here

@@ -45,10 +45,15 @@ final class PeerStatus {
     synchronized void deactivate(String source, String action, String why) {
         String error = "failed to " + action + " " + Member.hex(id) + " on " + source + " (" + why + ")";
         if (!active()) {
-            LOG.atDebug().addKeyValue("peer-id", Member.hex(id)).addKeyValue("error", error).log("peer deactivated again");
+            LOG.atDebug()
+                    .addKeyValue("peer-id", Member.hex(id))
+                    .addKeyValue("error", error)
+                    .log("peer deactivated again");
             return;
         }
-        LOG.atWarn().addKeyValue("peer-id", Member.hex(id)).addKeyValue("error", error)
+        LOG.atWarn()
+                .addKeyValue("peer-id", Member.hex(id))
+                .addKeyValue("error", error)
                 .log("peer became inactive (message send to peer failed)");
         activeSince = Transport.INACTIVE;
         events.active(id, false);

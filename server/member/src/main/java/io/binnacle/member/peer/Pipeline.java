@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Posts messages one by one while there is no stream. {@link #offer} and {@link #wake} are the consensus agent's; everything else
- * belongs to the member's loop.
+ * Posts messages one by one while there is no stream. {@link #offer} and {@link #wake} are the consensus agent's;
+ * everything else belongs to the member's loop.
  */
 final class Pipeline {
 
@@ -55,7 +55,9 @@ final class Pipeline {
     }
 
     void start() {
-        LOG.atInfo().addKeyValue("local-member-id", link.self().hexId()).addKeyValue("remote-peer-id", Member.hex(link.id()))
+        LOG.atInfo()
+                .addKeyValue("local-member-id", link.self().hexId())
+                .addKeyValue("remote-peer-id", Member.hex(link.id()))
                 .log("started HTTP pipelining with remote peer");
     }
 
@@ -63,7 +65,9 @@ final class Pipeline {
         stopped = true;
         for (Post post : posts) post.abort();
         posts.clear();
-        LOG.atInfo().addKeyValue("local-member-id", link.self().hexId()).addKeyValue("remote-peer-id", Member.hex(link.id()))
+        LOG.atInfo()
+                .addKeyValue("local-member-id", link.self().hexId())
+                .addKeyValue("remote-peer-id", Member.hex(link.id()))
                 .log("stopped HTTP pipelining with remote peer");
     }
 
@@ -86,17 +90,27 @@ final class Pipeline {
 
         void open() {
             posts.add(this);
-            HttpClientCall opened = link.http().open(link.loop(), target, "POST", PATH,
-                    link.self().postHeaders("application/protobuf"), body.length(), link.limits().connectNanos(),
-                    new PostAnswer(link, target, PATH, this));
+            HttpClientCall opened = link.http()
+                    .open(
+                            link.loop(),
+                            target,
+                            "POST",
+                            PATH,
+                            link.self().postHeaders("application/protobuf"),
+                            body.length(),
+                            link.limits().connectNanos(),
+                            new PostAnswer(link, target, PATH, this));
             call = opened;
             opened.write(body);
             opened.endBody();
-            timer = link.loop().schedule(() -> {
-                if (!posts.contains(this)) return;
-                opened.abort();
-                failed("i/o timeout");
-            }, link.limits().connectNanos() + link.limits().postNanos());
+            timer = link.loop()
+                    .schedule(
+                            () -> {
+                                if (!posts.contains(this)) return;
+                                opened.abort();
+                                failed("i/o timeout");
+                            },
+                            link.limits().connectNanos() + link.limits().postNanos());
         }
 
         void abort() {

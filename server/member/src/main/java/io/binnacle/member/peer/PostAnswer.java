@@ -47,8 +47,11 @@ final class PostAnswer implements HttpClientReceiver {
 
     @Override
     public void end() {
-        if (status == 204) outcome.taken();
-        else outcome.failed(link.refusal(target, path, status, headers, text.strip()));
+        if (status == 204) {
+            outcome.taken();
+        } else {
+            outcome.failed(link.refusal(target, path, status, headers, text.strip()));
+        }
     }
 
     @Override

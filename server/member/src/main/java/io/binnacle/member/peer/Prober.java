@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks a member every 4 s whether it is there, and tells how long that takes and whether its clock is far off; nothing follows from
- * it. Owned by the member's loop.
+ * Asks a member every 4 s whether it is there, and tells how long that takes and whether its clock is far off; nothing
+ * follows from it. Owned by the member's loop.
  */
 final class Prober {
 
@@ -63,28 +63,36 @@ final class Prober {
             answered(0, "i/o timeout");
         }
         long sentNanos = loop.nanoTime();
-        call = link.http().open(loop, link.urls().pick(), "GET", "/raft/probing", Metadata.EMPTY, 0, link.limits().connectNanos(),
-                new HttpClientReceiver() {
-                    private String text = "";
+        call = link.http()
+                .open(
+                        loop,
+                        link.urls().pick(),
+                        "GET",
+                        "/raft/probing",
+                        Metadata.EMPTY,
+                        0,
+                        link.limits().connectNanos(),
+                        new HttpClientReceiver() {
+                            private String text = "";
 
-                    @Override
-                    public void head(int status, Metadata headers) {}
+                            @Override
+                            public void head(int status, Metadata headers) {}
 
-                    @Override
-                    public void chunk(Bytes bytes) {
-                        if (text.length() < 1024) text += bytes.toUtf8();
-                    }
+                            @Override
+                            public void chunk(Bytes bytes) {
+                                if (text.length() < 1024) text += bytes.toUtf8();
+                            }
 
-                    @Override
-                    public void end() {
-                        answered(loop.nanoTime() - sentNanos, understand(text, loop.nanoTime() - sentNanos));
-                    }
+                            @Override
+                            public void end() {
+                                answered(loop.nanoTime() - sentNanos, understand(text, loop.nanoTime() - sentNanos));
+                            }
 
-                    @Override
-                    public void failed(String why) {
-                        answered(0, why);
-                    }
-                });
+                            @Override
+                            public void failed(String why) {
+                                answered(0, why);
+                            }
+                        });
         var _ = loop.schedule(this::probe, PROBE_NANOS);
     }
 
@@ -94,7 +102,9 @@ final class Prober {
             Json answer = Json.parse(Bytes.utf8(text));
             if (!answer.get("OK").isTrue()) return "unhealthy";
             Instant theirs = Instant.parse(answer.get("Now").text());
-            long apartNanos = Duration.between(theirs, Instant.ofEpochMilli(link.clock().wallMillis())).toNanos();
+            long apartNanos = Duration.between(
+                            theirs, Instant.ofEpochMilli(link.clock().wallMillis()))
+                    .toNanos();
             driftNanos = apartNanos - roundTripNanos / 2;
             return "";
         } catch (BadJson | DateTimeParseException | ArithmeticException strange) {
@@ -116,11 +126,18 @@ final class Prober {
     private void look() {
         if (stopped) return;
         if (!healthy) {
-            LOG.atWarn().addKeyValue("round-tripper-name", name).addKeyValue("remote-peer-id", Member.hex(link.id()))
-                    .addKeyValue("rtt", millis(smoothedNanos)).addKeyValue("error", error).log("prober detected unhealthy status");
+            LOG.atWarn()
+                    .addKeyValue("round-tripper-name", name)
+                    .addKeyValue("remote-peer-id", Member.hex(link.id()))
+                    .addKeyValue("rtt", millis(smoothedNanos))
+                    .addKeyValue("error", error)
+                    .log("prober detected unhealthy status");
         } else if (Math.abs(driftNanos) > DRIFT_NANOS) {
-            LOG.atWarn().addKeyValue("round-tripper-name", name).addKeyValue("remote-peer-id", Member.hex(link.id()))
-                    .addKeyValue("clock-drift", millis((double) driftNanos)).addKeyValue("rtt", millis(smoothedNanos))
+            LOG.atWarn()
+                    .addKeyValue("round-tripper-name", name)
+                    .addKeyValue("remote-peer-id", Member.hex(link.id()))
+                    .addKeyValue("clock-drift", millis((double) driftNanos))
+                    .addKeyValue("rtt", millis(smoothedNanos))
                     .log("prober found high clock drift");
         }
         link.events().roundTrip(link.id(), (long) smoothedNanos);

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 final class RaftMessages {
 
     /** From nobody to nobody: says that a stream is alive and is not for raft. */
-    static final io.binnacle.raft.Message LINK_HEARTBEAT = io.binnacle.raft.Message.bare(MessageType.HEARTBEAT, 0, 0, 0);
+    static final io.binnacle.raft.Message LINK_HEARTBEAT =
+            io.binnacle.raft.Message.bare(MessageType.HEARTBEAT, 0, 0, 0);
 
     private RaftMessages() {}
 
@@ -43,9 +44,21 @@ final class RaftMessages {
         }
         MessageType type = MessageType.ofNumber(wire.type());
         if (type == null) return null;
-        return new io.binnacle.raft.Message(type, wire.to(), wire.from(), wire.term(), wire.logTerm(), wire.index(),
-                entries(wire.entries()), wire.commit(), snapshot(wire.snapshot()), wire.reject(), wire.rejectHint(), wire.context(),
-                wire.vote(), List.of());
+        return new io.binnacle.raft.Message(
+                type,
+                wire.to(),
+                wire.from(),
+                wire.term(),
+                wire.logTerm(),
+                wire.index(),
+                entries(wire.entries()),
+                wire.commit(),
+                snapshot(wire.snapshot()),
+                wire.reject(),
+                wire.rejectHint(),
+                wire.context(),
+                wire.vote(),
+                List.of());
     }
 
     /** Reads an entry. */
@@ -73,17 +86,35 @@ final class RaftMessages {
     private static io.binnacle.raft.@Nullable Snapshot snapshot(@Nullable Snapshot wire) {
         if (wire == null) return null;
         var members = wire.metadata().confState();
-        ConfState state = members == null ? ConfState.EMPTY
-                : new ConfState(members.voters(), members.learners(), members.votersOutgoing(), members.learnersNext(),
-                        members.autoLeave(), members.autoLeaveSet());
-        return new io.binnacle.raft.Snapshot(new SnapshotMeta(state, wire.metadata().index(), wire.metadata().term()), wire.data());
+        ConfState state = members == null
+                ? ConfState.EMPTY
+                : new ConfState(
+                        members.voters(),
+                        members.learners(),
+                        members.votersOutgoing(),
+                        members.learnersNext(),
+                        members.autoLeave(),
+                        members.autoLeaveSet());
+        return new io.binnacle.raft.Snapshot(
+                new SnapshotMeta(state, wire.metadata().index(), wire.metadata().term()), wire.data());
     }
 
     /** The message as a 3.7 member writes it. */
     static Message toWire(io.binnacle.raft.Message message) {
-        return new Message(message.type().number(), message.to(), message.from(), message.term(), message.logTerm(), message.index(),
-                toWire(message.entries()), message.commit(), toWire(message.snapshot()),
-                message.reject(), message.rejectHint(), message.context(), message.vote());
+        return new Message(
+                message.type().number(),
+                message.to(),
+                message.from(),
+                message.term(),
+                message.logTerm(),
+                message.index(),
+                toWire(message.entries()),
+                message.commit(),
+                toWire(message.snapshot()),
+                message.reject(),
+                message.rejectHint(),
+                message.context(),
+                message.vote());
     }
 
     private static List<Entry> toWire(EntrySlice entries) {
@@ -100,16 +131,29 @@ final class RaftMessages {
     private static @Nullable Snapshot toWire(io.binnacle.raft.@Nullable Snapshot snapshot) {
         if (snapshot == null) return null;
         ConfState members = snapshot.meta().confState();
-        return new Snapshot(snapshot.data(), new SnapshotMetadata(new io.binnacle.api.raftpb.ConfState(members.voters(),
-                members.learners(), members.votersOutgoing(), members.learnersNext(), members.autoLeave(), members.autoLeaveSet()),
-                snapshot.index(), snapshot.term()));
+        return new Snapshot(
+                snapshot.data(),
+                new SnapshotMetadata(
+                        new io.binnacle.api.raftpb.ConfState(
+                                members.voters(),
+                                members.learners(),
+                                members.votersOutgoing(),
+                                members.learnersNext(),
+                                members.autoLeave(),
+                                members.autoLeaveSet()),
+                        snapshot.index(),
+                        snapshot.term()));
     }
 
     /** Length of an append request in its full form, which counters count whatever form was sent. */
     static long appendBytes(io.binnacle.raft.Message append) {
-        long bytes = 2L + Wire.sizeOfVarintField(2, append.to()) + Wire.sizeOfVarintField(3, append.from())
-                + Wire.sizeOfVarintField(4, append.term()) + Wire.sizeOfVarintField(5, append.logTerm())
-                + Wire.sizeOfVarintField(6, append.index()) + Wire.sizeOfVarintField(8, append.commit());
+        long bytes = 2L
+                + Wire.sizeOfVarintField(2, append.to())
+                + Wire.sizeOfVarintField(3, append.from())
+                + Wire.sizeOfVarintField(4, append.term())
+                + Wire.sizeOfVarintField(5, append.logTerm())
+                + Wire.sizeOfVarintField(6, append.index())
+                + Wire.sizeOfVarintField(8, append.commit());
         EntrySlice entries = append.entries();
         for (int at = 0; at < entries.size(); at++) {
             long entry = entries.get(at).encodedBytes();

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries raft's messages between members over HTTP as etcd does. Its other half, what others ask of this member, is {@link
- * PeerRoutes}. Methods are the consensus agent's, but for {@link #activeSince}.
+ * Carries raft's messages between members over HTTP as etcd does. Its other half, what others ask of this member, is
+ * {@link PeerRoutes}. Methods are the consensus agent's, but for {@link #activeSince}.
  */
 public final class RaftTransport implements Transport {
 
@@ -42,7 +42,13 @@ public final class RaftTransport implements Transport {
      * @param offload reads and writes snapshots off the loops
      * @param events hears what is to be counted
      */
-    public RaftTransport(LocalPeer self, List<Loop> loops, HttpClient http, Clock clock, Offload offload, PeerEvents events,
+    public RaftTransport(
+            LocalPeer self,
+            List<Loop> loops,
+            HttpClient http,
+            Clock clock,
+            Offload offload,
+            PeerEvents events,
             PeerLimits limits) {
         this.around = new Surroundings(self, http, clock, offload, events, limits, new Incoming(self));
         this.loops = List.copyOf(loops);
@@ -89,8 +95,11 @@ public final class RaftTransport implements Transport {
         link.start();
         PeerLink remote = remotes.remove(id);
         if (remote != null) remote.stop();
-        LOG.atInfo().addKeyValue("local-member-id", around.self().hexId()).addKeyValue("remote-peer-id", Member.hex(id))
-                .addKeyValue("remote-peer-urls", peerUrls).log("added remote peer");
+        LOG.atInfo()
+                .addKeyValue("local-member-id", around.self().hexId())
+                .addKeyValue("remote-peer-id", Member.hex(id))
+                .addKeyValue("remote-peer-urls", peerUrls)
+                .log("added remote peer");
     }
 
     @Override
@@ -98,8 +107,11 @@ public final class RaftTransport implements Transport {
         PeerLink link = peers.get(id);
         if (link == null) return;
         link.update(peerUrls);
-        LOG.atInfo().addKeyValue("local-member-id", around.self().hexId()).addKeyValue("updated-remote-peer-id", Member.hex(id))
-                .addKeyValue("updated-remote-peer-urls", peerUrls).log("updated remote peer");
+        LOG.atInfo()
+                .addKeyValue("local-member-id", around.self().hexId())
+                .addKeyValue("updated-remote-peer-id", Member.hex(id))
+                .addKeyValue("updated-remote-peer-urls", peerUrls)
+                .log("updated remote peer");
     }
 
     @Override
@@ -107,7 +119,9 @@ public final class RaftTransport implements Transport {
         PeerLink link = peers.remove(id);
         if (link == null) return;
         link.stop();
-        LOG.atInfo().addKeyValue("local-member-id", around.self().hexId()).addKeyValue("removed-remote-peer-id", Member.hex(id))
+        LOG.atInfo()
+                .addKeyValue("local-member-id", around.self().hexId())
+                .addKeyValue("removed-remote-peer-id", Member.hex(id))
                 .log("removed remote peer");
     }
 
@@ -137,22 +151,31 @@ public final class RaftTransport implements Transport {
         return around;
     }
 
-    @Nullable PeerLink peer(long id) {
+    @Nullable
+    PeerLink peer(long id) {
         return peers.get(id);
     }
 
     /**
-     * Somebody of the same cluster spoke who is not known as a member here, because this member is behind: it is answered where it
-     * says that it can be reached, until it is known.
+     * Somebody of the same cluster spoke who is not known as a member here, because this member is behind: it is
+     * answered where it says that it can be reached, until it is known.
      */
     void met(long id, List<String> peerUrls) {
-        if (id == around.self().id() || peers.containsKey(id) || remotes.containsKey(id) || remotes.size() >= REMOTES_MAX) return;
+        if (id == around.self().id()
+                || peers.containsKey(id)
+                || remotes.containsKey(id)
+                || remotes.size() >= REMOTES_MAX) {
+            return;
+        }
         if (around.incoming().inbox().removed(id)) return;
         if (peerUrls.stream().allMatch(url -> UrlChoice.targetOf(url) == null)) return;
         PeerLink remote = new PeerLink(id, peerUrls, loopOf(id), around, false);
         if (remotes.putIfAbsent(id, remote) != null) return;
         remote.start();
-        LOG.atInfo().addKeyValue("local-member-id", around.self().hexId()).addKeyValue("remote-peer-id", Member.hex(id))
-                .addKeyValue("remote-peer-urls", peerUrls).log("added new remote peer");
+        LOG.atInfo()
+                .addKeyValue("local-member-id", around.self().hexId())
+                .addKeyValue("remote-peer-id", Member.hex(id))
+                .addKeyValue("remote-peer-urls", peerUrls)
+                .log("added new remote peer");
     }
 }

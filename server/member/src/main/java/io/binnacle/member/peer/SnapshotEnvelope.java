@@ -31,7 +31,8 @@ final class SnapshotEnvelope {
      * @return the bytes behind the envelope, once it is complete; null before
      * @throws BadFrame if this is no envelope
      */
-    @Nullable Bytes feed(Bytes bytes) throws BadFrame {
+    @Nullable
+    Bytes feed(Bytes bytes) throws BadFrame {
         if (message != null) return bytes;
         gather.give(bytes);
         if (length < 0) {
@@ -46,7 +47,8 @@ final class SnapshotEnvelope {
     }
 
     /** The message, once it is complete. */
-    @Nullable Message message() {
+    @Nullable
+    Message message() {
         return message;
     }
 

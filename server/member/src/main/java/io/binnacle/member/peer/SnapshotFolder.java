@@ -30,12 +30,18 @@ public final class SnapshotFolder {
     }
 
     /** Begins to receive a database; null if too many come already. */
-    @Nullable SnapshotReceipt begin(long index, SnapshotReceipt.Watcher watcher) {
+    @Nullable
+    SnapshotReceipt begin(long index, SnapshotReceipt.Watcher watcher) {
         if (open.incrementAndGet() > RECEIPTS_MAX) {
             open.decrementAndGet();
             return null;
         }
-        return new SnapshotReceipt(disk, folder.resolve("tmp" + made.incrementAndGet()),
-                folder.resolve(String.format("%016x.snap.db", index)), offload, watcher, open::decrementAndGet);
+        return new SnapshotReceipt(
+                disk,
+                folder.resolve("tmp" + made.incrementAndGet()),
+                folder.resolve(String.format("%016x.snap.db", index)),
+                offload,
+                watcher,
+                open::decrementAndGet);
     }
 }

@@ -29,6 +29,7 @@ final class SnapshotPost implements PostAnswer.Outcome {
     private static final int PIECE_BYTES = 1024 * 1024;
     /** So late may a piece be and the next ones still make up for it. */
     private static final long BURST_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
     private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final PeerLink link;
@@ -65,9 +66,16 @@ final class SnapshotPost implements PostAnswer.Outcome {
         link.events().snapshotSending(link.id());
         earliestNanos = begunNanos;
         progressNanos = begunNanos;
-        HttpClientCall opened = link.http().open(loop, target, "POST", PATH,
-                link.self().postHeaders("application/octet-stream"), -1, link.limits().connectNanos(),
-                new PostAnswer(link, target, PATH, this));
+        HttpClientCall opened = link.http()
+                .open(
+                        loop,
+                        target,
+                        "POST",
+                        PATH,
+                        link.self().postHeaders("application/octet-stream"),
+                        -1,
+                        link.limits().connectNanos(),
+                        new PostAnswer(link, target, PATH, this));
         call = opened;
         opened.onWritable(this::pump);
         opened.write(SnapshotEnvelope.of(message));
@@ -76,8 +84,12 @@ final class SnapshotPost implements PostAnswer.Outcome {
     }
 
     private void logged(String event) {
-        LOG.atInfo().addKeyValue("snapshot-index", index()).addKeyValue("remote-peer-id", Member.hex(link.id()))
-                .addKeyValue("bytes", total).addKeyValue("size", HumanBytes.format(total)).log(event);
+        LOG.atInfo()
+                .addKeyValue("snapshot-index", index())
+                .addKeyValue("remote-peer-id", Member.hex(link.id()))
+                .addKeyValue("bytes", total)
+                .addKeyValue("size", HumanBytes.format(total))
+                .log(event);
     }
 
     private long index() {
@@ -106,14 +118,19 @@ final class SnapshotPost implements PostAnswer.Outcome {
         }
         if (now - earliestNanos < 0) {
             waiting = true;
-            var _ = loop.schedule(() -> {
-                waiting = false;
-                pump();
-            }, earliestNanos - now);
+            var _ = loop.schedule(
+                    () -> {
+                        waiting = false;
+                        pump();
+                    },
+                    earliestNanos - now);
             return;
         }
         long due = Math.max(earliestNanos - now, -BURST_NANOS) + now;
-        earliestNanos = due + TimeUnit.SECONDS.toNanos(1) * piece.remaining() / link.limits().snapshotBytesPerSecond();
+        earliestNanos = due
+                + TimeUnit.SECONDS.toNanos(1)
+                        * piece.remaining()
+                        / link.limits().snapshotBytesPerSecond();
         offset += piece.remaining();
         next = null;
         to.write(piece, () -> {
@@ -129,7 +146,9 @@ final class SnapshotPost implements PostAnswer.Outcome {
         String failure = null;
         try {
             database.read(offset, piece);
-            if (piece.hasRemaining()) failure = "the database ended at " + (offset + piece.position()) + " of " + total + " bytes";
+            if (piece.hasRemaining()) {
+                failure = "the database ended at " + (offset + piece.position()) + " of " + total + " bytes";
+            }
         } catch (IOException broken) {
             failure = String.valueOf(broken.getMessage());
         }
@@ -150,12 +169,19 @@ final class SnapshotPost implements PostAnswer.Outcome {
     }
 
     private void lookLater() {
-        var _ = loop.schedule(() -> {
-            if (over) return;
-            long patience = bodyEnded ? link.limits().snapshotAnswerNanos() : link.limits().snapshotStallNanos();
-            if (loop.nanoTime() - progressNanos > patience) breakOff("i/o timeout");
-            else lookLater();
-        }, LOOK_NANOS);
+        var _ = loop.schedule(
+                () -> {
+                    if (over) return;
+                    long patience = bodyEnded
+                            ? link.limits().snapshotAnswerNanos()
+                            : link.limits().snapshotStallNanos();
+                    if (loop.nanoTime() - progressNanos > patience) {
+                        breakOff("i/o timeout");
+                    } else {
+                        lookLater();
+                    }
+                },
+                LOOK_NANOS);
     }
 
     private void breakOff(String why) {
@@ -182,8 +208,12 @@ final class SnapshotPost implements PostAnswer.Outcome {
     public void failed(String why) {
         if (over) return;
         over();
-        LOG.atWarn().addKeyValue("snapshot-index", index()).addKeyValue("remote-peer-id", Member.hex(link.id()))
-                .addKeyValue("bytes", total).addKeyValue("size", HumanBytes.format(total)).addKeyValue("error", why)
+        LOG.atWarn()
+                .addKeyValue("snapshot-index", index())
+                .addKeyValue("remote-peer-id", Member.hex(link.id()))
+                .addKeyValue("bytes", total)
+                .addKeyValue("size", HumanBytes.format(total))
+                .addKeyValue("error", why)
                 .log("failed to send database snapshot");
         link.urls().failed(target);
         link.status().deactivate(SOURCE, "post", why);

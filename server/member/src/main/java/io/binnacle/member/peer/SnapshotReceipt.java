@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One database that comes in: pieces are queued by the connection's loop and written by one off-loaded task at a time. It ends in
- * exactly one way: durable under its name, or gone.
+ * One database that comes in: pieces are queued by the connection's loop and written by one off-loaded task at a time.
+ * It ends in exactly one way: durable under its name, or gone.
  */
 final class SnapshotReceipt {
 
@@ -22,8 +22,8 @@ final class SnapshotReceipt {
     private static final int WAITING_BYTES_HIGH = 4 << 20; // that are not written yet, before there must be no more
     private static final int WAITING_BYTES_LOW = 1 << 20;
     /**
-     * Synced in between, beside the writing, so that neither the end nor the log's own syncs wait for a whole large database. A smaller one
-     * is here sooner without, and is read while the disk writes it.
+     * Synced in between, beside the writing, so that neither the end nor the log's own syncs wait for a whole large
+     * database. A smaller one is here sooner without, and is read while the disk writes it.
      */
     private static final long SYNC_BYTES = 512L << 20;
     /** How much may be written ahead of that before the writing waits for it. */
@@ -60,7 +60,8 @@ final class SnapshotReceipt {
     private long length;
     private volatile long synced; // up to here, or begun to be; written by whoever syncs
     private volatile boolean syncing; // beside the running task
-    private volatile @Nullable IOException lost; // by a sync beside it: a later one may hold good again, without what was lost
+    // by a sync beside it: a later one may hold good again, without what was lost
+    private volatile @Nullable IOException lost;
     private boolean over;
 
     SnapshotReceipt(Disk disk, Path temporary, Path target, Offload offload, Watcher watcher, Runnable released) {
@@ -72,7 +73,10 @@ final class SnapshotReceipt {
         this.released = released;
     }
 
-    /** Takes the next piece, and gives its memory back when it is written; whether there must be no more before the watcher hears of room. */
+    /**
+     * Takes the next piece, and gives its memory back when it is written; whether there must be no more before the
+     * watcher hears of room.
+     */
     boolean write(ByteBuffer bytes, Runnable release) {
         synchronized (pieces) {
             pieces.add(new Piece(bytes, release));
@@ -180,7 +184,8 @@ final class SnapshotReceipt {
     }
 
     private void finish() throws IOException {
-        if (file == null) file = disk.open(temporary, Disk.Open.CREATE_OR_TRUNCATE); // an empty one: the next reader says so
+        // an empty one: the next reader says so
+        if (file == null) file = disk.open(temporary, Disk.Open.CREATE_OR_TRUNCATE);
         DiskFile whole = Check.present(file);
         watcher.written(temporary);
         whole.sync();
@@ -205,7 +210,9 @@ final class SnapshotReceipt {
             file = null;
             if (disk.exists(temporary)) disk.delete(temporary);
         } catch (IOException left) {
-            LOG.atWarn().addKeyValue("path", temporary.toString()).addKeyValue("error", left.getMessage())
+            LOG.atWarn()
+                    .addKeyValue("path", temporary.toString())
+                    .addKeyValue("error", left.getMessage())
                     .log("a temporary snapshot file could not be removed");
         }
     }

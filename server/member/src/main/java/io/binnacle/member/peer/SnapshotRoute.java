@@ -74,9 +74,13 @@ final class SnapshotRoute implements HttpHandler {
         @Override
         public void chunk(ByteBuffer bytes, Runnable release) {
             heardNanos = exchange.loop().nanoTime();
-            if (over) release.run();
-            else if (receipt == null) HttpBody.super.chunk(bytes, release); // the message is kept, so it is copied
-            else if (receipt.write(bytes, release)) pause(true);
+            if (over) {
+                release.run();
+            } else if (receipt == null) {
+                HttpBody.super.chunk(bytes, release); // the message is kept, so it is copied
+            } else if (receipt.write(bytes, release)) {
+                pause(true);
+            }
         }
 
         /** Reads the message before the database; what follows it, once it is whole. */
@@ -92,8 +96,11 @@ final class SnapshotRoute implements HttpHandler {
             Message message = Check.present(envelope.message());
             around.events().received(message.from(), envelope.messageBytes());
             if (message.type() != MessageType.SNAP || message.snapshot() == null) {
-                LOG.atWarn().addKeyValue("local-member-id", around.self().hexId()).addKeyValue("remote-snapshot-sender-id", from)
-                        .addKeyValue("message-type", message.type().label()).log("unexpected Raft message type");
+                LOG.atWarn()
+                        .addKeyValue("local-member-id", around.self().hexId())
+                        .addKeyValue("remote-snapshot-sender-id", from)
+                        .addKeyValue("message-type", message.type().label())
+                        .log("unexpected Raft message type");
                 refuse(400, "wrong raft message type");
                 return null;
             }
@@ -107,7 +114,9 @@ final class SnapshotRoute implements HttpHandler {
                 return null;
             }
             around.events().snapshotReceiving(from);
-            LOG.atInfo().addKeyValue("local-member-id", around.self().hexId()).addKeyValue("remote-snapshot-sender-id", from)
+            LOG.atInfo()
+                    .addKeyValue("local-member-id", around.self().hexId())
+                    .addKeyValue("remote-snapshot-sender-id", from)
                     .addKeyValue("incoming-snapshot-index", index())
                     .addKeyValue("incoming-snapshot-message-size-bytes", envelope.messageBytes())
                     .addKeyValue("incoming-snapshot-message-size", HumanBytes.format(envelope.messageBytes()))
@@ -120,8 +129,11 @@ final class SnapshotRoute implements HttpHandler {
         }
 
         private void undecodable(String why) {
-            LOG.atWarn().addKeyValue("local-member-id", around.self().hexId()).addKeyValue("remote-snapshot-sender-id", from)
-                    .addKeyValue("error", why).log("failed to decode Raft message");
+            LOG.atWarn()
+                    .addKeyValue("local-member-id", around.self().hexId())
+                    .addKeyValue("remote-snapshot-sender-id", from)
+                    .addKeyValue("error", why)
+                    .log("failed to decode Raft message");
             around.events().receiveFailed(exchange.remoteAddress());
             refuse(400, "failed to decode raft message (" + why + ")");
         }
@@ -136,8 +148,11 @@ final class SnapshotRoute implements HttpHandler {
         public void end() {
             if (over) return;
             bodyEnded = true;
-            if (receipt != null) receipt.complete();
-            else undecodable("unexpected EOF");
+            if (receipt != null) {
+                receipt.complete();
+            } else {
+                undecodable("unexpected EOF");
+            }
         }
 
         private void pause(boolean pause) {
@@ -150,8 +165,11 @@ final class SnapshotRoute implements HttpHandler {
         /** The sender has gone, or is silent: half a database is of no use, a whole one is. */
         private void left() {
             if (over || bodyEnded) return;
-            if (receipt != null) receipt.abandon(); // which ends it all
-            else over = true;
+            if (receipt != null) {
+                receipt.abandon(); // which ends it all
+            } else {
+                over = true;
+            }
         }
 
         private void lookLater() {
@@ -160,7 +178,8 @@ final class SnapshotRoute implements HttpHandler {
 
         private void look() {
             if (over || bodyEnded) return;
-            if (!paused && exchange.loop().nanoTime() - heardNanos > around.limits().silenceNanos()) {
+            if (!paused
+                    && exchange.loop().nanoTime() - heardNanos > around.limits().silenceNanos()) {
                 left();
                 exchange.abort();
             } else {
@@ -183,15 +202,21 @@ final class SnapshotRoute implements HttpHandler {
         @Override
         public void ended(long bytes, @Nullable String failure) {
             exchange.loop().execute(() -> {
-                if (failure == null) saved(bytes);
-                else unsaved(failure);
+                if (failure == null) {
+                    saved(bytes);
+                } else {
+                    unsaved(failure);
+                }
             });
         }
 
         private void unsaved(String failure) {
             over = true;
-            LOG.atWarn().addKeyValue("local-member-id", around.self().hexId()).addKeyValue("remote-snapshot-sender-id", from)
-                    .addKeyValue("incoming-snapshot-index", index()).addKeyValue("error", failure)
+            LOG.atWarn()
+                    .addKeyValue("local-member-id", around.self().hexId())
+                    .addKeyValue("remote-snapshot-sender-id", from)
+                    .addKeyValue("incoming-snapshot-index", index())
+                    .addKeyValue("error", failure)
                     .log("failed to save incoming database snapshot");
             around.events().snapshotReceived(from, false, exchange.loop().nanoTime() - begunNanos);
             routes.error(exchange, 500, "failed to save KV snapshot (" + failure + ")", routes.clusterId());
@@ -202,18 +227,25 @@ final class SnapshotRoute implements HttpHandler {
             Message message = Check.present(envelope.message());
             long took = exchange.loop().nanoTime() - begunNanos;
             around.events().received(message.from(), bytes);
-            LOG.atInfo().addKeyValue("local-member-id", around.self().hexId()).addKeyValue("remote-snapshot-sender-id", from)
-                    .addKeyValue("incoming-snapshot-index", index()).addKeyValue("incoming-snapshot-size-bytes", bytes)
+            LOG.atInfo()
+                    .addKeyValue("local-member-id", around.self().hexId())
+                    .addKeyValue("remote-snapshot-sender-id", from)
+                    .addKeyValue("incoming-snapshot-index", index())
+                    .addKeyValue("incoming-snapshot-size-bytes", bytes)
                     .addKeyValue("incoming-snapshot-size", HumanBytes.format(bytes))
-                    .addKeyValue("download-took", took / 1_000_000 + "ms").log("received and saved database snapshot");
+                    .addKeyValue("download-took", took / 1_000_000 + "ms")
+                    .log("received and saved database snapshot");
             Incoming.Verdict verdict = around.incoming().take(message);
             boolean taken = verdict == Incoming.Verdict.TAKEN;
             around.events().snapshotReceived(from, taken, took);
             if (taken) {
                 exchange.respond(204, routes.clusterId(), Bytes.EMPTY);
             } else {
-                LOG.atWarn().addKeyValue("local-member-id", around.self().hexId()).addKeyValue("remote-snapshot-sender-id", from)
-                        .addKeyValue("error", verdict.toString()).log("failed to process Raft message");
+                LOG.atWarn()
+                        .addKeyValue("local-member-id", around.self().hexId())
+                        .addKeyValue("remote-snapshot-sender-id", from)
+                        .addKeyValue("error", verdict.toString())
+                        .log("failed to process Raft message");
                 routes.error(exchange, 500, "failed to process raft message (" + verdict + ")", routes.clusterId());
             }
         }

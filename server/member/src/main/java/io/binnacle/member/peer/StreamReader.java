@@ -33,8 +33,11 @@ final class StreamReader {
     }
 
     void start() {
-        LOG.atInfo().addKeyValue("stream-reader-type", kind.label()).addKeyValue("local-member-id", link.self().hexId())
-                .addKeyValue("remote-peer-id", Member.hex(link.id())).log("started stream reader with remote peer");
+        LOG.atInfo()
+                .addKeyValue("stream-reader-type", kind.label())
+                .addKeyValue("local-member-id", link.self().hexId())
+                .addKeyValue("remote-peer-id", Member.hex(link.id()))
+                .log("started stream reader with remote peer");
         dial();
     }
 
@@ -42,8 +45,11 @@ final class StreamReader {
         stopped = true;
         if (attempt != null && attempt.call != null) attempt.call.abort();
         attempt = null;
-        LOG.atInfo().addKeyValue("stream-reader-type", kind.label()).addKeyValue("local-member-id", link.self().hexId())
-                .addKeyValue("remote-peer-id", Member.hex(link.id())).log("stopped stream reader with remote peer");
+        LOG.atInfo()
+                .addKeyValue("stream-reader-type", kind.label())
+                .addKeyValue("local-member-id", link.self().hexId())
+                .addKeyValue("remote-peer-id", Member.hex(link.id()))
+                .log("stopped stream reader with remote peer");
     }
 
     private void dial() {
@@ -51,8 +57,16 @@ final class StreamReader {
         dialledNanos = loop.nanoTime();
         Attempt next = new Attempt(link.urls().pick());
         attempt = next;
-        next.call = link.http().open(loop, next.target, "GET", "/raft/stream/" + kind.path() + "/" + link.self().hexId(),
-                link.self().streamHeaders(link.id()), 0, link.limits().connectNanos(), next);
+        next.call = link.http()
+                .open(
+                        loop,
+                        next.target,
+                        "GET",
+                        "/raft/stream/" + kind.path() + "/" + link.self().hexId(),
+                        link.self().streamHeaders(link.id()),
+                        0,
+                        link.limits().connectNanos(),
+                        next);
         next.lookLater();
     }
 
@@ -64,7 +78,10 @@ final class StreamReader {
     /** One connection, or the attempt to make one. */
     private final class Attempt implements HttpClientReceiver {
         final HttpTarget target;
-        @Nullable HttpClientCall call;
+
+        @Nullable
+        HttpClientCall call;
+
         private @Nullable StreamDecoder decoder; // once it is a stream
         private int status;
         private Metadata headers = Metadata.EMPTY;
@@ -90,7 +107,9 @@ final class StreamReader {
             } else if (code == 200) {
                 decoder = kind.decoder(link.self().id(), link.id(), link::received);
                 link.status().activate();
-                LOG.atInfo().addKeyValue("stream-reader-type", kind.label()).addKeyValue("local-member-id", link.self().hexId())
+                LOG.atInfo()
+                        .addKeyValue("stream-reader-type", kind.label())
+                        .addKeyValue("local-member-id", link.self().hexId())
                         .addKeyValue("remote-peer-id", Member.hex(link.id()))
                         .log("established TCP streaming connection with remote peer");
             }
@@ -115,15 +134,21 @@ final class StreamReader {
         @Override
         public void end() {
             if (over()) return;
-            if (decoder != null) broken("EOF", false);
-            else refusal();
+            if (decoder != null) {
+                broken("EOF", false);
+            } else {
+                refusal();
+            }
         }
 
         @Override
         public void failed(String why) {
             if (over()) return;
-            if (decoder != null) broken(why, true);
-            else refused(why, true);
+            if (decoder != null) {
+                broken(why, true);
+            } else {
+                refused(why, true);
+            }
         }
 
         private void refusal() {
@@ -133,17 +158,26 @@ final class StreamReader {
                     link.inbox().refusedAsRemoved();
                     refused("the member has been permanently removed from the cluster", true);
                 }
-                case 404 -> refused("peer " + Member.hex(link.id()) + " failed to find local node " + link.self().hexId(), true);
+                case 404 ->
+                    refused(
+                            "peer " + Member.hex(link.id()) + " failed to find local node "
+                                    + link.self().hexId(),
+                            true);
                 case 412 -> {
                     if (said.equals(LocalPeer.INCOMPATIBLE)) {
-                        LOG.atWarn().addKeyValue("local-member-id", link.self().hexId())
-                                .addKeyValue("remote-peer-id", Member.hex(link.id())).addKeyValue("error", said)
+                        LOG.atWarn()
+                                .addKeyValue("local-member-id", link.self().hexId())
+                                .addKeyValue("remote-peer-id", Member.hex(link.id()))
+                                .addKeyValue("error", said)
                                 .log("request sent was ignored by remote peer due to server version incompatibility");
                     } else if (said.equals(LocalPeer.CLUSTER_MISMATCH)) {
-                        LOG.atWarn().addKeyValue("remote-peer-id", Member.hex(link.id()))
+                        LOG.atWarn()
+                                .addKeyValue("remote-peer-id", Member.hex(link.id()))
                                 .addKeyValue("remote-peer-cluster-id", headers.get("X-Etcd-Cluster-ID"))
                                 .addKeyValue("local-member-id", link.self().hexId())
-                                .addKeyValue("local-member-cluster-id", link.self().hexClusterId()).addKeyValue("error", said)
+                                .addKeyValue(
+                                        "local-member-cluster-id", link.self().hexClusterId())
+                                .addKeyValue("error", said)
                                 .log("request sent was ignored by remote peer due to cluster ID mismatch");
                     } else {
                         said = "unhandled error \"" + said + "\" when precondition failed";
@@ -163,8 +197,11 @@ final class StreamReader {
 
         /** There was a stream. Its plain end says nothing about the other member. */
         private void broken(String why, boolean counts) {
-            LOG.atWarn().addKeyValue("stream-reader-type", kind.label()).addKeyValue("local-member-id", link.self().hexId())
-                    .addKeyValue("remote-peer-id", Member.hex(link.id())).addKeyValue("error", why)
+            LOG.atWarn()
+                    .addKeyValue("stream-reader-type", kind.label())
+                    .addKeyValue("local-member-id", link.self().hexId())
+                    .addKeyValue("remote-peer-id", Member.hex(link.id()))
+                    .addKeyValue("error", why)
                     .log("lost TCP streaming connection with remote peer");
             if (counts) link.status().deactivate(kind.label(), "read", why);
             giveUp();
@@ -182,9 +219,13 @@ final class StreamReader {
 
         private void look() {
             if (over()) return;
-            long patience = link.limits().silenceNanos() + (status == 0 ? link.limits().connectNanos() : 0);
-            if (loop.nanoTime() - heardNanos > patience) failed("read tcp: i/o timeout");
-            else lookLater();
+            long patience =
+                    link.limits().silenceNanos() + (status == 0 ? link.limits().connectNanos() : 0);
+            if (loop.nanoTime() - heardNanos > patience) {
+                failed("read tcp: i/o timeout");
+            } else {
+                lookLater();
+            }
         }
     }
 }

@@ -16,9 +16,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A stream that another member has dialled, with the messages that wait for it, bounded by number and by the data of their entries.
- * Messages are encoded when the connection takes them, so that what waits shares the entries that the log holds. {@link #offer} and {@link #wake} are the consensus
- * agent's; everything else belongs to the connection's loop.
+ * A stream that another member has dialled, with the messages that wait for it, bounded by number and by the data of
+ * their entries. Messages are encoded when the connection takes them, so that what waits shares the entries that the
+ * log holds. {@link #offer} and {@link #wake} are the consensus agent's; everything else belongs to the connection's
+ * loop.
  */
 final class StreamWriter {
 
@@ -70,13 +71,14 @@ final class StreamWriter {
     /** Answers the other member and begins to write. */
     void start(Metadata headers) {
         exchange.start(200, headers);
-        exchange.read(new HttpBody() { // so that the connection is read and its end is seen
-            @Override
-            public void chunk(Bytes bytes) {}
+        exchange.read(
+                new HttpBody() { // so that the connection is read and its end is seen
+                    @Override
+                    public void chunk(Bytes bytes) {}
 
-            @Override
-            public void end() {}
-        });
+                    @Override
+                    public void end() {}
+                });
         exchange.onClosed(this::lost);
         exchange.onWritable(this::resumed);
         takenNanos = loop.nanoTime();
@@ -99,7 +101,9 @@ final class StreamWriter {
         while (scratch.length() < PIECE_BYTES) {
             Message message = queue.poll();
             if (message == null) break;
-            if (!message.entries().isEmpty()) waitingBytes.addAndGet(-message.entries().dataBytes());
+            if (!message.entries().isEmpty()) {
+                waitingBytes.addAndGet(-message.entries().dataBytes());
+            }
             bytes += encoder.encode(message, scratch);
         }
         if (bytes == 0) return false;
@@ -138,8 +142,11 @@ final class StreamWriter {
         closed = true;
         exchange.end(); // for whoever has only ended its own side
         link.detached(kind, this);
-        LOG.atWarn().addKeyValue("stream-writer-type", kind.label()).addKeyValue("local-member-id", link.self().hexId())
-                .addKeyValue("remote-peer-id", Member.hex(link.id())).log("lost TCP streaming connection with remote peer");
+        LOG.atWarn()
+                .addKeyValue("stream-writer-type", kind.label())
+                .addKeyValue("local-member-id", link.self().hexId())
+                .addKeyValue("remote-peer-id", Member.hex(link.id()))
+                .log("lost TCP streaming connection with remote peer");
         link.unreachable();
     }
 
@@ -150,13 +157,19 @@ final class StreamWriter {
             closed = true;
             exchange.end();
             if (replaced) {
-                LOG.atWarn().addKeyValue("stream-writer-type", kind.label()).addKeyValue("local-member-id", link.self().hexId())
+                LOG.atWarn()
+                        .addKeyValue("stream-writer-type", kind.label())
+                        .addKeyValue("local-member-id", link.self().hexId())
                         .addKeyValue("remote-peer-id", Member.hex(link.id()))
                         .log("closed TCP streaming connection with remote peer");
             } else {
-                LOG.atWarn().addKeyValue("stream-writer-type", kind.label()).addKeyValue("remote-peer-id", Member.hex(link.id()))
+                LOG.atWarn()
+                        .addKeyValue("stream-writer-type", kind.label())
+                        .addKeyValue("remote-peer-id", Member.hex(link.id()))
                         .log("closed TCP streaming connection with remote peer");
-                LOG.atInfo().addKeyValue("stream-writer-type", kind.label()).addKeyValue("remote-peer-id", Member.hex(link.id()))
+                LOG.atInfo()
+                        .addKeyValue("stream-writer-type", kind.label())
+                        .addKeyValue("remote-peer-id", Member.hex(link.id()))
                         .log("stopped TCP streaming connection with remote peer");
             }
         });

@@ -5,5 +5,11 @@ import io.binnacle.io.Offload;
 import io.binnacle.rpc.HttpClient;
 
 /** What every part of the transport works with. */
-record Surroundings(LocalPeer self, HttpClient http, Clock clock, Offload offload, PeerEvents events, PeerLimits limits,
+record Surroundings(
+        LocalPeer self,
+        HttpClient http,
+        Clock clock,
+        Offload offload,
+        PeerEvents events,
+        PeerLimits limits,
         Incoming incoming) {}

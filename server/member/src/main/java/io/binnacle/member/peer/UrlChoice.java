@@ -49,8 +49,12 @@ final class UrlChoice {
     static @Nullable HttpTarget targetOf(String text) {
         try {
             MemberUrl url = MemberUrl.of(text);
-            if (!url.socketFile()) return url.host().isEmpty() ? null : new HttpTarget(url.secure(), url.host(), url.portNumber());
-            return url.file().isEmpty() ? null : HttpTarget.ofFile(url.secure(), Path.of(url.file()).toString());
+            if (!url.socketFile()) {
+                return url.host().isEmpty() ? null : new HttpTarget(url.secure(), url.host(), url.portNumber());
+            }
+            return url.file().isEmpty()
+                    ? null
+                    : HttpTarget.ofFile(url.secure(), Path.of(url.file()).toString());
         } catch (MemberUrl.Invalid | InvalidPathException _) {
             return null; // stored by a release that took it, or said by another server
         }

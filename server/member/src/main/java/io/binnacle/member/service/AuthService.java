@@ -59,24 +59,40 @@ public final class AuthService {
         return List.of(
                 logged("AuthEnable", AuthEnableRequest.getDefaultInstance(), Kind.AUTH_ENABLE),
                 logged("AuthDisable", AuthDisableRequest.getDefaultInstance(), Kind.AUTH_DISABLE),
-                unary("AuthStatus", AuthStatusRequest.getDefaultInstance(), AuthStatusRequest.parser(), (call, _) ->
-                        propose(call, Kind.AUTH_STATUS, AuthStatusRequest.getDefaultInstance())), // from anybody, so without what was added
-                unary("Authenticate", AuthenticateRequest.getDefaultInstance(), AuthenticateRequest.parser(), logins::begin),
+                unary(
+                        "AuthStatus",
+                        AuthStatusRequest.getDefaultInstance(),
+                        AuthStatusRequest.parser(),
+                        (call, _) ->
+                                // from anybody, so without what was added
+                                propose(call, Kind.AUTH_STATUS, AuthStatusRequest.getDefaultInstance())),
+                unary(
+                        "Authenticate",
+                        AuthenticateRequest.getDefaultInstance(),
+                        AuthenticateRequest.parser(),
+                        logins::begin),
                 unary("UserAdd", AuthUserAddRequest.getDefaultInstance(), AuthUserAddRequest.parser(), this::addUser),
                 logged("UserGet", AuthUserGetRequest.getDefaultInstance(), Kind.AUTH_USER_GET),
                 logged("UserList", AuthUserListRequest.getDefaultInstance(), Kind.AUTH_USER_LIST),
                 logged("UserDelete", AuthUserDeleteRequest.getDefaultInstance(), Kind.AUTH_USER_DELETE),
-                unary("UserChangePassword", AuthUserChangePasswordRequest.getDefaultInstance(),
-                        AuthUserChangePasswordRequest.parser(), this::changePassword),
+                unary(
+                        "UserChangePassword",
+                        AuthUserChangePasswordRequest.getDefaultInstance(),
+                        AuthUserChangePasswordRequest.parser(),
+                        this::changePassword),
                 logged("UserGrantRole", AuthUserGrantRoleRequest.getDefaultInstance(), Kind.AUTH_USER_GRANT_ROLE),
                 logged("UserRevokeRole", AuthUserRevokeRoleRequest.getDefaultInstance(), Kind.AUTH_USER_REVOKE_ROLE),
                 unary("RoleAdd", AuthRoleAddRequest.getDefaultInstance(), AuthRoleAddRequest.parser(), this::addRole),
                 logged("RoleGet", AuthRoleGetRequest.getDefaultInstance(), Kind.AUTH_ROLE_GET),
                 logged("RoleList", AuthRoleListRequest.getDefaultInstance(), Kind.AUTH_ROLE_LIST),
                 logged("RoleDelete", AuthRoleDeleteRequest.getDefaultInstance(), Kind.AUTH_ROLE_DELETE),
-                logged("RoleGrantPermission", AuthRoleGrantPermissionRequest.getDefaultInstance(),
+                logged(
+                        "RoleGrantPermission",
+                        AuthRoleGrantPermissionRequest.getDefaultInstance(),
                         Kind.AUTH_ROLE_GRANT_PERMISSION),
-                logged("RoleRevokePermission", AuthRoleRevokePermissionRequest.getDefaultInstance(),
+                logged(
+                        "RoleRevokePermission",
+                        AuthRoleRevokePermissionRequest.getDefaultInstance(),
                         Kind.AUTH_ROLE_REVOKE_PERMISSION));
     }
 
@@ -90,15 +106,20 @@ public final class AuthService {
         return unary(method, prototype, prototype.getParserForType(), (call, request) -> propose(call, kind, request));
     }
 
-    private <T extends Message> RpcMethod unary(String method, Message prototype, Parser<T> parser, Handler<T> handler) {
+    private <T extends Message> RpcMethod unary(
+            String method, Message prototype, Parser<T> parser, Handler<T> handler) {
         StrictWalk walk = Services.walk(prototype.getDescriptorForType());
-        return new RpcMethod(NAME, method, CallKind.UNARY, call -> services.unary(call, walk, (same, message) -> {
-            try {
-                handler.handle(same, parser.parseFrom(message.asByteBuffer()));
-            } catch (InvalidProtocolBufferException malformed) {
-                same.finish(Services.unreadable(malformed.getMessage()));
-            }
-        }));
+        return new RpcMethod(
+                NAME,
+                method,
+                CallKind.UNARY,
+                call -> services.unary(call, walk, (same, message) -> {
+                    try {
+                        handler.handle(same, parser.parseFrom(message.asByteBuffer()));
+                    } catch (InvalidProtocolBufferException malformed) {
+                        same.finish(Services.unreadable(malformed.getMessage()));
+                    }
+                }));
     }
 
     private void propose(Call call, Kind kind, Message request) {
@@ -108,8 +129,11 @@ public final class AuthService {
     }
 
     private void addRole(Call call, AuthRoleAddRequest request) {
-        if (AuthStore.isStorable(request.getName())) propose(call, Kind.AUTH_ROLE_ADD, request);
-        else Services.refuse(call, Refusal.REQUEST_TOO_LARGE);
+        if (AuthStore.isStorable(request.getName())) {
+            propose(call, Kind.AUTH_ROLE_ADD, request);
+        } else {
+            Services.refuse(call, Refusal.REQUEST_TOO_LARGE);
+        }
     }
 
     private void addUser(UnaryCall call, AuthUserAddRequest request) {
@@ -119,15 +143,30 @@ public final class AuthService {
         }
         AuthUserAddRequest.Builder complete = request.toBuilder().clearPassword();
         Kind kind = Kind.AUTH_USER_ADD;
-        if (request.getOptions().getNoPassword()) propose(call, kind, complete.build());
-        else hash(call, kind, request.getPassword(), hash -> propose(call, kind, complete.setHashedPassword(hash).build()));
+        if (request.getOptions().getNoPassword()) {
+            propose(call, kind, complete.build());
+        } else {
+            hash(
+                    call,
+                    kind,
+                    request.getPassword(),
+                    hash -> propose(call, kind, complete.setHashedPassword(hash).build()));
+        }
     }
 
     private void changePassword(UnaryCall call, AuthUserChangePasswordRequest request) {
         AuthUserChangePasswordRequest.Builder complete = request.toBuilder().clearPassword();
         Kind kind = Kind.AUTH_USER_CHANGE_PASSWORD;
-        if (request.getPassword().isEmpty()) propose(call, kind, complete.build()); // with the client's own hash, if any
-        else hash(call, kind, request.getPassword(), hash -> propose(call, kind, complete.setHashedPassword(hash).build()));
+        // with the client's own hash, if any
+        if (request.getPassword().isEmpty()) {
+            propose(call, kind, complete.build());
+        } else {
+            hash(
+                    call,
+                    kind,
+                    request.getPassword(),
+                    hash -> propose(call, kind, complete.setHashedPassword(hash).build()));
+        }
     }
 
     private void hash(UnaryCall call, Kind kind, String password, Consumer<String> then) {
@@ -137,9 +176,17 @@ public final class AuthService {
         }
         Identity who = services.identify(call);
         if (who == null) return;
-        services.unlessStranger(call, kind, Bytes.EMPTY, who, () -> // nothing is worth hashing for somebody unknown
-                passwords.hash(PasswordAsker.of(call), password, hash -> call.loop().execute(() -> {
-                    if (!call.ended()) then.accept(hash);
-                })));
+        services.unlessStranger(
+                call,
+                kind,
+                Bytes.EMPTY,
+                who,
+                () -> // nothing is worth hashing for somebody unknown
+                passwords.hash(
+                                PasswordAsker.of(call),
+                                password,
+                                hash -> call.loop().execute(() -> {
+                                    if (!call.ended()) then.accept(hash);
+                                })));
     }
 }

@@ -44,7 +44,8 @@ public final class CallEnds {
     }
 
     /** What a line says of a call's messages. */
-    private record Content(long requestCount, long requestBytes, long responseCount, long responseBytes, String request) {}
+    private record Content(
+            long requestCount, long requestBytes, long responseCount, long responseBytes, String request) {}
 
     /** Sets what counts as long. */
     public void limitNanos(long nanos) {
@@ -74,13 +75,24 @@ public final class CallEnds {
         Bytes response = call.responseMessage();
         try {
             return switch (call.path()) {
-                case "/etcdserverpb.KV/Range" -> new Content(0, request.length(), ProtoFields.number(response, RANGE_COUNT_FIELD),
-                        call.responseBytes(), MessageText.of(Range.decode(request)));
+                case "/etcdserverpb.KV/Range" ->
+                    new Content(
+                            0,
+                            request.length(),
+                            ProtoFields.number(response, RANGE_COUNT_FIELD),
+                            call.responseBytes(),
+                            MessageText.of(Range.decode(request)));
                 case "/etcdserverpb.KV/Put" ->
-                        new Content(1, request.length(), 0, call.responseBytes(), MessageText.of(Put.decode(request)));
-                case "/etcdserverpb.KV/DeleteRange" -> new Content(0, request.length(), ProtoFields.number(response, DELETED_FIELD),
-                        call.responseBytes(), MessageText.of(DeleteRange.decode(request)));
-                case "/etcdserverpb.KV/Txn" -> answered ? txn(request, response, call.responseBytes()) : new Content(0, 0, 0, 0, "");
+                    new Content(1, request.length(), 0, call.responseBytes(), MessageText.of(Put.decode(request)));
+                case "/etcdserverpb.KV/DeleteRange" ->
+                    new Content(
+                            0,
+                            request.length(),
+                            ProtoFields.number(response, DELETED_FIELD),
+                            call.responseBytes(),
+                            MessageText.of(DeleteRange.decode(request)));
+                case "/etcdserverpb.KV/Txn" ->
+                    answered ? txn(request, response, call.responseBytes()) : new Content(0, 0, 0, 0, "");
                 default -> NOT_LOOKED_AT;
             };
         } catch (ProtoFormatException notAMessage) {
@@ -93,6 +105,7 @@ public final class CallEnds {
         int branch = ProtoFields.number(response, SUCCEEDED_FIELD) != 0 ? SUCCESS_FIELD : FAILURE_FIELD;
         long[] bytes = {0};
         ProtoFields.each(request, branch, operation -> bytes[0] += operation.length());
-        return new Content(ProtoFields.count(request, branch), bytes[0], 0, responseBytes, MessageText.of(Txn.decode(request)));
+        return new Content(
+                ProtoFields.count(request, branch), bytes[0], 0, responseBytes, MessageText.of(Txn.decode(request)));
     }
 }

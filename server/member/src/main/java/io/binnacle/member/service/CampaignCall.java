@@ -19,7 +19,10 @@ import io.binnacle.rpc.CallReceiver;
 import io.binnacle.rpc.Status;
 import org.jspecify.annotations.Nullable;
 
-/** One call of Campaign: a key with the candidate's value, then the wait until it is the oldest. Who leaves while waiting resigns. */
+/**
+ * One call of Campaign: a key with the candidate's value, then the wait until it is the oldest. Who leaves while
+ * waiting resigns.
+ */
 final class CampaignCall implements CallReceiver {
 
     private final Services services;
@@ -45,7 +48,8 @@ final class CampaignCall implements CallReceiver {
     private void begin(Bytes message) {
         try {
             CampaignRequest request = CampaignRequest.parseFrom(message.asByteBuffer());
-            Candidacy entered = new Candidacy(calls, call, request.getName(), text -> call.finish(Candidacy.unknown(text)));
+            Candidacy entered =
+                    new Candidacy(calls, call, request.getName(), text -> call.finish(Candidacy.unknown(text)));
             candidacy = entered;
             entered.withLease(request.getLease(), lease -> enter(entered, request, lease));
         } catch (InvalidProtocolBufferException malformed) {
@@ -55,18 +59,26 @@ final class CampaignCall implements CallReceiver {
 
     private void enter(Candidacy queue, CampaignRequest request, long lease) {
         ByteString key = queue.key(lease);
-        PutRequest put = PutRequest.newBuilder().setKey(key).setValue(request.getValue()).setLease(lease).build();
+        PutRequest put = PutRequest.newBuilder()
+                .setKey(key)
+                .setValue(request.getValue())
+                .setLease(lease)
+                .build();
         TxnRequest txn = TxnRequest.newBuilder()
                 .addCompare(Candidacy.created(key, 0))
                 .addSuccess(RequestOp.newBuilder().setRequestPut(put))
-                .addFailure(RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(key)))
+                .addFailure(RequestOp.newBuilder()
+                        .setRequestRange(RangeRequest.newBuilder().setKey(key)))
                 .build();
         queue.txn(txn, entered -> entered(queue, request, lease, entered));
     }
 
     private void entered(Candidacy queue, CampaignRequest request, long lease, TxnResponse entered) {
         LeaderKey.Builder own = LeaderKey.newBuilder()
-                .setName(request.getName()).setKey(queue.key(lease)).setRev(entered.getHeader().getRevision()).setLease(lease);
+                .setName(request.getName())
+                .setKey(queue.key(lease))
+                .setRev(entered.getHeader().getRevision())
+                .setLease(lease);
         if (entered.getSucceeded()) {
             await(queue, own.build(), entered.getHeader());
             return;
@@ -78,28 +90,43 @@ final class CampaignCall implements CallReceiver {
             return;
         }
         queue.txn(ElectionService.proclamation(leader, lease, request.getValue()), done -> {
-            if (done.getSucceeded()) await(queue, leader, entered.getHeader());
-            else call.finish(Candidacy.unknown("election: not leader"));
+            if (done.getSucceeded()) {
+                await(queue, leader, entered.getHeader());
+            } else {
+                call.finish(Candidacy.unknown("election: not leader"));
+            }
         });
     }
 
     private void await(Candidacy queue, LeaderKey own, ResponseHeader header) {
         waiting = own;
-        queue.awaitTurn(own.getKey(), own.getRev(), _ -> {
-            waiting = null;
-            call.reply(Bytes.of(CampaignResponse.newBuilder().setHeader(header).setLeader(own).build().toByteArray()));
-        }, () -> {
-            waiting = null;
-            call.finish(Candidacy.unknown("election: not leader"));
-        });
+        queue.awaitTurn(
+                own.getKey(),
+                own.getRev(),
+                _ -> {
+                    waiting = null;
+                    call.reply(Bytes.of(CampaignResponse.newBuilder()
+                            .setHeader(header)
+                            .setLeader(own)
+                            .build()
+                            .toByteArray()));
+                },
+                () -> {
+                    waiting = null;
+                    call.finish(Candidacy.unknown("election: not leader"));
+                });
     }
 
     @Override
     public void cancelled(Status why) {
         if (candidacy != null) candidacy.leaveWatch();
         if (waiting == null) return;
-        calls.unary(call, "etcdserverpb.KV/Txn", ElectionService.resignation(waiting),
-                TxnResponse.parser(), InnerCalls.unheard());
+        calls.unary(
+                call,
+                "etcdserverpb.KV/Txn",
+                ElectionService.resignation(waiting),
+                TxnResponse.parser(),
+                InnerCalls.unheard());
         waiting = null;
     }
 }

@@ -37,7 +37,9 @@ final class Candidacy {
     private final Consumer<String> failure;
     private InnerCalls.@Nullable InnerStream watch;
 
-    /** A candidacy of a call under {@code name/}; {@code failure} hears the text of what goes wrong, and ends the call. */
+    /**
+     * A candidacy of a call under {@code name/}; {@code failure} hears the text of what goes wrong, and ends the call.
+     */
     Candidacy(InnerCalls calls, Call call, ByteString name, Consumer<String> failure) {
         this.calls = calls;
         this.call = call;
@@ -52,7 +54,8 @@ final class Candidacy {
 
     /** The key that a lease has in the queue. */
     ByteString key(long lease) {
-        String hex = lease < 0 ? "-" + Long.toHexString(-lease) : Long.toHexString(lease); // as Go prints a signed number
+        // as Go prints a signed number
+        String hex = lease < 0 ? "-" + Long.toHexString(-lease) : Long.toHexString(lease);
         return prefix.concat(ByteString.copyFromUtf8(hex));
     }
 
@@ -62,8 +65,13 @@ final class Candidacy {
             then.accept(lease);
             return;
         }
-        LeaseGrantRequest request = LeaseGrantRequest.newBuilder().setTTL(LEASE_SECONDS).build();
-        calls.unary(call, "etcdserverpb.Lease/LeaseGrant", request, LeaseGrantResponse.parser(),
+        LeaseGrantRequest request =
+                LeaseGrantRequest.newBuilder().setTTL(LEASE_SECONDS).build();
+        calls.unary(
+                call,
+                "etcdserverpb.Lease/LeaseGrant",
+                request,
+                LeaseGrantResponse.parser(),
                 orFail(granted -> then.accept(granted.getID())));
     }
 
@@ -121,55 +129,77 @@ final class Candidacy {
     }
 
     /**
-     * Waits until the caller's key, which was created at a revision, is the oldest. Whether it still is that key is read last: its lease
-     * may have ended meanwhile. Then {@code lost} runs, and nothing is left to clean up.
+     * Waits until the caller's key, which was created at a revision, is the oldest. Whether it still is that key is
+     * read last: its lease may have ended meanwhile. Then {@code lost} runs, and nothing is left to clean up.
      */
     void awaitTurn(ByteString key, long created, Consumer<ResponseHeader> then, Runnable lost) {
-        RangeRequest newestBefore = queue()
-                .setSortOrder(RangeRequest.SortOrder.DESCEND)
+        RangeRequest newestBefore = queue().setSortOrder(RangeRequest.SortOrder.DESCEND)
                 .setMaxCreateRevision(created - 1)
                 .build();
         range(newestBefore, found -> {
             if (found.getKvsCount() > 0) {
-                awaitDeletion(found.getKvs(0).getKey(), found.getHeader().getRevision(), () -> awaitTurn(key, created, then, lost));
+                awaitDeletion(
+                        found.getKvs(0).getKey(),
+                        found.getHeader().getRevision(),
+                        () -> awaitTurn(key, created, then, lost));
                 return;
             }
             range(RangeRequest.newBuilder().setKey(key).build(), own -> {
-                if (own.getKvsCount() > 0 && own.getKvs(0).getCreateRevision() == created) then.accept(own.getHeader());
-                else lost.run();
+                if (own.getKvsCount() > 0 && own.getKvs(0).getCreateRevision() == created) {
+                    then.accept(own.getHeader());
+                } else {
+                    lost.run();
+                }
             });
         });
     }
 
     /** Goes on once the key is gone, or perhaps is: a compaction may have overtaken the watch. */
     private void awaitDeletion(ByteString key, long from, Runnable then) {
-        WatchCreateRequest create = WatchCreateRequest.newBuilder().setKey(key).setStartRevision(from).build();
-        watch(create, events -> {
-            for (Event event : events.getEventsList()) {
-                if (event.getType() != Event.EventType.DELETE) continue;
-                leaveWatch();
-                then.run();
-                return;
-            }
-        }, then, failure);
+        WatchCreateRequest create = WatchCreateRequest.newBuilder()
+                .setKey(key)
+                .setStartRevision(from)
+                .build();
+        watch(
+                create,
+                events -> {
+                    for (Event event : events.getEventsList()) {
+                        if (event.getType() != Event.EventType.DELETE) continue;
+                        leaveWatch();
+                        then.run();
+                        return;
+                    }
+                },
+                then,
+                failure);
     }
 
     /**
-     * Watches, one thing at a time. Unless {@link #leaveWatch} comes before, it ends once: {@code compacted} runs where a compaction has
-     * overtaken it, so that only reading again tells what there is, and {@code lost} hears why else it can't go on.
+     * Watches, one thing at a time. Unless {@link #leaveWatch} comes before, it ends once: {@code compacted} runs where
+     * a compaction has overtaken it, so that only reading again tells what there is, and {@code lost} hears why else it
+     * can't go on.
      */
     void watch(WatchCreateRequest create, Consumer<WatchResponse> events, Runnable compacted, Consumer<String> lost) {
-        WatchRequest request = WatchRequest.newBuilder().setCreateRequest(create).build();
-        watch = calls.stream(call, "etcdserverpb.Watch/Watch", request, message -> {
-            WatchResponse response = parsed(message);
-            if (response.getCanceled()) {
-                leaveWatch();
-                if (response.getCompactRevision() == 0) lost.accept(response.getCancelReason());
-                else if (!call.ended()) compacted.run();
-            } else if (!call.ended()) {
-                events.accept(response);
-            }
-        }, status -> lost.accept(status.message()));
+        WatchRequest request =
+                WatchRequest.newBuilder().setCreateRequest(create).build();
+        watch = calls.stream(
+                call,
+                "etcdserverpb.Watch/Watch",
+                request,
+                message -> {
+                    WatchResponse response = parsed(message);
+                    if (response.getCanceled()) {
+                        leaveWatch();
+                        if (response.getCompactRevision() == 0) {
+                            lost.accept(response.getCancelReason());
+                        } else if (!call.ended()) {
+                            compacted.run();
+                        }
+                    } else if (!call.ended()) {
+                        events.accept(response);
+                    }
+                },
+                status -> lost.accept(status.message()));
     }
 
     private static WatchResponse parsed(Bytes message) {

@@ -11,6 +11,7 @@ public final class ClientRequests {
 
     /** Versions told apart; clients write them, so there must be a bound. */
     private static final int VERSIONS_MAX = 100;
+
     private static final Bytes UNKNOWN = Bytes.utf8("unknown");
 
     private final Map<Bytes, LongAdder> unary = new ConcurrentHashMap<>();
@@ -28,7 +29,10 @@ public final class ClientRequests {
         Map<Bytes, LongAdder> counts = stream ? streams : unary;
         Bytes key = version == null ? UNKNOWN : version;
         LongAdder known = counts.get(key);
-        if (known == null) known = counts.computeIfAbsent(counts.size() < VERSIONS_MAX ? key.compact() : UNKNOWN, same -> new LongAdder());
+        if (known == null) {
+            known = counts.computeIfAbsent(
+                    counts.size() < VERSIONS_MAX ? key.compact() : UNKNOWN, same -> new LongAdder());
+        }
         known.increment();
     }
 

@@ -49,9 +49,21 @@ public final class ClusterService {
     public List<RpcMethod> methods() {
         return List.of(
                 unary("MemberAdd", MemberAddRequest.parser(), MemberAddRequest.getDefaultInstance(), this::add),
-                unary("MemberRemove", MemberRemoveRequest.parser(), MemberRemoveRequest.getDefaultInstance(), this::remove),
-                unary("MemberUpdate", MemberUpdateRequest.parser(), MemberUpdateRequest.getDefaultInstance(), this::update),
-                unary("MemberPromote", MemberPromoteRequest.parser(), MemberPromoteRequest.getDefaultInstance(), this::promote),
+                unary(
+                        "MemberRemove",
+                        MemberRemoveRequest.parser(),
+                        MemberRemoveRequest.getDefaultInstance(),
+                        this::remove),
+                unary(
+                        "MemberUpdate",
+                        MemberUpdateRequest.parser(),
+                        MemberUpdateRequest.getDefaultInstance(),
+                        this::update),
+                unary(
+                        "MemberPromote",
+                        MemberPromoteRequest.parser(),
+                        MemberPromoteRequest.getDefaultInstance(),
+                        this::promote),
                 unary("MemberList", MemberListRequest.parser(), MemberListRequest.getDefaultInstance(), this::list));
     }
 
@@ -62,13 +74,17 @@ public final class ClusterService {
 
     private <T extends Message> RpcMethod unary(String method, Parser<T> parser, T prototype, Handler<T> handler) {
         StrictWalk walk = Services.walk(prototype.getDescriptorForType());
-        return new RpcMethod(NAME, method, CallKind.UNARY, call -> services.unary(call, walk, (same, message) -> {
-            try {
-                handler.handle(same, parser.parseFrom(message.asByteBuffer()));
-            } catch (InvalidProtocolBufferException malformed) {
-                same.finish(Services.unreadable(malformed.getMessage()));
-            }
-        }));
+        return new RpcMethod(
+                NAME,
+                method,
+                CallKind.UNARY,
+                call -> services.unary(call, walk, (same, message) -> {
+                    try {
+                        handler.handle(same, parser.parseFrom(message.asByteBuffer()));
+                    } catch (InvalidProtocolBufferException malformed) {
+                        same.finish(Services.unreadable(malformed.getMessage()));
+                    }
+                }));
     }
 
     private void add(UnaryCall call, MemberAddRequest request) {
@@ -78,42 +94,79 @@ public final class ClusterService {
             return;
         }
         if (!services.administers(call)) return;
-        changes.add(newcomer, deadline(call), answering(call, members -> MemberAddResponse.newBuilder()
-                .setMember(message(newcomer)).addAllMembers(messages(members)).build()));
+        changes.add(
+                newcomer,
+                deadline(call),
+                answering(
+                        call,
+                        members -> MemberAddResponse.newBuilder()
+                                .setMember(message(newcomer))
+                                .addAllMembers(messages(members))
+                                .build()));
     }
 
     private void remove(UnaryCall call, MemberRemoveRequest request) {
         if (!services.administers(call)) return;
-        changes.remove(request.getID(), deadline(call), answering(call,
-                members -> MemberRemoveResponse.newBuilder().addAllMembers(messages(members)).build()));
+        changes.remove(
+                request.getID(),
+                deadline(call),
+                answering(
+                        call,
+                        members -> MemberRemoveResponse.newBuilder()
+                                .addAllMembers(messages(members))
+                                .build()));
     }
 
     private void update(UnaryCall call, MemberUpdateRequest request) {
         if (!services.administers(call)) return;
-        changes.update(request.getID(), request.getPeerURLsList(), deadline(call), answering(call,
-                members -> MemberUpdateResponse.newBuilder().addAllMembers(messages(members)).build()));
+        changes.update(
+                request.getID(),
+                request.getPeerURLsList(),
+                deadline(call),
+                answering(
+                        call,
+                        members -> MemberUpdateResponse.newBuilder()
+                                .addAllMembers(messages(members))
+                                .build()));
     }
 
     private void promote(UnaryCall call, MemberPromoteRequest request) {
         if (!services.administers(call)) return;
-        changes.promote(call.loop(), request.getID(), Services.token(call), deadline(call), answering(call,
-                members -> MemberPromoteResponse.newBuilder().addAllMembers(messages(members)).build()));
+        changes.promote(
+                call.loop(),
+                request.getID(),
+                Services.token(call),
+                deadline(call),
+                answering(
+                        call,
+                        members -> MemberPromoteResponse.newBuilder()
+                                .addAllMembers(messages(members))
+                                .build()));
     }
 
     private void list(Call call, MemberListRequest request) {
-        if (request.getLinearizable()) services.afterBarrier(call, () -> answerList(call));
-        else answerList(call);
+        if (request.getLinearizable()) {
+            services.afterBarrier(call, () -> answerList(call));
+        } else {
+            answerList(call);
+        }
     }
 
     private void answerList(Call call) {
         if (call.ended() || !services.isSomebody(call)) return;
-        reply(call, MemberListResponse.newBuilder().addAllMembers(messages(services.member().membership().members())).build());
+        reply(
+                call,
+                MemberListResponse.newBuilder()
+                        .addAllMembers(messages(services.member().membership().members()))
+                        .build());
     }
 
     /** When the caller stops waiting, on the member's clock. */
     private long deadline(Call call) {
         long now = services.member().clock().nanoTime();
-        long left = call.deadlineNanos() == Long.MAX_VALUE ? PATIENCE_NANOS : call.deadlineNanos() - call.loop().nanoTime();
+        long left = call.deadlineNanos() == Long.MAX_VALUE
+                ? PATIENCE_NANOS
+                : call.deadlineNanos() - call.loop().nanoTime();
         return now + Math.min(PATIENCE_NANOS, left);
     }
 

@@ -43,9 +43,13 @@ final class DowngradeCalls {
         }
         services.afterBarrier(call, () -> {
             Refusal refusal = judge(services.member().membership(), target);
-            if (refusal != null) Services.refuse(call, refusal);
-            else if (request.getAction() == DowngradeRequest.DowngradeAction.ENABLE) enable(call, target);
-            else answer(call);
+            if (refusal != null) {
+                Services.refuse(call, refusal);
+            } else if (request.getAction() == DowngradeRequest.DowngradeAction.ENABLE) {
+                enable(call, target);
+            } else {
+                answer(call);
+            }
         });
     }
 
@@ -58,34 +62,43 @@ final class DowngradeCalls {
 
     private void enable(Call call, SemVer target) {
         DowngradeInfoSetRequest set = DowngradeInfoSetRequest.newBuilder()
-                .setEnabled(true).setVer(target.minorOnly().toString()).build();
-        propose(set, outcome -> call.loop().execute(() -> {
-            switch (outcome) {
-                case Outcome.Done _ -> answer(call);
-                case Outcome.Refused(Refusal why) -> Services.refuse(call, why);
-            }
-        }));
+                .setEnabled(true)
+                .setVer(target.minorOnly().toString())
+                .build();
+        propose(
+                set,
+                outcome -> call.loop().execute(() -> {
+                    switch (outcome) {
+                        case Outcome.Done _ -> answer(call);
+                        case Outcome.Refused(Refusal why) -> Services.refuse(call, why);
+                    }
+                }));
     }
 
-    /** Whatever goes wrong, "there is nothing to cancel" included, the client is told that all is well, as etcd does. */
+    /**
+     * Whatever goes wrong, "there is nothing to cancel" included, the client is told that all is well, as etcd does.
+     */
     private void cancel(Call call) {
         if (!services.member().membership().downgrade().enabled()) {
             answer(call);
             return;
         }
-        propose(DowngradeInfoSetRequest.newBuilder().setEnabled(false).build(),
+        propose(
+                DowngradeInfoSetRequest.newBuilder().setEnabled(false).build(),
                 outcome -> call.loop().execute(() -> answer(call)));
     }
 
     private void propose(DowngradeInfoSetRequest set, java.util.function.Consumer<Outcome> then) {
-        services.member().proposals().propose(Kind.DOWNGRADE_INFO_SET, Bytes.of(set.toByteArray()), Identity.NONE,
-                then::accept);
+        services.member()
+                .proposals()
+                .propose(Kind.DOWNGRADE_INFO_SET, Bytes.of(set.toByteArray()), Identity.NONE, then::accept);
     }
 
     private void answer(Call call) {
         SemVer version = services.member().membership().clusterVersion();
         DowngradeResponse response = DowngradeResponse.newBuilder()
-                .setVersion(version == null ? "" : version.majorMinor()).build();
+                .setVersion(version == null ? "" : version.majorMinor())
+                .build();
         services.reply(call, 0, Bytes.of(response.toByteArray()));
     }
 }

@@ -43,10 +43,15 @@ public final class ElectionService {
     /** Its methods. */
     public List<RpcMethod> methods() {
         return List.of(
-                new RpcMethod(NAME, "Campaign", CallKind.UNARY, call -> new CampaignCall(services, calls, call, CAMPAIGN)),
+                new RpcMethod(
+                        NAME, "Campaign", CallKind.UNARY, call -> new CampaignCall(services, calls, call, CAMPAIGN)),
                 new RpcMethod(NAME, "Proclaim", CallKind.UNARY, call -> services.unary(call, PROCLAIM, this::proclaim)),
                 new RpcMethod(NAME, "Leader", CallKind.UNARY, call -> services.unary(call, LEADER, this::leader)),
-                new RpcMethod(NAME, "Observe", CallKind.SERVER_STREAM, call -> new ObserveCall(services, calls, call, LEADER)),
+                new RpcMethod(
+                        NAME,
+                        "Observe",
+                        CallKind.SERVER_STREAM,
+                        call -> new ObserveCall(services, calls, call, LEADER)),
                 new RpcMethod(NAME, "Resign", CallKind.UNARY, call -> services.unary(call, RESIGN, this::resign)));
     }
 
@@ -63,10 +68,18 @@ public final class ElectionService {
             }
             LeaderKey leader = request.getLeader();
             Candidacy own = candidacy(call, leader.getName());
-            own.withLease(leader.getLease(), lease -> own.txn(proclamation(leader, lease, request.getValue()), done -> {
-                if (!done.getSucceeded()) call.finish(Candidacy.unknown("election: not leader"));
-                else call.reply(Bytes.of(ProclaimResponse.newBuilder().setHeader(done.getHeader()).build().toByteArray()));
-            }));
+            own.withLease(
+                    leader.getLease(),
+                    lease -> own.txn(proclamation(leader, lease, request.getValue()), done -> {
+                        if (!done.getSucceeded()) {
+                            call.finish(Candidacy.unknown("election: not leader"));
+                        } else {
+                            call.reply(Bytes.of(ProclaimResponse.newBuilder()
+                                    .setHeader(done.getHeader())
+                                    .build()
+                                    .toByteArray()));
+                        }
+                    }));
         } catch (InvalidProtocolBufferException malformed) {
             call.finish(Services.unreadable(malformed.getMessage()));
         }
@@ -74,7 +87,11 @@ public final class ElectionService {
 
     /** Sets the value of a key that is still the one that was created for the candidate. */
     static TxnRequest proclamation(LeaderKey leader, long lease, ByteString value) {
-        PutRequest put = PutRequest.newBuilder().setKey(leader.getKey()).setValue(value).setLease(lease).build();
+        PutRequest put = PutRequest.newBuilder()
+                .setKey(leader.getKey())
+                .setValue(value)
+                .setLease(lease)
+                .build();
         return TxnRequest.newBuilder()
                 .addCompare(Candidacy.created(leader.getKey(), leader.getRev()))
                 .addSuccess(RequestOp.newBuilder().setRequestPut(put))
@@ -91,7 +108,9 @@ public final class ElectionService {
                     return;
                 }
                 LeaderResponse response = LeaderResponse.newBuilder()
-                        .setHeader(found.getHeader()).setKv(found.getKvs(0)).build();
+                        .setHeader(found.getHeader())
+                        .setKv(found.getKvs(0))
+                        .build();
                 call.reply(Bytes.of(response.toByteArray()));
             });
         } catch (InvalidProtocolBufferException malformed) {
@@ -108,8 +127,14 @@ public final class ElectionService {
             }
             LeaderKey leader = request.getLeader();
             Candidacy own = candidacy(call, leader.getName());
-            own.withLease(leader.getLease(), lease -> own.txn(resignation(leader), done ->
-                    call.reply(Bytes.of(ResignResponse.newBuilder().setHeader(done.getHeader()).build().toByteArray()))));
+            own.withLease(
+                    leader.getLease(),
+                    lease -> own.txn(
+                            resignation(leader),
+                            done -> call.reply(Bytes.of(ResignResponse.newBuilder()
+                                    .setHeader(done.getHeader())
+                                    .build()
+                                    .toByteArray()))));
         } catch (InvalidProtocolBufferException malformed) {
             call.finish(Services.unreadable(malformed.getMessage()));
         }

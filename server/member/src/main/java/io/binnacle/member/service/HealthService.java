@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * gRPC's standard health service: the member as a whole, named by the empty name, serves for as long as it answers, but for the time
- * that it is paused. Any thread may pause it; each call is answered on its own loop.
+ * gRPC's standard health service: the member as a whole, named by the empty name, serves for as long as it answers, but
+ * for the time that it is paused. Any thread may pause it; each call is answered on its own loop.
  */
 public final class HealthService {
 
@@ -35,6 +35,7 @@ public final class HealthService {
     private final Services services;
     /** Those who watch and wait for the next change; bounded by the streams of the connections. */
     private final Set<WatchCall> watching = ConcurrentHashMap.newKeySet();
+
     private volatile boolean paused;
 
     /** The service of one member. */
@@ -45,8 +46,13 @@ public final class HealthService {
     /** Says from now on that the member does not serve, or serves again; those who watch are told. */
     public void pause(boolean pauses) {
         paused = pauses;
-        LOG.atInfo().addKeyValue("service", "").addKeyValue("status", now().name()).log("grpc service status changed");
-        for (WatchCall each : watching) each.call().loop().execute(() -> each.call().send(status(now())));
+        LOG.atInfo()
+                .addKeyValue("service", "")
+                .addKeyValue("status", now().name())
+                .log("grpc service status changed");
+        for (WatchCall each : watching) {
+            each.call().loop().execute(() -> each.call().send(status(now())));
+        }
     }
 
     private ServingStatus now() {
@@ -58,13 +64,14 @@ public final class HealthService {
         return List.of(
                 new RpcMethod(NAME, "Check", CallKind.UNARY, call -> services.unary(call, CHECK, this::check)),
                 new RpcMethod(NAME, "List", CallKind.UNARY, call -> services.unary(call, LIST, this::list)),
-                new RpcMethod(NAME, "Watch", CallKind.SERVER_STREAM,
-                        call -> new WatchCall(this, call)));
+                new RpcMethod(NAME, "Watch", CallKind.SERVER_STREAM, call -> new WatchCall(this, call)));
     }
 
     private void check(Call call, Bytes message) {
         try {
-            if (HealthCheckRequest.parseFrom(message.asByteBuffer()).getService().isEmpty()) {
+            if (HealthCheckRequest.parseFrom(message.asByteBuffer())
+                    .getService()
+                    .isEmpty()) {
                 call.reply(status(now()));
             } else {
                 call.finish(new Status(Code.NOT_FOUND, "unknown service"));
@@ -76,13 +83,15 @@ public final class HealthService {
 
     private void list(Call call, Bytes message) {
         HealthListResponse response = HealthListResponse.newBuilder()
-                .putStatuses("", HealthCheckResponse.newBuilder().setStatus(now()).build())
+                .putStatuses(
+                        "", HealthCheckResponse.newBuilder().setStatus(now()).build())
                 .build();
         call.reply(Bytes.of(response.toByteArray()));
     }
 
     private static Bytes status(ServingStatus status) {
-        return Bytes.of(HealthCheckResponse.newBuilder().setStatus(status).build().toByteArray());
+        return Bytes.of(
+                HealthCheckResponse.newBuilder().setStatus(status).build().toByteArray());
     }
 
     /** The status now, and each one that it changes to. */
@@ -92,7 +101,9 @@ public final class HealthService {
         public void message(Bytes message) {
             if (!health.services.admits(call)) return;
             try {
-                boolean known = HealthCheckRequest.parseFrom(message.asByteBuffer()).getService().isEmpty();
+                boolean known = HealthCheckRequest.parseFrom(message.asByteBuffer())
+                        .getService()
+                        .isEmpty();
                 if (known) health.watching.add(this);
                 call.send(status(known ? health.now() : ServingStatus.SERVICE_UNKNOWN));
             } catch (InvalidProtocolBufferException malformed) {

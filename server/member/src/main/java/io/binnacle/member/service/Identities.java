@@ -40,7 +40,8 @@ public final class Identities {
     }
 
     /** Who asks; null for a token that is not valid. While authentication is off everybody is nobody. */
-    @Nullable Identity of(Call call) {
+    @Nullable
+    Identity of(Call call) {
         AuthView auth = member.published().auth();
         if (!auth.enabled()) return Identity.NONE;
         String token = tokenOf(call);
@@ -51,10 +52,12 @@ public final class Identities {
     }
 
     /** Who shows a token, null for none; null if it is not valid. */
-    @Nullable Identity of(@Nullable String token) {
+    @Nullable
+    Identity of(@Nullable String token) {
         AuthView auth = member.published().auth();
         if (!auth.enabled() || token == null) return Identity.NONE;
-        return scheme.identify(token, auth, member.clock().nanoTime(), member.clock().wallMillis());
+        return scheme.identify(
+                token, auth, member.clock().nanoTime(), member.clock().wallMillis());
     }
 
     /** The token in a call's metadata; null without one. */
@@ -69,8 +72,11 @@ public final class Identities {
      * have applied and this one not yet. At once in nearly all cases; at the latest after the request timeout.
      */
     void whenKnown(Call call, Runnable then) {
-        if (isKnown(call)) then.run();
-        else lookAgain(call, call.loop().nanoTime() + member.setup().requestTimeoutNanos(), then);
+        if (isKnown(call)) {
+            then.run();
+        } else {
+            lookAgain(call, call.loop().nanoTime() + member.setup().requestTimeoutNanos(), then);
+        }
     }
 
     private boolean isKnown(Call call) {
@@ -81,10 +87,16 @@ public final class Identities {
     }
 
     private void lookAgain(Call call, long giveUpNanos, Runnable then) {
-        call.loop().schedule(() -> {
-            if (call.ended()) return;
-            if (isKnown(call) || call.loop().nanoTime() - giveUpNanos >= 0) then.run();
-            else lookAgain(call, giveUpNanos, then);
-        }, LOOK_AGAIN_NANOS);
+        call.loop()
+                .schedule(
+                        () -> {
+                            if (call.ended()) return;
+                            if (isKnown(call) || call.loop().nanoTime() - giveUpNanos >= 0) {
+                                then.run();
+                            } else {
+                                lookAgain(call, giveUpNanos, then);
+                            }
+                        },
+                        LOOK_AGAIN_NANOS);
     }
 }

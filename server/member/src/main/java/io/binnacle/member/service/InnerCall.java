@@ -69,7 +69,8 @@ final class InnerCall implements ForwardingCall {
     public void send(long length, MessageBody body) {
         try (body) {
             if (ended) return;
-            byte[] whole = new byte[Math.toIntExact(length)]; // a key or two: that is all that services ask of each other
+            // a key or two: that is all that services ask of each other
+            byte[] whole = new byte[Math.toIntExact(length)];
             int at = 0;
             while (at < whole.length) {
                 Bytes piece = body.next(Math.min(PIECE_BYTES, whole.length - at));

@@ -95,7 +95,9 @@ final class InnerCalls {
         }
     }
 
-    /** Opens a stream with one request; {@code messages} hears what comes, {@code ended} the end unless it is cancelled. */
+    /**
+     * Opens a stream with one request; {@code messages} hears what comes, {@code ended} the end unless it is cancelled.
+     */
     InnerStream stream(Call outer, String method, Message request, Consumer<Bytes> messages, Consumer<Status> ended) {
         InnerCall call = new InnerCall(outer, method, new InnerCall.Listener() {
             @Override
@@ -111,9 +113,11 @@ final class InnerCalls {
         CallReceiver receiver = start(call, method);
         InnerStream stream = new InnerStream(call, receiver);
         Bytes first = Bytes.of(request.toByteArray());
-        outer.loop().execute(() -> { // not before the caller has the stream in hand
-            if (!call.ended()) receiver.message(first);
-        });
+        outer.loop()
+                .execute(
+                        () -> { // not before the caller has the stream in hand
+                            if (!call.ended()) receiver.message(first);
+                        });
         return stream;
     }
 

@@ -24,8 +24,10 @@ import org.jspecify.annotations.Nullable;
 public final class JwtKey {
 
     /** The names that stand for an algorithm. */
-    public static final Set<String> ALGORITHMS = Set.of("HS256", "HS384", "HS512", "RS256", "RS384", "RS512", "PS256",
-            "PS384", "PS512", "ES256", "ES384", "ES512", "EdDSA");
+    public static final Set<String> ALGORITHMS = Set.of(
+            "HS256", "HS384", "HS512", "RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES256", "ES384", "ES512",
+            "EdDSA");
+
     private static final Map<String, Integer> PSS_SALT_BYTES = Map.of("256", 32, "384", 48, "512", 64);
 
     private final String algorithm;
@@ -45,8 +47,11 @@ public final class JwtKey {
         this.verifying = verifying;
         try {
             byte[] probe = new byte[1];
-            if (signing == null) verify(probe, probe); // tells whether the key is of the right kind
-            else if (!verify(probe, sign(probe))) throw new InvalidKeyException("auth: public and private keys don't match");
+            if (signing == null) {
+                verify(probe, probe); // tells whether the key is of the right kind
+            } else if (!verify(probe, sign(probe))) {
+                throw new InvalidKeyException("auth: public and private keys don't match");
+            }
         } catch (IllegalArgumentException unusable) {
             throw new InvalidKeyException(unusable.getMessage(), unusable);
         }
@@ -110,7 +115,8 @@ public final class JwtKey {
                 Signature signature = Signature.getInstance("RSASSA-PSS");
                 int salt = PSS_SALT_BYTES.getOrDefault(bits(), 0);
                 String digest = "SHA-" + bits();
-                AlgorithmParameterSpec spec = new PSSParameterSpec(digest, "MGF1", new MGF1ParameterSpec(digest), salt, 1);
+                AlgorithmParameterSpec spec =
+                        new PSSParameterSpec(digest, "MGF1", new MGF1ParameterSpec(digest), salt, 1);
                 signature.setParameter(spec);
                 yield signature;
             }

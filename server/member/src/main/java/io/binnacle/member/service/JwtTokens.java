@@ -12,15 +12,17 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * JSON web tokens (RFC 7519, compact form) with the claims that etcd's carry: {@code username}, {@code revision} of users
- * and roles when the token was made, {@code exp}. A token is judged by its signature alone, so it outlives restarts, and
- * by its revision, so it serves for keys only until users or roles change. Safe for all threads.
+ * JSON web tokens (RFC 7519, compact form) with the claims that etcd's carry: {@code username}, {@code revision} of
+ * users and roles when the token was made, {@code exp}. A token is judged by its signature alone, so it outlives
+ * restarts, and by its revision, so it serves for keys only until users or roles change. Safe for all threads.
  */
 public final class JwtTokens {
 
     private static final Base64.Encoder ENCODER = Base64.getUrlEncoder().withoutPadding();
     private static final Base64.Decoder DECODER = Base64.getUrlDecoder();
-    /** Checked signatures that are remembered; a signature costs tens of microseconds, and tokens come with every call. */
+    /**
+     * Checked signatures that are remembered; a signature costs tens of microseconds, and tokens come with every call.
+     */
     private static final int CHECKED_MAX = 4096;
     /** The longest token looked at. */
     private static final int TOKEN_CHARS_MAX = 8192;
@@ -53,8 +55,11 @@ public final class JwtTokens {
         String header = "{\"alg\":\"" + key.algorithm() + "\",\"typ\":\"JWT\"}";
         StringBuilder claims = new StringBuilder("{\"exp\":")
                 .append(Math.floorDiv(wallMillis + TimeUnit.NANOSECONDS.toMillis(ttlNanos), 1000L))
-                .append(",\"revision\":").append(who.authRevision()).append(",\"username\":");
-        String signed = encoded(header) + "." + encoded(GoJson.quote(claims, who.user()).append('}').toString());
+                .append(",\"revision\":")
+                .append(who.authRevision())
+                .append(",\"username\":");
+        String signed = encoded(header) + "."
+                + encoded(GoJson.quote(claims, who.user()).append('}').toString());
         return signed + "." + ENCODER.encodeToString(key.sign(signed.getBytes(StandardCharsets.US_ASCII)));
     }
 
@@ -63,7 +68,8 @@ public final class JwtTokens {
     }
 
     /** Who shows a token; null if it is not one, of another algorithm, not signed by the key, or out of date. */
-    @Nullable Identity identify(String token, long wallMillis) {
+    @Nullable
+    Identity identify(String token, long wallMillis) {
         Claims claims = checked.get(token);
         if (claims == null) {
             claims = check(token);
@@ -77,10 +83,13 @@ public final class JwtTokens {
     private @Nullable Claims check(String token) {
         int first = token.indexOf('.');
         int second = token.indexOf('.', first + 1);
-        if (first < 0 || second < 0 || token.indexOf('.', second + 1) >= 0 || token.length() > TOKEN_CHARS_MAX) return null;
+        if (first < 0 || second < 0 || token.indexOf('.', second + 1) >= 0 || token.length() > TOKEN_CHARS_MAX) {
+            return null;
+        }
         try {
             Json header = Json.parse(Bytes.of(DECODER.decode(token.substring(0, first))));
-            if (!header.get("alg").text().equals(key.algorithm())) return null; // never the one that the token would like
+            // never the one that the token would like
+            if (!header.get("alg").text().equals(key.algorithm())) return null;
             byte[] signed = token.substring(0, second).getBytes(StandardCharsets.UTF_8);
             if (!key.verify(signed, DECODER.decode(token.substring(second + 1)))) return null;
             return claims(Json.parse(Bytes.of(DECODER.decode(token.substring(first + 1, second)))));
@@ -94,7 +103,12 @@ public final class JwtTokens {
         Json revision = claims.get("revision");
         Double notBefore = seconds(claims.get("nbf"), Double.NEGATIVE_INFINITY);
         Double expiry = seconds(claims.get("exp"), Double.POSITIVE_INFINITY);
-        if (user.kind() != Json.Kind.STRING || revision.kind() != Json.Kind.NUMBER || notBefore == null || expiry == null) return null;
+        if (user.kind() != Json.Kind.STRING
+                || revision.kind() != Json.Kind.NUMBER
+                || notBefore == null
+                || expiry == null) {
+            return null;
+        }
         long authRevision = Double.valueOf(revision.text()).longValue(); // etcd has it as a floating-point number, too
         return new Claims(new Identity(user.text(), authRevision), notBefore, expiry);
     }

@@ -29,6 +29,7 @@ final class KeepAliveCall implements CallReceiver {
     private final Call call;
     /** Whether a message was asked for that has not been answered yet. */
     private boolean asked;
+
     private boolean answering;
     private boolean halfClosed;
 
@@ -86,13 +87,20 @@ final class KeepAliveCall implements CallReceiver {
 
     private void answer(ResponseHeader header, long id, long ttl) {
         if (call.ended()) return;
-        Bytes body = Bytes.of(LeaseKeepAliveResponse.newBuilder().setID(id).setTTL(ttl).build().toByteArray());
+        Bytes body = Bytes.of(LeaseKeepAliveResponse.newBuilder()
+                .setID(id)
+                .setTTL(ttl)
+                .build()
+                .toByteArray());
         call.trace().ends();
         call.send(Services.headed(header, body));
         asked = false;
         answering = false;
-        if (halfClosed) call.finish(Status.OK);
-        else ask();
+        if (halfClosed) {
+            call.finish(Status.OK);
+        } else {
+            ask();
+        }
     }
 
     private void ask() {

@@ -70,14 +70,22 @@ public final class KvService {
     /** Its methods. */
     public List<RpcMethod> methods() {
         return List.of(
-                new RpcMethod(NAME, "Range", CallKind.UNARY, call -> services.unary(call, RANGE,
-                        message -> Range.decode(message).serializable(), this::range)),
+                new RpcMethod(
+                        NAME,
+                        "Range",
+                        CallKind.UNARY,
+                        call -> services.unary(
+                                call, RANGE, message -> Range.decode(message).serializable(), this::range)),
                 new RpcMethod(NAME, "RangeStream", CallKind.SERVER_STREAM, this::rangeStream),
                 new RpcMethod(NAME, "Put", CallKind.UNARY, call -> services.unary(call, PUT, this::put)),
-                new RpcMethod(NAME, "DeleteRange", CallKind.UNARY,
+                new RpcMethod(
+                        NAME,
+                        "DeleteRange",
+                        CallKind.UNARY,
                         call -> services.unary(call, DELETE_RANGE, this::deleteRange)),
                 new RpcMethod(NAME, "Txn", CallKind.UNARY, call -> services.unary(call, TXN, this::txn)),
-                new RpcMethod(NAME, "Compact", CallKind.UNARY, call -> services.unary(call, COMPACTION, this::compact)));
+                new RpcMethod(
+                        NAME, "Compact", CallKind.UNARY, call -> services.unary(call, COMPACTION, this::compact)));
     }
 
     private void range(UnaryCall call, Bytes message) {
@@ -85,8 +93,11 @@ public final class KvService {
         if (refused(call, RequestCheck.range(request))) return;
         call.reads(UnaryCall.Reading.RANGE);
         call.trace().begins("RANGE", message);
-        if (request.serializable()) readRange(call, request);
-        else services.afterBarrier(call, () -> readRange(call, request));
+        if (request.serializable()) {
+            readRange(call, request);
+        } else {
+            services.afterBarrier(call, () -> readRange(call, request));
+        }
     }
 
     private void readRange(UnaryCall call, Range request) {
@@ -104,7 +115,11 @@ public final class KvService {
             if (longReads.onLoop(KvExecutor.keysToVisit(now.kv(), request))) {
                 replyRange(call, KvExecutor.range(now.kv(), request), began);
             } else {
-                longReads.read(call, now.kv(), call::wanted, wanted -> KvExecutor.range(now.kv(), request, wanted),
+                longReads.read(
+                        call,
+                        now.kv(),
+                        call::wanted,
+                        wanted -> KvExecutor.range(now.kv(), request, wanted),
                         outcome -> replyRange(call, outcome, began));
             }
         } finally {
@@ -132,7 +147,8 @@ public final class KvService {
         long length = ResponseWriter.headerLength(services.header(revision)) + ranges.lengthBytes();
         if (length > MESSAGE_BYTES_MAX) {
             ranges.close();
-            call.finish(new Status(Code.RESOURCE_EXHAUSTED,
+            call.finish(new Status(
+                    Code.RESOURCE_EXHAUSTED,
                     "grpc: trying to send message larger than max (" + length + " vs. " + MESSAGE_BYTES_MAX + ")"));
             return;
         }
@@ -158,16 +174,25 @@ public final class KvService {
 
     private void txn(UnaryCall call, Bytes message) {
         Txn request = Txn.decode(message);
-        if (!services.hasRoom(call, Quota.costOf(request)) || refused(call, RequestCheck.txn(request, services.maxTxnOps()))) return;
+        if (!services.hasRoom(call, Quota.costOf(request))
+                || refused(call, RequestCheck.txn(request, services.maxTxnOps()))) {
+            return;
+        }
         if (!RequestCheck.readOnly(request)) {
             boolean guarded = TxnGuard.isNeeded(services.member().membership().clusterVersion(), request);
-            if (guarded) logGuarded(call, message, request);
-            else log(call, Kind.TXN, TXN, message, request::encoded);
+            if (guarded) {
+                logGuarded(call, message, request);
+            } else {
+                log(call, Kind.TXN, TXN, message, request::encoded);
+            }
             return;
         }
         call.reads(UnaryCall.Reading.TXN);
         call.trace().begins("TXN", message);
-        services.member().counts().store.ended(request.compares().size() + request.success().size(), 0, 0, 0);
+        services.member()
+                .counts()
+                .store
+                .ended(request.compares().size() + request.success().size(), 0, 0, 0);
         if (RequestCheck.serializable(request)) {
             readTxn(call, request);
         } else {
@@ -182,13 +207,18 @@ public final class KvService {
         Published now = services.member().hold();
         try {
             Refusal denied = new Permissions(now.auth(), services.member().leases()).txn(who, request);
-            if (denied == null && now.auth().isOutdated(who)) denied = Refusal.AUTH_OLD_REVISION; // even if it names no key
+            // even if it names no key
+            if (denied == null && now.auth().isOutdated(who)) denied = Refusal.AUTH_OLD_REVISION;
             if (denied != null) {
                 Services.refuse(call, denied);
             } else if (longReads.onLoop(KvExecutor.keysToVisit(now.kv(), request))) {
                 replyRead(call, KvExecutor.readTxn(now.kv(), request));
             } else {
-                longReads.read(call, now.kv(), call::wanted, wanted -> KvExecutor.readTxn(now.kv(), request, wanted),
+                longReads.read(
+                        call,
+                        now.kv(),
+                        call::wanted,
+                        wanted -> KvExecutor.readTxn(now.kv(), request, wanted),
                         outcome -> replyRead(call, outcome));
             }
         } finally {

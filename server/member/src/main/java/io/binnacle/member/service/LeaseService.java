@@ -52,7 +52,10 @@ public final class LeaseService {
                 new RpcMethod(NAME, "LeaseGrant", CallKind.UNARY, call -> services.unary(call, GRANT, this::grant)),
                 new RpcMethod(NAME, "LeaseRevoke", CallKind.UNARY, call -> services.unary(call, REVOKE, this::revoke)),
                 new RpcMethod(NAME, "LeaseKeepAlive", CallKind.BIDI, call -> new KeepAliveCall(services, leases, call)),
-                new RpcMethod(NAME, "LeaseTimeToLive", CallKind.UNARY,
+                new RpcMethod(
+                        NAME,
+                        "LeaseTimeToLive",
+                        CallKind.UNARY,
                         call -> services.unary(call, TIME_TO_LIVE, this::timeToLive)),
                 new RpcMethod(NAME, "LeaseLeases", CallKind.UNARY, call -> services.unary(call, LEASES, this::leases)));
     }
@@ -64,7 +67,9 @@ public final class LeaseService {
         try {
             LeaseGrantRequest request = LeaseGrantRequest.parseFrom(message.asByteBuffer());
             LeaseGrantRequest.Builder complete = request.toBuilder();
-            while (complete.getID() == 0) complete.setID(services.member().proposals().nextId() & Long.MAX_VALUE);
+            while (complete.getID() == 0) {
+                complete.setID(services.member().proposals().nextId() & Long.MAX_VALUE);
+            }
             services.propose(call, Kind.LEASE_GRANT, Bytes.of(complete.build().toByteArray()), who);
         } catch (InvalidProtocolBufferException malformed) {
             call.finish(Services.unreadable(malformed.getMessage()));
@@ -75,7 +80,8 @@ public final class LeaseService {
         Identity who = services.isSomebody(call) ? services.identify(call) : null;
         if (who == null) return;
         try {
-            Bytes request = Bytes.of(LeaseRevokeRequest.parseFrom(message.asByteBuffer()).toByteArray());
+            Bytes request = Bytes.of(
+                    LeaseRevokeRequest.parseFrom(message.asByteBuffer()).toByteArray());
             services.propose(call, Kind.LEASE_REVOKE, request, who);
         } catch (InvalidProtocolBufferException malformed) {
             call.finish(Services.unreadable(malformed.getMessage()));
@@ -97,8 +103,10 @@ public final class LeaseService {
     }
 
     /** The keys are those that the leader names, so it is they that are judged: this member may not know them yet. */
-    private void answer(Call call, LeaseTimeToLiveRequest request, Identity who, AuthView asked, Reply<LeaseTimes> reply) {
-        LeaseTimeToLiveResponse.Builder response = LeaseTimeToLiveResponse.newBuilder().setID(request.getID());
+    private void answer(
+            Call call, LeaseTimeToLiveRequest request, Identity who, AuthView asked, Reply<LeaseTimes> reply) {
+        LeaseTimeToLiveResponse.Builder response =
+                LeaseTimeToLiveResponse.newBuilder().setID(request.getID());
         switch (reply) {
             case Reply.Got(LeaseTimes(long ttl, long granted, List<Bytes> keys)) -> {
                 AuthView now = services.member().published().auth();
@@ -131,7 +139,8 @@ public final class LeaseService {
         Identity who = services.isSomebody(call) ? services.identify(call) : null;
         if (who == null) return;
         List<Lease> all = new ArrayList<>(services.member().leases().all());
-        Permissions permissions = new Permissions(services.member().published().auth(), services.member().leases());
+        Permissions permissions = new Permissions(
+                services.member().published().auth(), services.member().leases());
         for (Lease lease : all) {
             Refusal hidden = permissions.leaseKeysVisible(who, lease.keys());
             if (hidden == null) continue;

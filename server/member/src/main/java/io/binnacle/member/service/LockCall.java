@@ -59,13 +59,19 @@ final class LockCall implements CallReceiver {
 
     private void enter(Candidacy queue, long lease) {
         ByteString key = queue.key(lease);
-        RequestOp put = RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder().setKey(key).setLease(lease)).build();
-        RequestOp get = RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(key)).build();
+        RequestOp put = RequestOp.newBuilder()
+                .setRequestPut(PutRequest.newBuilder().setKey(key).setLease(lease))
+                .build();
+        RequestOp get = RequestOp.newBuilder()
+                .setRequestRange(RangeRequest.newBuilder().setKey(key))
+                .build();
         RequestOp owner = RequestOp.newBuilder().setRequestRange(queue.first()).build();
         TxnRequest request = TxnRequest.newBuilder()
                 .addCompare(Candidacy.created(key, 0))
-                .addSuccess(put).addSuccess(owner)
-                .addFailure(get).addFailure(owner)
+                .addSuccess(put)
+                .addSuccess(owner)
+                .addFailure(get)
+                .addFailure(owner)
                 .build();
         queue.txn(request, entered -> entered(queue, key, entered));
     }
@@ -80,17 +86,22 @@ final class LockCall implements CallReceiver {
             return;
         }
         waiting = key;
-        queue.awaitTurn(key, mine, header -> {
-            waiting = null;
-            reply(header, key);
-        }, () -> {
-            waiting = null;
-            call.finish(Candidacy.unknown("mutex: session is expired"));
-        });
+        queue.awaitTurn(
+                key,
+                mine,
+                header -> {
+                    waiting = null;
+                    reply(header, key);
+                },
+                () -> {
+                    waiting = null;
+                    call.finish(Candidacy.unknown("mutex: session is expired"));
+                });
     }
 
     private void reply(ResponseHeader header, ByteString key) {
-        call.reply(Bytes.of(LockResponse.newBuilder().setHeader(header).setKey(key).build().toByteArray()));
+        call.reply(Bytes.of(
+                LockResponse.newBuilder().setHeader(header).setKey(key).build().toByteArray()));
     }
 
     private void fail(String text) {
@@ -106,7 +117,8 @@ final class LockCall implements CallReceiver {
 
     private void leave() {
         if (waiting == null) return;
-        DeleteRangeRequest delete = DeleteRangeRequest.newBuilder().setKey(waiting).build();
+        DeleteRangeRequest delete =
+                DeleteRangeRequest.newBuilder().setKey(waiting).build();
         waiting = null;
         calls.unary(call, "etcdserverpb.KV/DeleteRange", delete, DeleteRangeResponse.parser(), InnerCalls.unheard());
     }

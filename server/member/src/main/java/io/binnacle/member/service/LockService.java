@@ -40,12 +40,20 @@ public final class LockService {
     private void unlock(Call call, Bytes message) {
         try {
             UnlockRequest request = UnlockRequest.parseFrom(message.asByteBuffer());
-            DeleteRangeRequest delete = DeleteRangeRequest.newBuilder().setKey(request.getKey()).build();
-            calls.unary(call, "etcdserverpb.KV/DeleteRange", delete, DeleteRangeResponse.parser(),
+            DeleteRangeRequest delete =
+                    DeleteRangeRequest.newBuilder().setKey(request.getKey()).build();
+            calls.unary(
+                    call,
+                    "etcdserverpb.KV/DeleteRange",
+                    delete,
+                    DeleteRangeResponse.parser(),
                     new InnerCalls.Answered<>() {
                         @Override
                         public void answered(DeleteRangeResponse response) {
-                            call.reply(Bytes.of(UnlockResponse.newBuilder().setHeader(response.getHeader()).build().toByteArray()));
+                            call.reply(Bytes.of(UnlockResponse.newBuilder()
+                                    .setHeader(response.getHeader())
+                                    .build()
+                                    .toByteArray()));
                         }
 
                         @Override

@@ -51,29 +51,41 @@ public final class Logins {
         if (!auth.enabled()) {
             Services.refuse(call, Refusal.AUTH_NOT_ENABLED);
         } else if (user == null) {
-            passwords.checkNobodys(asker, request.getPassword(),
+            passwords.checkNobodys(
+                    asker,
+                    request.getPassword(),
                     () -> call.loop().execute(() -> deny(call, request, Refusal.AUTHENTICATION_FAILED)));
         } else if (user.getOptions().getNoPassword()) {
             deny(call, request, Refusal.NO_PASSWORD_USER);
         } else {
             Bytes hash = Bytes.of(user.getPassword().toByteArray());
-            passwords.check(asker, request.getPassword(), hash, matches -> call.loop().execute(() -> {
-                if (!matches) deny(call, request, Refusal.AUTHENTICATION_FAILED);
-                else propose(call, request, auth.revision(), number);
-            }));
+            passwords.check(
+                    asker,
+                    request.getPassword(),
+                    hash,
+                    matches -> call.loop().execute(() -> {
+                        if (!matches) {
+                            deny(call, request, Refusal.AUTHENTICATION_FAILED);
+                        } else {
+                            propose(call, request, auth.revision(), number);
+                        }
+                    }));
         }
     }
 
     private static void deny(Call call, AuthenticateRequest request, Refusal why) {
         Status status = RefusalStatus.of(why);
-        LOG.atWarn().addKeyValue("user", MessageText.of(request.getName())).addKeyValue("error", status.message())
+        LOG.atWarn()
+                .addKeyValue("user", MessageText.of(request.getName()))
+                .addKeyValue("error", status.message())
                 .log("invalid authentication was requested");
         call.finish(status);
     }
 
     private void propose(UnaryCall call, AuthenticateRequest request, long checkedRevision, int number) {
         if (call.ended()) return;
-        InternalAuthenticateRequest.Builder login = InternalAuthenticateRequest.newBuilder().setName(request.getName());
+        InternalAuthenticateRequest.Builder login =
+                InternalAuthenticateRequest.newBuilder().setName(request.getName());
         switch (services.identities().scheme()) {
             case TokenScheme.Simple simple -> login.setSimpleToken(simple.prefix());
             case TokenScheme.Jwt _ -> {} // signed here when the entry is applied
@@ -82,22 +94,29 @@ public final class Logins {
                 return;
             }
         }
-        services.member().proposals().propose(Kind.AUTHENTICATE, Bytes.of(login.build().toByteArray()), Identity.NONE,
-                services.maxRequestBytes(), outcome -> call.loop().execute(() -> {
-                    AuthView now = services.member().published().auth();
-                    if (outcome instanceof Outcome.Refused || now.revision() == checkedRevision) {
-                        finish(call, request.getName(), now, outcome);
-                    } else if (number < ATTEMPTS_MAX) {
-                        LOG.info("revision when password checked became stale; retrying");
-                        attempt(call, request, number + 1);
-                    } else {
-                        Services.refuse(call, Refusal.AUTH_OLD_REVISION);
-                    }
-                }));
+        services.member()
+                .proposals()
+                .propose(
+                        Kind.AUTHENTICATE,
+                        Bytes.of(login.build().toByteArray()),
+                        Identity.NONE,
+                        services.maxRequestBytes(),
+                        outcome -> call.loop().execute(() -> {
+                            AuthView now = services.member().published().auth();
+                            if (outcome instanceof Outcome.Refused || now.revision() == checkedRevision) {
+                                finish(call, request.getName(), now, outcome);
+                            } else if (number < ATTEMPTS_MAX) {
+                                LOG.info("revision when password checked became stale; retrying");
+                                attempt(call, request, number + 1);
+                            } else {
+                                Services.refuse(call, Refusal.AUTH_OLD_REVISION);
+                            }
+                        }));
     }
 
     private void finish(Call call, String user, AuthView auth, Outcome outcome) {
-        if (!(services.identities().scheme() instanceof TokenScheme.Jwt(JwtTokens tokens)) || outcome instanceof Outcome.Refused) {
+        if (!(services.identities().scheme() instanceof TokenScheme.Jwt(JwtTokens tokens))
+                || outcome instanceof Outcome.Refused) {
             services.replyOutcome(call, outcome);
         } else if (tokens.verifiesOnly()) {
             call.finish(new Status(Code.UNKNOWN, "auth: token signing attempted with verify-only key"));
@@ -105,7 +124,10 @@ public final class Logins {
             Identity who = new Identity(user, auth.revision());
             long now = services.member().clock().wallMillis();
             offload.run(call.loop().elsewhere(() -> {
-                Bytes answer = Bytes.of(AuthenticateResponse.newBuilder().setToken(tokens.sign(who, now)).build().toByteArray());
+                Bytes answer = Bytes.of(AuthenticateResponse.newBuilder()
+                        .setToken(tokens.sign(who, now))
+                        .build()
+                        .toByteArray());
                 services.replyOutcome(call, new Outcome.Done(0, answer));
             }));
         }

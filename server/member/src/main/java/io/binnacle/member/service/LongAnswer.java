@@ -7,9 +7,9 @@ import io.binnacle.rpc.Call;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A long answer while its client takes it. Once a second it goes on from the newest state, so that it does not keep the database from using
- * again what was deleted since. If what it reads is compacted meanwhile it keeps its state, as it keeps the memory of what it has sorted,
- * but not for ever. On the call's loop.
+ * A long answer while its client takes it. Once a second it goes on from the newest state, so that it does not keep the
+ * database from using again what was deleted since. If what it reads is compacted meanwhile it keeps its state, as it
+ * keeps the memory of what it has sorted, but not for ever. On the call's loop.
  */
 final class LongAnswer {
 

@@ -28,10 +28,12 @@ record LongReads(Offload offload, int loopKeysMax) {
      * Reads a view, which the caller holds.
      *
      * @param wanted whether the client still waits; for any thread
-     * @param read does it, on another thread; it is given what to ask every few milliseconds, and stops anywhere on a no
+     * @param read does it, on another thread; it is given what to ask every few milliseconds, and stops anywhere on a
+     *     no
      * @param then gets what was read, on the call's loop, unless nobody waited from the start
      */
-    <T> void read(Call call, MvccView view, BooleanSupplier wanted, Function<BooleanSupplier, T> read, Consumer<T> then) {
+    <T> void read(
+            Call call, MvccView view, BooleanSupplier wanted, Function<BooleanSupplier, T> read, Consumer<T> then) {
         Check.that(view.acquire(), "a read of a view that nobody holds");
         offload.run(call.loop().elsewhere(() -> {
             try {

@@ -69,7 +69,10 @@ public final class MaintenanceService {
         this(services, offload, _ -> {});
     }
 
-    /** As {@link #MaintenanceService(Services, Offload)}; {@code defragmenting} is told when a defragmentation begins and when it ends. */
+    /**
+     * As {@link #MaintenanceService(Services, Offload)}; {@code defragmenting} is told when a defragmentation begins
+     * and when it ends.
+     */
     public MaintenanceService(Services services, Offload offload, Consumer<Boolean> defragmenting) {
         this.services = services;
         this.offload = offload;
@@ -82,13 +85,29 @@ public final class MaintenanceService {
         return List.of(
                 unary("Alarm", AlarmRequest.parser(), AlarmRequest.getDefaultInstance(), this::alarm),
                 unary("Status", StatusRequest.parser(), StatusRequest.getDefaultInstance(), this::status),
-                unary("Defragment", DefragmentRequest.parser(), DefragmentRequest.getDefaultInstance(), this::defragment),
+                unary(
+                        "Defragment",
+                        DefragmentRequest.parser(),
+                        DefragmentRequest.getDefaultInstance(),
+                        this::defragment),
                 unary("Hash", HashRequest.parser(), HashRequest.getDefaultInstance(), this::hash),
                 unary("HashKV", HashKVRequest.parser(), HashKVRequest.getDefaultInstance(), this::hashKv),
-                unary("MoveLeader", MoveLeaderRequest.parser(), MoveLeaderRequest.getDefaultInstance(), this::moveLeader),
-                unary("Downgrade", DowngradeRequest.parser(), DowngradeRequest.getDefaultInstance(), downgrades::handle),
-                new RpcMethod(NAME, "Snapshot", CallKind.SERVER_STREAM, call -> new SnapshotCall(services, call, offload,
-                        Services.walk(SnapshotRequest.getDescriptor()))));
+                unary(
+                        "MoveLeader",
+                        MoveLeaderRequest.parser(),
+                        MoveLeaderRequest.getDefaultInstance(),
+                        this::moveLeader),
+                unary(
+                        "Downgrade",
+                        DowngradeRequest.parser(),
+                        DowngradeRequest.getDefaultInstance(),
+                        downgrades::handle),
+                new RpcMethod(
+                        NAME,
+                        "Snapshot",
+                        CallKind.SERVER_STREAM,
+                        call -> new SnapshotCall(
+                                services, call, offload, Services.walk(SnapshotRequest.getDescriptor()))));
     }
 
     @FunctionalInterface
@@ -99,13 +118,17 @@ public final class MaintenanceService {
     private <T extends Message> RpcMethod unary(String method, Parser<T> parser, T prototype, Handler<T> handler) {
         StrictWalk walk = Services.walk(prototype.getDescriptorForType());
         boolean onLearner = method.equals("Status");
-        return new RpcMethod(NAME, method, CallKind.UNARY, call -> services.unary(call, walk, message -> onLearner, (same, message) -> {
-            try {
-                handler.handle(same, parser.parseFrom(message.asByteBuffer()));
-            } catch (InvalidProtocolBufferException malformed) {
-                same.finish(Services.unreadable(malformed.getMessage()));
-            }
-        }));
+        return new RpcMethod(
+                NAME,
+                method,
+                CallKind.UNARY,
+                call -> services.unary(call, walk, message -> onLearner, (same, message) -> {
+                    try {
+                        handler.handle(same, parser.parseFrom(message.asByteBuffer()));
+                    } catch (InvalidProtocolBufferException malformed) {
+                        same.finish(Services.unreadable(malformed.getMessage()));
+                    }
+                }));
     }
 
     private void alarm(Call call, AlarmRequest request) {
@@ -153,7 +176,8 @@ public final class MaintenanceService {
 
     private void defragment(Call call, DefragmentRequest request) {
         if (!services.administers(call)) return;
-        boolean taken = services.member().checkpoint(held -> { // what was written before is committed before: its space counts
+        // what was written before is committed before: its space counts
+        boolean taken = services.member().checkpoint(held -> {
             held.close();
             defragment(call);
         });
@@ -168,9 +192,10 @@ public final class MaintenanceService {
             LOG.info("finished defragment");
             defragmenting.accept(false);
             switch (job.state()) {
-                case DONE -> call.reply(Bytes.of(DefragmentResponse.getDefaultInstance().toByteArray()));
+                case DONE ->
+                    call.reply(Bytes.of(DefragmentResponse.getDefaultInstance().toByteArray()));
                 case CANCELLED, FAILED, RUNNING ->
-                        call.finish(new Status(Code.UNKNOWN, "defragmentation ended early: " + job.state()));
+                    call.finish(new Status(Code.UNKNOWN, "defragmentation ended early: " + job.state()));
             }
         }));
     }
@@ -178,13 +203,14 @@ public final class MaintenanceService {
     private void hash(UnaryCall call, HashRequest request) {
         if (!services.administers(call)) return;
         inTurn(call, end -> {
-            boolean taken = services.member().checkpoint(held -> offload.run(call.loop().elsewhere(() -> {
-                try {
-                    answerHash(call, held);
-                } finally {
-                    end.run();
-                }
-            })));
+            boolean taken = services.member()
+                    .checkpoint(held -> offload.run(call.loop().elsewhere(() -> {
+                        try {
+                            answerHash(call, held);
+                        } finally {
+                            end.run();
+                        }
+                    })));
             if (taken) return;
             call.loop().execute(() -> Services.refuse(call, Refusal.TOO_MANY_REQUESTS));
             end.run();
@@ -194,8 +220,11 @@ public final class MaintenanceService {
     /** A hash reads the whole database, so there is one at a time, and none for a client that has left. */
     private void inTurn(UnaryCall call, Consumer<Runnable> begin) {
         boolean taken = hashes.take(end -> {
-            if (call.wanted()) begin.accept(end);
-            else end.run();
+            if (call.wanted()) {
+                begin.accept(end);
+            } else {
+                end.run();
+            }
         });
         if (!taken) Services.refuse(call, Refusal.TOO_MANY_REQUESTS);
     }
@@ -215,33 +244,44 @@ public final class MaintenanceService {
             }
             services.member().counts().hashes.observeNanos(call.loop().nanoTime() - began);
             int hash = walk.value();
-            call.loop().execute(() ->
-                    services.reply(call, held.revision(), Bytes.of(HashResponse.newBuilder().setHash(hash).build().toByteArray())));
+            call.loop()
+                    .execute(() -> services.reply(
+                            call,
+                            held.revision(),
+                            Bytes.of(HashResponse.newBuilder()
+                                    .setHash(hash)
+                                    .build()
+                                    .toByteArray())));
         }
     }
 
     private void hashKv(UnaryCall call, HashKVRequest request) {
         if (!services.administers(call)) return;
-        inTurn(call, end -> offload.run(call.loop().elsewhere(() -> {
-            try {
-                HashAnswer answer = services.member().hash(request.getRevision(), call::wanted);
-                if (answer != null) call.loop().execute(() -> answerHashKv(call, answer));
-            } finally {
-                end.run();
-            }
-        })));
+        inTurn(
+                call,
+                end -> offload.run(call.loop().elsewhere(() -> {
+                    try {
+                        HashAnswer answer = services.member().hash(request.getRevision(), call::wanted);
+                        if (answer != null) call.loop().execute(() -> answerHashKv(call, answer));
+                    } finally {
+                        end.run();
+                    }
+                })));
     }
 
     private void answerHashKv(Call call, HashAnswer answer) {
         switch (answer) {
             case HashAnswer.Refused(KvRefusal why) -> Services.refuse(call, KvRefusals.of(why));
             case HashAnswer.Hash(int hash, long revision, long compacted, long current) ->
-                    services.reply(call, current, Bytes.of(HashKVResponse.newBuilder()
-                            .setHash(hash)
-                            .setHashRevision(revision)
-                            .setCompactRevision(compacted)
-                            .build()
-                            .toByteArray()));
+                services.reply(
+                        call,
+                        current,
+                        Bytes.of(HashKVResponse.newBuilder()
+                                .setHash(hash)
+                                .setHashRevision(revision)
+                                .setCompactRevision(compacted)
+                                .build()
+                                .toByteArray()));
         }
     }
 
@@ -256,7 +296,12 @@ public final class MaintenanceService {
         } else if (transferee == null || transferee.learner()) {
             Services.refuse(call, Refusal.BAD_LEADER_TRANSFEREE);
         } else {
-            logTransfer("leadership transfer starting", "current-leader-member-id", leadership.leader(), "transferee-member-id", target);
+            logTransfer(
+                    "leadership transfer starting",
+                    "current-leader-member-id",
+                    leadership.leader(),
+                    "transferee-member-id",
+                    target);
             long started = member.clock().nanoTime();
             if (target != member.id()) member.transferLeadership(target);
             awaitLeader(call, target, leadership.leader(), started);
@@ -273,12 +318,18 @@ public final class MaintenanceService {
         } else if (member.clock().nanoTime() - startedNanos > TRANSFER_NANOS_MAX) {
             Services.refuse(call, Refusal.TIMEOUT_LEADER_TRANSFER);
         } else {
-            call.loop().schedule(() -> awaitLeader(call, target, before, startedNanos), member.setup().tickNanos());
+            call.loop()
+                    .schedule(
+                            () -> awaitLeader(call, target, before, startedNanos),
+                            member.setup().tickNanos());
         }
     }
 
     private void logTransfer(String what, String fromKey, long from, String toKey, long to) {
-        LOG.atInfo().addKeyValue("local-member-id", Member.hex(services.member().id())).addKeyValue(fromKey, Member.hex(from))
-                .addKeyValue(toKey, Member.hex(to)).log(what);
+        LOG.atInfo()
+                .addKeyValue("local-member-id", Member.hex(services.member().id()))
+                .addKeyValue(fromKey, Member.hex(from))
+                .addKeyValue(toKey, Member.hex(to))
+                .log(what);
     }
 }

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One call of Observe: the present leader's key, its changes, then the next leader's. What goes wrong inside ends the
  * stream as if all were well, as with etcd. A client that reads slowly makes the watch wait: while a certain number of
- * messages has not been taken the watch is left and begun again where it stood, or with the latest if that is compacted.
+ * messages has not been taken the watch is left and begun again where it stood, or with the latest if that is
+ * compacted.
  */
 final class ObserveCall implements CallReceiver {
 
@@ -37,6 +38,7 @@ final class ObserveCall implements CallReceiver {
     private @Nullable Candidacy queue;
     /** The leader's key that is followed, and the revision from which on; empty while there is no leader. */
     private ByteString followed = ByteString.EMPTY;
+
     private long from;
     /** Whether the watch was left because the client does not read. */
     private boolean paused;
@@ -66,8 +68,11 @@ final class ObserveCall implements CallReceiver {
 
     private void look(Candidacy at) {
         at.range(at.first(), found -> {
-            if (found.getKvsCount() > 0) lead(at, found);
-            else awaitFirst(at, found.getHeader().getRevision());
+            if (found.getKvsCount() > 0) {
+                lead(at, found);
+            } else {
+                awaitFirst(at, found.getHeader().getRevision());
+            }
         });
     }
 
@@ -85,16 +90,20 @@ final class ObserveCall implements CallReceiver {
                 .setRangeEnd(at.first().getRangeEnd())
                 .setStartRevision(revision)
                 .build();
-        at.watch(create, response -> {
-            for (Event event : response.getEventsList()) {
-                if (event.getType() != Event.EventType.PUT) continue;
-                at.leaveWatch();
-                KeyValue leader = event.getKv();
-                tell(atRevision(response, leader), leader);
-                follow(at, leader.getKey(), leader.getModRevision() + 1);
-                return;
-            }
-        }, () -> look(at), lost -> call.finish(Status.OK));
+        at.watch(
+                create,
+                response -> {
+                    for (Event event : response.getEventsList()) {
+                        if (event.getType() != Event.EventType.PUT) continue;
+                        at.leaveWatch();
+                        KeyValue leader = event.getKv();
+                        tell(atRevision(response, leader), leader);
+                        follow(at, leader.getKey(), leader.getModRevision() + 1);
+                        return;
+                    }
+                },
+                () -> look(at),
+                lost -> call.finish(Status.OK));
     }
 
     private void follow(Candidacy at, ByteString key, long revision) {
@@ -104,7 +113,10 @@ final class ObserveCall implements CallReceiver {
             paused = true; // goes on when the client reads
             return;
         }
-        WatchCreateRequest create = WatchCreateRequest.newBuilder().setKey(key).setStartRevision(revision).build();
+        WatchCreateRequest create = WatchCreateRequest.newBuilder()
+                .setKey(key)
+                .setStartRevision(revision)
+                .build();
         at.watch(create, response -> changed(at, response), () -> look(at), lost -> call.finish(Status.OK));
     }
 
@@ -128,7 +140,9 @@ final class ObserveCall implements CallReceiver {
 
     /** The header of the response that brought an event, as of that event. */
     private static ResponseHeader atRevision(WatchResponse response, KeyValue pair) {
-        return response.getHeader().toBuilder().setRevision(pair.getModRevision()).build();
+        return response.getHeader().toBuilder()
+                .setRevision(pair.getModRevision())
+                .build();
     }
 
     private void tell(ResponseHeader header, KeyValue pair) {

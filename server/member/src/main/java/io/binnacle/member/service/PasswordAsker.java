@@ -21,8 +21,10 @@ record PasswordAsker(String host, BooleanSupplier waits, Runnable refused) {
     /** The client of a call, which is refused with it. */
     static PasswordAsker of(UnaryCall call) {
         long deadline = call.deadlineNanos();
-        return new PasswordAsker(hostOf(call.remoteAddress()),
-                () -> call.wanted() && (deadline == Long.MAX_VALUE || deadline - call.loop().nanoTime() > 0),
+        return new PasswordAsker(
+                hostOf(call.remoteAddress()),
+                () -> call.wanted()
+                        && (deadline == Long.MAX_VALUE || deadline - call.loop().nanoTime() > 0),
                 () -> call.loop().execute(() -> Services.refuse(call, Refusal.TOO_MANY_REQUESTS)));
     }
 
@@ -31,7 +33,8 @@ record PasswordAsker(String host, BooleanSupplier waits, Runnable refused) {
         if (!address.startsWith("[")) return address.substring(0, Math.max(0, address.lastIndexOf(':')));
         String host = address.substring(1, address.indexOf(']'));
         int zone = host.indexOf('%');
-        byte[] bytes = InetAddress.ofLiteral(zone < 0 ? host : host.substring(0, zone)).getAddress();
+        byte[] bytes =
+                InetAddress.ofLiteral(zone < 0 ? host : host.substring(0, zone)).getAddress();
         return HexFormat.of().formatHex(Arrays.copyOf(bytes, NETWORK_BYTES));
     }
 }

@@ -19,6 +19,7 @@ final class PasswordQueue {
     private final int jobsMax;
     /** By host, the one whose turn is next first; none is empty. */
     private final LinkedHashMap<String, ArrayDeque<Job>> hosts = new LinkedHashMap<>();
+
     private int size;
 
     PasswordQueue(int jobsMax) {
@@ -26,7 +27,8 @@ final class PasswordQueue {
     }
 
     /** Adds a job; the answer is the one that there is no room for now, be it this one, or null. */
-    @Nullable Job add(Job job) {
+    @Nullable
+    Job add(Job job) {
         if (size == jobsMax) dropUnawaited();
         Job loser = size == jobsMax ? lastOfLongest(job.asker().host()) : null;
         if (size == jobsMax) return job;
@@ -36,7 +38,8 @@ final class PasswordQueue {
     }
 
     /** The next job that somebody still waits for; null if there is none. */
-    @Nullable Job poll() {
+    @Nullable
+    Job poll() {
         while (size > 0) {
             Map.Entry<String, ArrayDeque<Job>> next = hosts.pollFirstEntry();
             Job job = next.getValue().removeFirst();

@@ -15,17 +15,18 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.security.crypto.bcrypt.BCrypt;
 
 /**
- * Makes and compares bcrypt hashes, each of which takes tens of milliseconds of a core: never on a loop or an agent, and
- * only a few at a time, so that a crowd of logins waits for itself and not everybody for it.
+ * Makes and compares bcrypt hashes, each of which takes tens of milliseconds of a core: never on a loop or an agent,
+ * and only a few at a time, so that a crowd of logins waits for itself and not everybody for it.
  *
  * <p>Clients log in again whenever a token ends or a connection breaks, nearly always with the password that was right
- * before. So a password that was right is remembered, in memory only, by a hash of the lowest cost: that compares in one or
- * two milliseconds. What is wrong is never quicker than the stored hash allows. Safe for all threads.
+ * before. So a password that was right is remembered, in memory only, by a hash of the lowest cost: that compares in
+ * one or two milliseconds. What is wrong is never quicker than the stored hash allows. Safe for all threads.
  */
 public final class Passwords {
 
     /** The longest password that bcrypt looks at whole. */
     static final int PASSWORD_BYTES_MAX = 72;
+
     private static final int WAITING_MAX = 1024;
     private static final int REMEMBERED_MAX = 1024;
     private static final int REMEMBERED_COST = 4; // the least there is
@@ -80,7 +81,9 @@ public final class Passwords {
         submit(new Job(asker, () -> then.accept(matches(password.getBytes(StandardCharsets.UTF_8), stored.toUtf8()))));
     }
 
-    /** Takes as long as comparing a wrong password does, for a user whom there is not: time must not tell who there is. */
+    /**
+     * Takes as long as comparing a wrong password does, for a user whom there is not: time must not tell who there is.
+     */
     void checkNobodys(PasswordAsker asker, String password, Runnable then) {
         submit(new Job(asker, () -> {
             byte[] bytes = password.getBytes(StandardCharsets.UTF_8);
@@ -96,7 +99,8 @@ public final class Passwords {
             quick = remembered.get(stored);
         }
         if (quick != null && BCrypt.checkpw(password, quick)) return true;
-        String next = quick == null ? hash(password, REMEMBERED_COST) : quick; // always, so that a wrong password takes the same time
+        // always, so that a wrong password takes the same time
+        String next = quick == null ? hash(password, REMEMBERED_COST) : quick;
         if (!matchesStored(password, stored)) return false;
         if (password.length <= PASSWORD_BYTES_MAX) {
             synchronized (remembered) {
@@ -119,8 +123,11 @@ public final class Passwords {
         boolean begins;
         synchronized (waiting) {
             begins = running < atOnceMax;
-            if (begins) running++;
-            else loser = waiting.add(job);
+            if (begins) {
+                running++;
+            } else {
+                loser = waiting.add(job);
+            }
         }
         if (begins) offload.run(() -> work(job));
         if (loser != null) loser.asker().refused().run();

@@ -35,6 +35,7 @@ final class RangeStreamCall implements CallReceiver {
     private @Nullable RangeStream stream;
     /** Whether a step is worked out beside the loop. */
     private boolean aside;
+
     private volatile boolean left;
 
     RangeStreamCall(Services services, Call call, StrictWalk walk, LongReads longReads) {
@@ -71,8 +72,11 @@ final class RangeStreamCall implements CallReceiver {
             stream = new RangeStream(request, services.maxRequestBytes());
             writable();
         };
-        if (request.serializable()) read.run();
-        else services.afterBarrier(call, read);
+        if (request.serializable()) {
+            read.run();
+        } else {
+            services.afterBarrier(call, read);
+        }
     }
 
     private boolean permitted(Range request) {

@@ -36,7 +36,8 @@ public final class RefusalStatus {
             case DUPLICATE_KEY -> invalid("etcdserver: duplicate key given in txn request");
             case INVALID_SORT_OPTION -> invalid("etcdserver: invalid sort option");
             case COMPACTED -> status(Code.OUT_OF_RANGE, "etcdserver: mvcc: required revision has been compacted");
-            case FUTURE_REVISION -> status(Code.OUT_OF_RANGE, "etcdserver: mvcc: required revision is a future revision");
+            case FUTURE_REVISION ->
+                status(Code.OUT_OF_RANGE, "etcdserver: mvcc: required revision is a future revision");
             case NO_SPACE -> status(Code.RESOURCE_EXHAUSTED, "etcdserver: mvcc: database space exceeded");
             case CORRUPT -> status(Code.DATA_LOSS, "etcdserver: corrupt cluster");
             case LEASE_NOT_FOUND -> status(Code.NOT_FOUND, "etcdserver: requested lease not found");
@@ -69,10 +70,11 @@ public final class RefusalStatus {
             case STOPPED -> unavailable("etcdserver: server stopped");
             case TIMEOUT -> unavailable("etcdserver: request timed out");
             case TIMEOUT_LEADER_FAIL ->
-                    unavailable("etcdserver: request timed out, possibly due to previous leader failure");
-            case TIMEOUT_CONNECTION_LOST -> unavailable("etcdserver: request timed out, possibly due to connection lost");
+                unavailable("etcdserver: request timed out, possibly due to previous leader failure");
+            case TIMEOUT_CONNECTION_LOST ->
+                unavailable("etcdserver: request timed out, possibly due to connection lost");
             case TIMEOUT_WAIT_APPLIED ->
-                    unavailable("etcdserver: request timed out, waiting for the applied index took too long");
+                unavailable("etcdserver: request timed out, waiting for the applied index took too long");
             case PROPOSAL_DROPPED -> unknown("raft proposal dropped");
             case DEADLINE_EXCEEDED -> status(Code.DEADLINE_EXCEEDED, "context deadline exceeded");
             case CANCELED -> status(Code.CANCELLED, "etcdserver: request canceled");
@@ -88,13 +90,15 @@ public final class RefusalStatus {
             case MEMBER_NOT_LEARNER -> precondition("etcdserver: can only promote a learner member");
             case TOO_MANY_LEARNERS -> precondition("etcdserver: too many learner members in cluster");
             case LEARNER_NOT_READY ->
-                    precondition("etcdserver: can only promote a learner member which is in sync with leader");
+                precondition("etcdserver: can only promote a learner member which is in sync with leader");
             case MEMBER_BAD_URLS -> invalid("etcdserver: given member URLs are invalid");
-            case NOT_ENOUGH_STARTED ->
-                    unknown("etcdserver: re-configuration failed due to not enough started members");
+            case NOT_ENOUGH_STARTED -> unknown("etcdserver: re-configuration failed due to not enough started members");
             case UNHEALTHY -> unavailable("etcdserver: unhealthy cluster");
             case ANSWER_TOO_LONG -> status(Code.RESOURCE_EXHAUSTED, "grpc: trying to send message larger than max");
-            case NO_SORT_MEMORY -> status(Code.RESOURCE_EXHAUSTED, "etcdserver: too many keys or values to sort; ask for a smaller range or set a limit");
+            case NO_SORT_MEMORY ->
+                status(
+                        Code.RESOURCE_EXHAUSTED,
+                        "etcdserver: too many keys or values to sort; ask for a smaller range or set a limit");
             case NOT_SUPPORTED_FOR_LEARNER -> precondition("etcdserver: rpc not supported for learner");
             case TIMEOUT_LEADER_TRANSFER -> unknown("etcdserver: request timed out, leader transfer took too long");
             case NOT_PRIMARY -> unknown("not a primary lessor");

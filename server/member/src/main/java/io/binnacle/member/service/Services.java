@@ -132,12 +132,17 @@ public final class Services {
         member.counts().store.ended(1, 0, 0, 0);
     }
 
-    /** Refuses a stream if this member is a learner or the call's metadata say so; before the stream takes a message. */
+    /**
+     * Refuses a stream if this member is a learner or the call's metadata say so; before the stream takes a message.
+     */
     boolean admits(Call call) {
         return admits(call, !isLearner(), true);
     }
 
-    /** Refuses the call unless it is {@code served} here and its metadata allow it: after a unary call has read its message. */
+    /**
+     * Refuses the call unless it is {@code served} here and its metadata allow it: after a unary call has read its
+     * message.
+     */
     boolean admits(Call call, boolean served, boolean stream) {
         if (!served) {
             refuse(call, Refusal.NOT_SUPPORTED_FOR_LEARNER);
@@ -153,7 +158,10 @@ public final class Services {
     }
 
     private boolean hasLeaderIfAsked(Call call) {
-        if (member.consensus().leadership().leader() != 0 || !"true".equals(call.headers().get("hasleader"))) return true;
+        if (member.consensus().leadership().leader() != 0
+                || !"true".equals(call.headers().get("hasleader"))) {
+            return true;
+        }
         refuse(call, Refusal.NO_LEADER);
         return false;
     }
@@ -164,7 +172,8 @@ public final class Services {
     }
 
     /** Who asks; null if the call was refused for its token. */
-    @Nullable Identity identify(Call call) {
+    @Nullable
+    Identity identify(Call call) {
         Identity who = identities.of(call);
         if (who == null) refuse(call, Refusal.INVALID_AUTH_TOKEN);
         return who;
@@ -178,7 +187,9 @@ public final class Services {
     /** Whether credentials, null for none, are those of an administrator; null if so. */
     public @Nullable Refusal mayAdminister(@Nullable String token) {
         Identity who = identities.of(token);
-        return who == null ? Refusal.INVALID_AUTH_TOKEN : member.published().auth().mayAdminister(who);
+        return who == null
+                ? Refusal.INVALID_AUTH_TOKEN
+                : member.published().auth().mayAdminister(who);
     }
 
     /** Refuses the call unless its client may do what only an administrator may. */
@@ -203,8 +214,8 @@ public final class Services {
     /** The header of an answer; revision 0 stands for the newest. */
     ResponseHeader header(long revision) {
         Published now = member.published();
-        return new ResponseHeader(member.clusterId(), member.id(), revision == 0 ? now.kv().revision() : revision,
-                now.appliedTerm());
+        return new ResponseHeader(
+                member.clusterId(), member.id(), revision == 0 ? now.kv().revision() : revision, now.appliedTerm());
     }
 
     /** Answers with a header and the fields that follow it. */
@@ -262,8 +273,11 @@ public final class Services {
     boolean hasRoom(Call call, long costBytes) {
         if (member.quota().admits(costBytes)) return true;
         Identity who = identities.of(call);
-        if (who == null || strangers.isOne(who)) refuse(call, Refusal.NO_SPACE);
-        else member.raiseNoSpace(outcome -> call.loop().execute(() -> refuse(call, Refusal.NO_SPACE)));
+        if (who == null || strangers.isOne(who)) {
+            refuse(call, Refusal.NO_SPACE);
+        } else {
+            member.raiseNoSpace(outcome -> call.loop().execute(() -> refuse(call, Refusal.NO_SPACE)));
+        }
         return false;
     }
 
@@ -274,20 +288,27 @@ public final class Services {
 
     /** The same; {@code told} makes of the outcome what the call is answered. */
     void propose(Call call, Kind kind, Bytes request, Identity who, UnaryOperator<Outcome> told) {
-        if (strangers.isOne(who)) strangers.judge(this, call, kind, request, () -> enter(call, kind, request, who, told));
-        else enter(call, kind, request, who, told);
+        if (strangers.isOne(who)) {
+            strangers.judge(this, call, kind, request, () -> enter(call, kind, request, who, told));
+        } else {
+            enter(call, kind, request, who, told);
+        }
     }
 
     /** Goes on unless a request for the log would be refused because nobody is behind it; then it is refused now. */
     void unlessStranger(Call call, Kind kind, Bytes request, Identity who, Runnable then) {
-        if (strangers.isOne(who)) strangers.judge(this, call, kind, request, then);
-        else then.run();
+        if (strangers.isOne(who)) {
+            strangers.judge(this, call, kind, request, then);
+        } else {
+            then.run();
+        }
     }
 
     private void enter(Call call, Kind kind, Bytes request, Identity who, UnaryOperator<Outcome> told) {
         call.trace().begins(kind.name(), request);
         call.trace().reaches("Send raft proposal");
-        member.proposals().propose(kind, request, who, maxRequestBytes, outcome -> replyOutcome(call, told.apply(outcome)));
+        member.proposals()
+                .propose(kind, request, who, maxRequestBytes, outcome -> replyOutcome(call, told.apply(outcome)));
     }
 
     /** Answers a call with the outcome of its command, on the call's loop whoever has it. */
@@ -306,14 +327,20 @@ public final class Services {
         member.readBarrier(new LinearizableRead() {
             @Override
             public void ready() {
-                if (call.loop().inLoop()) then.run();
-                else call.loop().execute(then);
+                if (call.loop().inLoop()) {
+                    then.run();
+                } else {
+                    call.loop().execute(then);
+                }
             }
 
             @Override
             public void refused(Refusal why) {
-                if (call.loop().inLoop()) refuse(call, why);
-                else call.loop().execute(() -> refuse(call, why));
+                if (call.loop().inLoop()) {
+                    refuse(call, why);
+                } else {
+                    call.loop().execute(() -> refuse(call, why));
+                }
             }
         });
     }

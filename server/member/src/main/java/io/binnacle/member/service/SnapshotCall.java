@@ -44,6 +44,7 @@ final class SnapshotCall implements CallReceiver {
     private final StrictWalk walk;
     /** Used by one read at a time, off the loop. */
     private final MessageDigest digest = sha256();
+
     private String version = "";
     private @Nullable ClientCheckpoint checkpoint;
     private long heldNanos;
@@ -113,7 +114,9 @@ final class SnapshotCall implements CallReceiver {
         }));
     }
 
-    /** What was read as messages, and the digest after the last; off the loop, since hashing takes longer than reading. */
+    /**
+     * What was read as messages, and the digest after the last; off the loop, since hashing takes longer than reading.
+     */
     private List<Bytes> messages(byte[] bytes, int read, long left) {
         digest.update(bytes, 0, read);
         List<Bytes> messages = new ArrayList<>(PIECES_PER_TURN + 1);
@@ -126,7 +129,12 @@ final class SnapshotCall implements CallReceiver {
     }
 
     private Bytes message(ByteString blob, long remaining) {
-        return Bytes.of(SnapshotResponse.newBuilder().setBlob(blob).setRemainingBytes(remaining).setVersion(version).build().toByteArray());
+        return Bytes.of(SnapshotResponse.newBuilder()
+                .setBlob(blob)
+                .setRemainingBytes(remaining)
+                .setVersion(version)
+                .build()
+                .toByteArray());
     }
 
     private void send(List<Bytes> messages, long end, long total) {
@@ -142,9 +150,13 @@ final class SnapshotCall implements CallReceiver {
             return;
         }
         ClientCheckpoint held = Check.present(checkpoint);
-        LOG.atInfo().addKeyValue("total-bytes", total).addKeyValue("checksum-size", digest.getDigestLength())
+        LOG.atInfo()
+                .addKeyValue("total-bytes", total)
+                .addKeyValue("checksum-size", digest.getDigestLength())
                 .log("sending database sha256 checksum to client");
-        told(held).addKeyValue("took", GoDuration.format(call.loop().nanoTime() - heldNanos)).addKeyValue("storage-version", version)
+        told(held)
+                .addKeyValue("took", GoDuration.format(call.loop().nanoTime() - heldNanos))
+                .addKeyValue("storage-version", version)
                 .log("successfully sent database snapshot to client");
         end();
         call.finish(Status.OK);
@@ -164,8 +176,11 @@ final class SnapshotCall implements CallReceiver {
 
     @Override
     public void cancelled(Status why) {
-        if (reading) over = true; // the pages are let go when the read that is under way has ended
-        else end();
+        if (reading) {
+            over = true; // the pages are let go when the read that is under way has ended
+        } else {
+            end();
+        }
     }
 
     private void end() {

@@ -15,8 +15,9 @@ import io.binnacle.rpc.Call;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests for the log by callers who show no login where one is needed. They would be refused where their entry is applied, on all
- * members and after it was written to all disks; so they are refused here, for the same reasons in the same order. On the call's loop.
+ * Requests for the log by callers who show no login where one is needed. They would be refused where their entry is
+ * applied, on all members and after it was written to all disks; so they are refused here, for the same reasons in the
+ * same order. On the call's loop.
  */
 final class Strangers {
 
@@ -30,10 +31,15 @@ final class Strangers {
 
     /** Whether a caller has to show a login and has not. */
     boolean isOne(Identity who) {
-        return who.authRevision() == 0 && who.user().isEmpty() && member.published().auth().enabled();
+        return who.authRevision() == 0
+                && who.user().isEmpty()
+                && member.published().auth().enabled();
     }
 
-    /** Refuses a stranger's request, or goes on: users may have been switched off by a change that this member has not applied yet. */
+    /**
+     * Refuses a stranger's request, or goes on: users may have been switched off by a change that this member has not
+     * applied yet.
+     */
     void judge(Services services, Call call, Kind kind, Bytes request, Runnable then) {
         Refusal unseen = member.proposals().refusal(kind, request, services.maxRequestBytes());
         if (unseen != null) {
@@ -43,8 +49,11 @@ final class Strangers {
         services.afterBarrier(call, () -> {
             if (call.ended()) return;
             Refusal why = refusal(kind, request);
-            if (why == null) then.run();
-            else Services.refuse(call, why);
+            if (why == null) {
+                then.run();
+            } else {
+                Services.refuse(call, why);
+            }
         });
     }
 
@@ -58,11 +67,13 @@ final class Strangers {
             case DELETE_RANGE -> first(alarms.refusal(false), Refusal.USER_EMPTY);
             case TXN -> {
                 Txn txn = Txn.decode(request);
-                yield first(alarms.refusal(Quota.hasPut(txn)), new Permissions(auth, member.leases()).txn(Identity.NONE, txn));
+                yield first(
+                        alarms.refusal(Quota.hasPut(txn)),
+                        new Permissions(auth, member.leases()).txn(Identity.NONE, txn));
             }
             case AUTH_STATUS -> null;
             case AUTH_USER_GET -> // everybody may ask for oneself, and nobody's name is empty
-                    ProtoFields.bytes(request, USER_NAME_FIELD).isEmpty() ? Refusal.USER_NOT_FOUND : Refusal.USER_EMPTY;
+                ProtoFields.bytes(request, USER_NAME_FIELD).isEmpty() ? Refusal.USER_NOT_FOUND : Refusal.USER_EMPTY;
             default -> auth.mayAdminister(Identity.NONE);
         };
     }

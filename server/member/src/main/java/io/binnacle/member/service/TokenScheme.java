@@ -15,7 +15,8 @@ public sealed interface TokenScheme {
      * @param nowNanos the monotonic clock
      * @param wallMillis the date
      */
-    @Nullable Identity identify(String token, AuthView auth, long nowNanos, long wallMillis);
+    @Nullable
+    Identity identify(String token, AuthView auth, long nowNanos, long wallMillis);
 
     /** The index of the entry that must be applied here before the token can be judged; 0 for none. */
     long waitsFor(String token);

@@ -13,10 +13,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps transactions that write and read at a revision of their own alike on all members. Where nobody waits for the answer, etcd before 3.7
- * leaves such reads out, even if the revision is compacted or still to come, for which the member that was asked refuses the whole: from then
- * on their data differ. Reads of nested transactions it leaves in. So while such members may be there, each such read stands in the log a
- * second time, in a nested transaction at the end, of which the client hears nothing.
+ * Keeps transactions that write and read at a revision of their own alike on all members. Where nobody waits for the
+ * answer, etcd before 3.7 leaves such reads out, even if the revision is compacted or still to come, for which the
+ * member that was asked refuses the whole: from then on their data differ. Reads of nested transactions it leaves in.
+ * So while such members may be there, each such read stands in the log a second time, in a nested transaction at the
+ * end, of which the client hears nothing.
  */
 final class TxnGuard {
 
@@ -28,7 +29,9 @@ final class TxnGuard {
     /** Whether the transaction needs one in a cluster of this version. */
     static boolean isNeeded(@Nullable SemVer clusterVersion, Txn request) {
         boolean alike = clusterVersion != null && !clusterVersion.isBelow(ALIKE_FROM);
-        return !alike && !(guard(request.success()).isEmpty() && guard(request.failure()).isEmpty());
+        return !alike
+                && !(guard(request.success()).isEmpty()
+                        && guard(request.failure()).isEmpty());
     }
 
     /** The encoded request with its guards. */
@@ -41,7 +44,10 @@ final class TxnGuard {
     }
 
     private static List<Op> guard(List<Op> branch) {
-        List<Op> reads = branch.stream().filter(op -> op instanceof Range range && range.revision() != 0).map(op -> look((Range) op)).toList();
+        List<Op> reads = branch.stream()
+                .filter(op -> op instanceof Range range && range.revision() != 0)
+                .map(op -> look((Range) op))
+                .toList();
         return reads.isEmpty() ? List.of() : List.of(new Txn(List.of(), reads, List.of()));
     }
 

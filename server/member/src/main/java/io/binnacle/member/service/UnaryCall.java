@@ -13,8 +13,8 @@ import io.binnacle.rpc.Status;
 import java.util.function.Predicate;
 
 /**
- * A unary call: judges its message, hands it over, and stands for the transport's call meanwhile, so that its end is seen and a slow one
- * is told of. On the call's loop.
+ * A unary call: judges its message, hands it over, and stands for the transport's call meanwhile, so that its end is
+ * seen and a slow one is told of. On the call's loop.
  */
 final class UnaryCall implements ForwardingCall {
 
@@ -27,6 +27,7 @@ final class UnaryCall implements ForwardingCall {
     private Bytes request = Bytes.EMPTY;
     /** The answer where it was sent in one piece. */
     private Bytes response = Bytes.EMPTY;
+
     private long responseBytes;
     private Reading reading = Reading.NOTHING;
     private boolean over;
@@ -87,7 +88,8 @@ final class UnaryCall implements ForwardingCall {
 
         @Override
         public void cancelled(Status why) {
-            call.left = true; // what is in the log cannot be taken back; its outcome goes to an ended call, which is without effect
+            // what is in the log cannot be taken back; its outcome goes to an ended call, which is without effect
+            call.left = true;
         }
     }
 

@@ -18,8 +18,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of Watch.Watch: requests in, one at a time; answers out through the stream of its loop's shard; the timers of
- * progress reports and of the watch over the leader. A half-closed call goes on until the client leaves.
+ * One call of Watch.Watch: requests in, one at a time; answers out through the stream of its loop's shard; the timers
+ * of progress reports and of the watch over the leader. A half-closed call goes on until the client leaves.
  */
 final class WatchCall implements CallReceiver {
 

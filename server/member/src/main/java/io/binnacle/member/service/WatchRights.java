@@ -12,9 +12,9 @@ import io.binnacle.rpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the client of a watch call may watch. A new watcher is judged by the call's token. One that was let in goes on for as long as the user
- * has the right and the password that the token was given for; the token itself may have run out since, as it does when nobody uses it. On
- * the call's loop.
+ * What the client of a watch call may watch. A new watcher is judged by the call's token. One that was let in goes on
+ * for as long as the user has the right and the password that the token was given for; the token itself may have run
+ * out since, as it does when nobody uses it. On the call's loop.
  */
 final class WatchRights implements WatchGate {
 
@@ -22,6 +22,7 @@ final class WatchRights implements WatchGate {
     private final Call call;
     /** Who was let in; null while nobody had to say who they are. */
     private @Nullable Identity known;
+
     private ByteString password = ByteString.EMPTY;
 
     WatchRights(Services services, Call call) {
@@ -49,7 +50,8 @@ final class WatchRights implements WatchGate {
         Identity who = known;
         boolean mayRead = who == null
                 ? refusal(key, rangeEnd) == null
-                : password.equals(passwordOf(auth, who)) && auth.mayRead(new Identity(who.user(), auth.revision()), key, rangeEnd) == null;
+                : password.equals(passwordOf(auth, who))
+                        && auth.mayRead(new Identity(who.user(), auth.revision()), key, rangeEnd) == null;
         return mayRead ? null : text(Refusal.PERMISSION_DENIED);
     }
 

@@ -49,14 +49,28 @@ public final class WatchService implements ApplyLoop.ChangeListener {
      * @param catchUpWaker wakes the agent of {@link #catchUp}
      * @param random the source of the streams' jitter
      */
-    public WatchService(Services services, List<? extends Loop> loops, long progressNanos, Waker catchUpWaker,
+    public WatchService(
+            Services services,
+            List<? extends Loop> loops,
+            long progressNanos,
+            Waker catchUpWaker,
             SplittableRandom random) {
-        this(services, loops, progressNanos, catchUpWaker, random,
+        this(
+                services,
+                loops,
+                progressNanos,
+                catchUpWaker,
+                random,
                 WatchLimits.defaults(services.maxRequestBytes() + Services.GRPC_OVERHEAD_BYTES));
     }
 
     /** The same with other limits. */
-    public WatchService(Services services, List<? extends Loop> loops, long progressNanos, Waker catchUpWaker, SplittableRandom random,
+    public WatchService(
+            Services services,
+            List<? extends Loop> loops,
+            long progressNanos,
+            Waker catchUpWaker,
+            SplittableRandom random,
             WatchLimits limits) {
         this.services = services;
         this.progressNanos = progressNanos;
@@ -67,7 +81,12 @@ public final class WatchService implements ApplyLoop.ChangeListener {
             forLoops.add(random.split());
         }
         this.randoms = List.copyOf(forLoops);
-        this.hub = new WatchHub(watchLoops, new Source(services.member()), limits, services.member().clock(), catchUpWaker);
+        this.hub = new WatchHub(
+                watchLoops,
+                new Source(services.member()),
+                limits,
+                services.member().clock(),
+                catchUpWaker);
     }
 
     /** The service's methods. */
@@ -116,7 +135,11 @@ public final class WatchService implements ApplyLoop.ChangeListener {
 
         @Override
         public ResponseHeader header(long revision) {
-            return new ResponseHeader(member.clusterId(), member.id(), revision, member.published().appliedTerm());
+            return new ResponseHeader(
+                    member.clusterId(),
+                    member.id(),
+                    revision,
+                    member.published().appliedTerm());
         }
 
         @Override

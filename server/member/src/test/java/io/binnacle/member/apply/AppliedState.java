@@ -62,19 +62,29 @@ final class AppliedState implements ApplyEvents {
         this.membership = Membership.restore(backend);
         this.confChanges = new ConfChanges(membership, backend, 1);
         this.compactor = store.compactor(STANDING, () -> {});
-        this.applier = new Applier(store, new KvExecutor(store, leases), leases, auth, alarms, membership,
-                new Quota(backend, quotaBytes), this);
+        this.applier = new Applier(
+                store,
+                new KvExecutor(store, leases),
+                leases,
+                auth,
+                alarms,
+                membership,
+                new Quota(backend, quotaBytes),
+                this);
         this.lastIndex = backend.appliedIndex();
         backend.entryApplied(lastIndex, 0);
     }
 
     /** Applies an entry as the apply agent does. */
-    @Nullable Outcome apply(Entry entry) throws Exception {
+    @Nullable
+    Outcome apply(Entry entry) throws Exception {
         Bytes data = entry.data();
         Outcome outcome = null;
-        if (entry.type() != 0) outcome = confChanges.apply(entry.index(), data).outcome();
-        else if (data != null && !data.isEmpty()) {
-            outcome = applier.apply(entry.index(), RaftRequest.decode(data), true, nowNanos).outcome();
+        if (entry.type() != 0) {
+            outcome = confChanges.apply(entry.index(), data).outcome();
+        } else if (data != null && !data.isEmpty()) {
+            outcome = applier.apply(entry.index(), RaftRequest.decode(data), true, nowNanos)
+                    .outcome();
         }
         lastIndex = entry.index();
         backend.entryApplied(entry.index(), entry.term());
@@ -92,9 +102,10 @@ final class AppliedState implements ApplyEvents {
 
     Outcome apply(RaftRequest.Kind kind, Bytes request, Identity who) {
         lastIndex++;
-        Bytes entry = RaftRequest.encode(kind, request,
-                new io.binnacle.api.kv.RequestHeader(lastIndex, who.user(), who.authRevision()));
-        Outcome outcome = applier.apply(lastIndex, RaftRequest.decode(entry), true, nowNanos).outcome();
+        Bytes entry = RaftRequest.encode(
+                kind, request, new io.binnacle.api.kv.RequestHeader(lastIndex, who.user(), who.authRevision()));
+        Outcome outcome = applier.apply(lastIndex, RaftRequest.decode(entry), true, nowNanos)
+                .outcome();
         backend.entryApplied(lastIndex, 1);
         return outcome;
     }

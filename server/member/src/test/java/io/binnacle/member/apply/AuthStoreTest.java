@@ -53,13 +53,18 @@ class AuthStoreTest {
         assertThat(mayRead("gap", "a", "d")).isFalse();
 
         user("point", read("a", ""));
-        assertThat(state.auth.view().mayRead(who("point"), Bytes.utf8("a"), Bytes.utf8("a").append((byte) 0))).isNull();
+        assertThat(state.auth
+                        .view()
+                        .mayRead(who("point"), Bytes.utf8("a"), Bytes.utf8("a").append((byte) 0)))
+                .isNull();
         user("open", read("a", "\0"));
         assertThat(mayRead("open", "a", "z")).isTrue();
         assertThat(mayRead("open", "a", "\0")).isTrue();
         user("closed", read("a", "z"));
         assertThat(mayRead("closed", "a", "\0")).isFalse();
-        assertThat(mayRead("closed", "b", "a")).as("an empty interval is judged like its key").isTrue();
+        assertThat(mayRead("closed", "b", "a"))
+                .as("an empty interval is judged like its key")
+                .isTrue();
     }
 
     @Test
@@ -69,42 +74,60 @@ class AuthStoreTest {
         AuthView view = state.auth.view();
 
         assertThat(view.mayRead(Identity.NONE, Bytes.utf8("a"), Bytes.EMPTY)).isEqualTo(Refusal.USER_EMPTY);
-        assertThat(view.mayRead(new Identity("u", 1), Bytes.utf8("a"), Bytes.EMPTY)).isEqualTo(Refusal.AUTH_OLD_REVISION);
+        assertThat(view.mayRead(new Identity("u", 1), Bytes.utf8("a"), Bytes.EMPTY))
+                .isEqualTo(Refusal.AUTH_OLD_REVISION);
         assertThat(view.mayRead(who("nobody"), Bytes.utf8("a"), Bytes.EMPTY)).isEqualTo(Refusal.PERMISSION_DENIED);
         assertThat(view.mayRead(who("root"), Bytes.utf8("zz"), FROM)).isNull();
         assertThat(view.mayAdminister(Identity.NONE)).isEqualTo(Refusal.USER_EMPTY);
         assertThat(view.mayAdminister(who("nobody"))).isEqualTo(Refusal.USER_NOT_FOUND);
         assertThat(view.mayAdminister(who("u"))).isEqualTo(Refusal.PERMISSION_DENIED);
-        assertThat(view.mayAdminister(new Identity("root", 0))).as("the revision plays no part").isNull();
+        assertThat(view.mayAdminister(new Identity("root", 0)))
+                .as("the revision plays no part")
+                .isNull();
     }
 
     @Test
     void eachChangeButEnablingRaisesTheRevisionByOneAndFailuresDoNot() {
         assertThat(revision()).isEqualTo(1);
-        assertThat(apply(Kind.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance())).isEqualTo("ROOT_USER_MISSING");
+        assertThat(apply(Kind.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance()))
+                .isEqualTo("ROOT_USER_MISSING");
         addUser("root");
         assertThat(revision()).isEqualTo(2);
-        assertThat(apply(Kind.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance())).isEqualTo("ROOT_ROLE_MISSING");
+        assertThat(apply(Kind.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance()))
+                .isEqualTo("ROOT_ROLE_MISSING");
         assertThat(addUser("root")).isEqualTo("USER_EXISTS");
         assertThat(addUser("")).isEqualTo("USER_EMPTY");
         assertThat(revision()).isEqualTo(2);
-        assertThat(grantRole("root", "root")).as("without a record of that role").isEqualTo("ok");
+        assertThat(grantRole("root", "root"))
+                .as("without a record of that role")
+                .isEqualTo("ok");
         assertThat(grantRole("root", "root")).isEqualTo("ok");
         assertThat(revision()).as("granted already").isEqualTo(3);
         assertThat(grantRole("root", "none")).isEqualTo("ROLE_NOT_FOUND");
         assertThat(grantRole("none", "root")).isEqualTo("USER_NOT_FOUND");
-        assertThat(apply(Kind.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance())).isEqualTo("ok");
+        assertThat(apply(Kind.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance()))
+                .isEqualTo("ok");
         assertThat(revision()).isEqualTo(3);
-        assertThat(applyAsRoot(Kind.AUTH_USER_DELETE, AuthUserDeleteRequest.newBuilder().setName("root").build()))
+        assertThat(applyAsRoot(
+                        Kind.AUTH_USER_DELETE,
+                        AuthUserDeleteRequest.newBuilder().setName("root").build()))
                 .isEqualTo("INVALID_AUTH_MANAGEMENT");
-        assertThat(applyAsRoot(Kind.AUTH_USER_REVOKE_ROLE,
-                AuthUserRevokeRoleRequest.newBuilder().setName("root").setRole("root").build()))
+        assertThat(applyAsRoot(
+                        Kind.AUTH_USER_REVOKE_ROLE,
+                        AuthUserRevokeRoleRequest.newBuilder()
+                                .setName("root")
+                                .setRole("root")
+                                .build()))
                 .isEqualTo("INVALID_AUTH_MANAGEMENT");
-        assertThat(applyAsRoot(Kind.AUTH_ROLE_DELETE, AuthRoleDeleteRequest.newBuilder().setRole("root").build()))
+        assertThat(applyAsRoot(
+                        Kind.AUTH_ROLE_DELETE,
+                        AuthRoleDeleteRequest.newBuilder().setRole("root").build()))
                 .isEqualTo("INVALID_AUTH_MANAGEMENT");
-        assertThat(applyAsRoot(Kind.AUTH_DISABLE, AuthDisableRequest.getDefaultInstance())).isEqualTo("ok");
+        assertThat(applyAsRoot(Kind.AUTH_DISABLE, AuthDisableRequest.getDefaultInstance()))
+                .isEqualTo("ok");
         assertThat(revision()).isEqualTo(4);
-        assertThat(apply(Kind.AUTH_DISABLE, AuthDisableRequest.getDefaultInstance())).isEqualTo("ok");
+        assertThat(apply(Kind.AUTH_DISABLE, AuthDisableRequest.getDefaultInstance()))
+                .isEqualTo("ok");
         assertThat(revision()).as("off already").isEqualTo(4);
     }
 
@@ -114,7 +137,10 @@ class AuthStoreTest {
         user("u", read("a", "c"));
         String role = userOf("u").getRoles(0);
 
-        assertThat(applyAsRoot(Kind.AUTH_ROLE_DELETE, AuthRoleDeleteRequest.newBuilder().setRole(role).build())).isEqualTo("ok");
+        assertThat(applyAsRoot(
+                        Kind.AUTH_ROLE_DELETE,
+                        AuthRoleDeleteRequest.newBuilder().setRole(role).build()))
+                .isEqualTo("ok");
 
         assertThat(mayRead("u", "b", "")).isFalse();
         AuthView again = new AppliedState(state.backend, -1).auth.view();
@@ -128,7 +154,8 @@ class AuthStoreTest {
     @Test
     void onlyTheFirstEntryOfAKeyIsComparedWhenAPermissionIsGranted() {
         addRootAndEnable();
-        applyAsRoot(Kind.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName("r").build());
+        applyAsRoot(
+                Kind.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName("r").build());
         grant("r", read("a", ""));
         grant("r", read("a", "b"));
         grant("r", read("a", "b"));
@@ -142,8 +169,8 @@ class AuthStoreTest {
     }
 
     /**
-     * Intervals begin and end at keys of one or two letters. Those keys and their successors stand for all keys: any two
-     * keys without one of these between them lie in the same intervals.
+     * Intervals begin and end at keys of one or two letters. Those keys and their successors stand for all keys: any
+     * two keys without one of these between them lie in the same intervals.
      */
     @Test
     void intervalsCoverExactlyWhatANaiveSetOfKeysCovers() {
@@ -179,7 +206,9 @@ class AuthStoreTest {
                 boolean judgedAsPoint = !end.isEmpty() && !isOpen(end) && end.compareTo(key) <= 0;
                 Set<Bytes> wanted = covered(universe, key, judgedAsPoint ? Bytes.EMPTY : end);
                 boolean naive = granted.containsAll(wanted) && (!isOpen(end) || open);
-                assertThat(intervals.cover(key, end)).as("seed %d, round %d: %s to %s", seed, round, key, end).isEqualTo(naive);
+                assertThat(intervals.cover(key, end))
+                        .as("seed %d, round %d: %s to %s", seed, round, key, end)
+                        .isEqualTo(naive);
             }
             assertThat(intervals.cover(beyond, FROM)).isEqualTo(open);
         }
@@ -206,17 +235,26 @@ class AuthStoreTest {
     private void addRootAndEnable() {
         addUser("root");
         grantRole("root", "root");
-        assertThat(apply(Kind.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance())).isEqualTo("ok");
+        assertThat(apply(Kind.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance()))
+                .isEqualTo("ok");
     }
 
     private String addUser(String name) {
-        return applyAsRoot(Kind.AUTH_USER_ADD, AuthUserAddRequest.newBuilder().setName(name)
-                .setOptions(UserAddOptions.newBuilder().setNoPassword(true)).build());
+        return applyAsRoot(
+                Kind.AUTH_USER_ADD,
+                AuthUserAddRequest.newBuilder()
+                        .setName(name)
+                        .setOptions(UserAddOptions.newBuilder().setNoPassword(true))
+                        .build());
     }
 
     private String grantRole(String user, String role) {
-        return applyAsRoot(Kind.AUTH_USER_GRANT_ROLE,
-                AuthUserGrantRoleRequest.newBuilder().setUser(user).setRole(role).build());
+        return applyAsRoot(
+                Kind.AUTH_USER_GRANT_ROLE,
+                AuthUserGrantRoleRequest.newBuilder()
+                        .setUser(user)
+                        .setRole(role)
+                        .build());
     }
 
     /** A user with a role of its own for each permission. */
@@ -224,15 +262,21 @@ class AuthStoreTest {
         addUser(name);
         for (Permission permission : permissions) {
             String role = "role" + grants++;
-            applyAsRoot(Kind.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName(role).build());
+            applyAsRoot(
+                    Kind.AUTH_ROLE_ADD,
+                    AuthRoleAddRequest.newBuilder().setName(role).build());
             assertThat(grant(role, permission)).isEqualTo("ok");
             grantRole(name, role);
         }
     }
 
     private String grant(String role, Permission permission) {
-        return applyAsRoot(Kind.AUTH_ROLE_GRANT_PERMISSION,
-                AuthRoleGrantPermissionRequest.newBuilder().setName(role).setPerm(permission).build());
+        return applyAsRoot(
+                Kind.AUTH_ROLE_GRANT_PERMISSION,
+                AuthRoleGrantPermissionRequest.newBuilder()
+                        .setName(role)
+                        .setPerm(permission)
+                        .build());
     }
 
     private static Permission read(String key, String end) {
@@ -240,8 +284,11 @@ class AuthStoreTest {
     }
 
     private static Permission permission(Permission.Type type, String key, String end) {
-        return Permission.newBuilder().setPermType(type).setKey(ByteString.copyFromUtf8(key))
-                .setRangeEnd(ByteString.copyFromUtf8(end)).build();
+        return Permission.newBuilder()
+                .setPermType(type)
+                .setKey(ByteString.copyFromUtf8(key))
+                .setRangeEnd(ByteString.copyFromUtf8(end))
+                .build();
     }
 
     private boolean mayRead(String user, String key, String end) {

@@ -67,7 +67,9 @@ class LeasesTest {
 
         assertThat(state.store.revision()).isEqualTo(before + 1);
         assertThat(state.changed).hasSize(1);
-        assertThat(state.changed.getFirst().events()).extracting(event -> event.key().toUtf8()).containsExactly("a", "b", "c");
+        assertThat(state.changed.getFirst().events())
+                .extracting(event -> event.key().toUtf8())
+                .containsExactly("a", "b", "c");
         assertThat(revoke(1)).isEqualTo("LEASE_NOT_FOUND");
         grant(2, 10);
         long without = state.store.revision();
@@ -86,7 +88,12 @@ class LeasesTest {
         assertThat(found(2).keys()).containsExactly(Bytes.utf8("k"));
         put("k", 0);
         assertThat(found(2).keys()).isEmpty();
-        assertThat(said(state.apply(Kind.PUT, PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).setLease(99).build())))
+        assertThat(said(state.apply(
+                        Kind.PUT,
+                        PutRequest.newBuilder()
+                                .setKey(ByteString.copyFromUtf8("k"))
+                                .setLease(99)
+                                .build())))
                 .isEqualTo("LEASE_NOT_FOUND");
     }
 
@@ -100,8 +107,12 @@ class LeasesTest {
         assertThat(state.leases.takeExpired(500, 11 * SECOND - 1)).isEmpty();
         assertThat(state.leases.takeExpired(500, 11 * SECOND)).containsExactly(1L);
         assertThat(state.leases.renew(1, 11 * SECOND)).isInstanceOf(Renewal.Expired.class);
-        assertThat(state.leases.takeExpired(500, 12 * SECOND)).as("just given out").isEmpty();
-        assertThat(state.leases.takeExpired(500, 14 * SECOND)).as("not done in time").containsExactly(1L);
+        assertThat(state.leases.takeExpired(500, 12 * SECOND))
+                .as("just given out")
+                .isEmpty();
+        assertThat(state.leases.takeExpired(500, 14 * SECOND))
+                .as("not done in time")
+                .containsExactly(1L);
 
         state.leases.demote();
         assertThat(state.leases.takeExpired(500, 1000 * SECOND)).isEmpty();
@@ -121,12 +132,18 @@ class LeasesTest {
 
     @Test
     void aNewLeaderGoesOnFromTheLastCheckpointAndRestartKeepsIt() throws Exception {
-        state.apply(Kind.CLUSTER_VERSION_SET,
-                io.binnacle.api.membershippb.ClusterVersionSetRequest.newBuilder().setVer("3.7.0").build());
+        state.apply(
+                Kind.CLUSTER_VERSION_SET,
+                io.binnacle.api.membershippb.ClusterVersionSetRequest.newBuilder()
+                        .setVer("3.7.0")
+                        .build());
         grant(1, 100);
         put("k", 1);
-        state.apply(Kind.LEASE_CHECKPOINT, LeaseCheckpointRequest.newBuilder()
-                .addCheckpoints(LeaseCheckpoint.newBuilder().setID(1).setRemainingTTL(30)).build());
+        state.apply(
+                Kind.LEASE_CHECKPOINT,
+                LeaseCheckpointRequest.newBuilder()
+                        .addCheckpoints(LeaseCheckpoint.newBuilder().setID(1).setRemainingTTL(30))
+                        .build());
 
         AppliedState again = new AppliedState(state.backend, -1);
         again.leases.promote(0, 0);
@@ -145,7 +162,9 @@ class LeasesTest {
         state.leases.checkpoint(1, 30, true);
 
         assertThat(state.leases.renew(1, 20 * SECOND)).isInstanceOf(Renewal.Checkpointed.class);
-        assertThat(found(1).remainingNanos(20 * SECOND)).as("it must not end while the log is written").isEqualTo(100 * SECOND);
+        assertThat(found(1).remainingNanos(20 * SECOND))
+                .as("it must not end while the log is written")
+                .isEqualTo(100 * SECOND);
         state.apply(Kind.LEASE_CHECKPOINT, parsed(Leases.wholeAgain(1)));
 
         assertThat(state.leases.renew(1, 21 * SECOND)).isEqualTo(new Renewal.Renewed(100));
@@ -181,16 +200,25 @@ class LeasesTest {
     }
 
     private String grant(long id, long ttl) {
-        return said(state.apply(Kind.LEASE_GRANT, LeaseGrantRequest.newBuilder().setID(id).setTTL(ttl).build()));
+        return said(state.apply(
+                Kind.LEASE_GRANT,
+                LeaseGrantRequest.newBuilder().setID(id).setTTL(ttl).build()));
     }
 
     private String revoke(long id) {
-        return said(state.apply(Kind.LEASE_REVOKE, LeaseRevokeRequest.newBuilder().setID(id).build()));
+        return said(state.apply(
+                Kind.LEASE_REVOKE, LeaseRevokeRequest.newBuilder().setID(id).build()));
     }
 
     private void put(String key, long lease) {
-        assertThat(said(state.apply(Kind.PUT, PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key))
-                .setValue(ByteString.copyFromUtf8("v")).setLease(lease).build()))).isEqualTo("ok");
+        assertThat(said(state.apply(
+                        Kind.PUT,
+                        PutRequest.newBuilder()
+                                .setKey(ByteString.copyFromUtf8(key))
+                                .setValue(ByteString.copyFromUtf8("v"))
+                                .setLease(lease)
+                                .build())))
+                .isEqualTo("ok");
     }
 
     private Lease found(long id) {

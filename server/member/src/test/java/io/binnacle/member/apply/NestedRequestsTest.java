@@ -44,40 +44,71 @@ class NestedRequestsTest {
         assertThat(Quota.costOf(txn)).isEqualTo(2 * Quota.costOf(PUT) + 2 * Quota.costOf(dear));
         assertThat(Quota.costOf(deep)).isEqualTo(Quota.costOf(PUT));
         assertThat(Quota.hasPut(deep)).isTrue();
-        assertThat(Quota.hasPut(Txn.decode(DeepMessages.transactions(DEEP, Bytes.EMPTY)))).isFalse();
+        assertThat(Quota.hasPut(Txn.decode(DeepMessages.transactions(DEEP, Bytes.EMPTY))))
+                .isFalse();
     }
 
     @Test
     void permissionsAreJudgedAtAnyDepth() throws Exception {
         AppliedState state = new AppliedState();
-        state.apply(Kind.AUTH_USER_ADD, AuthUserAddRequest.newBuilder().setName("root").build());
-        state.apply(Kind.AUTH_USER_GRANT_ROLE, AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root").build());
+        state.apply(
+                Kind.AUTH_USER_ADD,
+                AuthUserAddRequest.newBuilder().setName("root").build());
+        state.apply(
+                Kind.AUTH_USER_GRANT_ROLE,
+                AuthUserGrantRoleRequest.newBuilder()
+                        .setUser("root")
+                        .setRole("root")
+                        .build());
         state.apply(Kind.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance());
         Permissions permissions = new Permissions(state.auth.view(), state.leases);
         Txn deep = Txn.decode(DeepMessages.transactions(DEEP, new Txn(List.of(), List.of(PUT), List.of()).encoded()));
 
-        assertThat(permissions.txn(new Identity("root", state.auth.view().revision()), deep)).isNull();
-        assertThat(permissions.txn(new Identity("other", state.auth.view().revision()), deep)).isEqualTo(Refusal.PERMISSION_DENIED);
+        assertThat(permissions.txn(new Identity("root", state.auth.view().revision()), deep))
+                .isNull();
+        assertThat(permissions.txn(new Identity("other", state.auth.view().revision()), deep))
+                .isEqualTo(Refusal.PERMISSION_DENIED);
     }
 
     @Test
     void aNestedPutNeedsTheRightsOfAnyOther() throws Exception {
         AppliedState state = new AppliedState();
-        state.apply(Kind.LEASE_GRANT, LeaseGrantRequest.newBuilder().setID(5).setTTL(50).build());
-        state.apply(Kind.PUT, new Put(Bytes.utf8("foreign"), Bytes.EMPTY, 5, false, false, false).encoded(), Identity.NONE);
-        state.apply(Kind.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName("w").build());
-        state.apply(Kind.AUTH_ROLE_GRANT_PERMISSION, AuthRoleGrantPermissionRequest.newBuilder().setName("w")
-                .setPerm(Permission.newBuilder().setPermType(Permission.Type.WRITE).setKey(ByteString.copyFromUtf8("k"))).build());
+        state.apply(
+                Kind.LEASE_GRANT,
+                LeaseGrantRequest.newBuilder().setID(5).setTTL(50).build());
+        state.apply(
+                Kind.PUT, new Put(Bytes.utf8("foreign"), Bytes.EMPTY, 5, false, false, false).encoded(), Identity.NONE);
+        state.apply(
+                Kind.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName("w").build());
+        state.apply(
+                Kind.AUTH_ROLE_GRANT_PERMISSION,
+                AuthRoleGrantPermissionRequest.newBuilder()
+                        .setName("w")
+                        .setPerm(Permission.newBuilder()
+                                .setPermType(Permission.Type.WRITE)
+                                .setKey(ByteString.copyFromUtf8("k")))
+                        .build());
         for (String user : List.of("root", "w")) {
-            state.apply(Kind.AUTH_USER_ADD, AuthUserAddRequest.newBuilder().setName(user).build());
-            state.apply(Kind.AUTH_USER_GRANT_ROLE, AuthUserGrantRoleRequest.newBuilder().setUser(user).setRole(user).build());
+            state.apply(
+                    Kind.AUTH_USER_ADD,
+                    AuthUserAddRequest.newBuilder().setName(user).build());
+            state.apply(
+                    Kind.AUTH_USER_GRANT_ROLE,
+                    AuthUserGrantRoleRequest.newBuilder()
+                            .setUser(user)
+                            .setRole(user)
+                            .build());
         }
         state.apply(Kind.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance());
         Identity writer = new Identity("w", state.auth.view().revision());
 
         assertThat(state.apply(Kind.TXN, nested(PUT), writer)).isInstanceOf(Outcome.Done.class);
-        for (Put beyond : List.of(new Put(PUT.key(), PUT.value(), 0, true, false, false), new Put(PUT.key(), PUT.value(), 5, false, false, false))) {
-            assertThat(state.apply(Kind.TXN, nested(beyond), writer)).as(beyond.toString()).isEqualTo(new Outcome.Refused(Refusal.PERMISSION_DENIED));
+        for (Put beyond : List.of(
+                new Put(PUT.key(), PUT.value(), 0, true, false, false),
+                new Put(PUT.key(), PUT.value(), 5, false, false, false))) {
+            assertThat(state.apply(Kind.TXN, nested(beyond), writer))
+                    .as(beyond.toString())
+                    .isEqualTo(new Outcome.Refused(Refusal.PERMISSION_DENIED));
         }
     }
 
@@ -90,14 +121,16 @@ class NestedRequestsTest {
         AppliedState state = new AppliedState();
         Bytes grant = encoded(LeaseGrantRequest.newBuilder().setID(5).setTTL(50).build());
 
-        assertThat(state.apply(Kind.LEASE_GRANT, DeepMessages.withGroups(grant, 9_000), Identity.NONE)).isInstanceOf(Outcome.Done.class);
+        assertThat(state.apply(Kind.LEASE_GRANT, DeepMessages.withGroups(grant, 9_000), Identity.NONE))
+                .isInstanceOf(Outcome.Done.class);
 
         assertThat(state.leases.find(5)).isNotNull();
     }
 
     @Test
     void aStoredRecordWithUnknownGroupsIsRead() throws Exception {
-        Bytes options = DeepMessages.withGroups(encoded(UserAddOptions.newBuilder().setNoPassword(true).build()), 9_000);
+        Bytes options = DeepMessages.withGroups(
+                encoded(UserAddOptions.newBuilder().setNoPassword(true).build()), 9_000);
         ProtoWriter user = new ProtoWriter(0);
         user.raw(encoded(User.newBuilder().setName(ByteString.copyFromUtf8("u")).build()));
         user.bytesField(User.OPTIONS_FIELD_NUMBER, options);
@@ -110,7 +143,8 @@ class NestedRequestsTest {
 
     @Test
     void whatIsNoMessageIsStillRefused() {
-        for (Bytes bytes : List.of(Bytes.of(new byte[] {8}), Bytes.of(new byte[] {(byte) 0x9b, 6}), Bytes.of(new byte[] {0}))) {
+        for (Bytes bytes :
+                List.of(Bytes.of(new byte[] {8}), Bytes.of(new byte[] {(byte) 0x9b, 6}), Bytes.of(new byte[] {0}))) {
             assertThatThrownBy(() -> OddText.parse(bytes, LeaseGrantRequest.parser()))
                     .isInstanceOf(InvalidProtocolBufferException.class);
         }

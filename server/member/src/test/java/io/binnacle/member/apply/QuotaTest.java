@@ -29,8 +29,10 @@ class QuotaTest {
         Txn nested = either(List.of(put(10)), List.of(put(5000)));
 
         assertThat(Quota.costOf(nested)).isEqualTo(LONG);
-        assertThat(Quota.costOf(either(List.of(nested, put(10), nested), List.of(put(5000))))).isEqualTo(2 * LONG + SHORT);
-        assertThat(Quota.costOf(either(List.of(put(10)), List.of(either(List.of(), List.of(nested)))))).isEqualTo(LONG);
+        assertThat(Quota.costOf(either(List.of(nested, put(10), nested), List.of(put(5000)))))
+                .isEqualTo(2 * LONG + SHORT);
+        assertThat(Quota.costOf(either(List.of(put(10)), List.of(either(List.of(), List.of(nested))))))
+                .isEqualTo(LONG);
     }
 
     @Test
@@ -38,6 +40,7 @@ class QuotaTest {
         Txn delete = either(List.of(new DeleteRange(Bytes.utf8("k"), Bytes.EMPTY, false)), List.of());
 
         assertThat(Quota.costOf(either(List.of(delete), List.of(delete)))).isZero();
-        assertThat(Quota.hasPut(either(List.of(delete), List.of(either(List.of(), List.of(put(0))))))).isTrue();
+        assertThat(Quota.hasPut(either(List.of(delete), List.of(either(List.of(), List.of(put(0)))))))
+                .isTrue();
     }
 }

@@ -37,6 +37,7 @@ class ReplayTest {
 
     @TempDir
     private @Nullable Path folder;
+
     private int replayed;
     private int entries;
     private int hashes;
@@ -63,7 +64,8 @@ class ReplayTest {
             return;
         }
         SharedFolder.restore(directory, "member/wal/", copy);
-        WalContents log = WalReading.readOnly(new SystemDisk(), copy.resolve("member/wal"), new WalSnapshot(0, 0, null));
+        WalContents log =
+                WalReading.readOnly(new SystemDisk(), copy.resolve("member/wal"), new WalSnapshot(0, 0, null));
         long consistent = manifest.get("consistentIndex").asLong();
         AppliedState state = new AppliedState();
         for (Entry entry : log.entries()) {
@@ -91,15 +93,24 @@ class ReplayTest {
 
     private void checkDatabase(AppliedState state, Path directory, JsonNode manifest, String name) throws Exception {
         state.finishCompaction();
-        assertThat(state.store.revision()).as(name).isEqualTo(manifest.get("currentRevision").asLong());
-        assertThat(state.store.compactRevision()).as(name).isEqualTo(manifest.get("compactRevision").asLong());
+        assertThat(state.store.revision())
+                .as(name)
+                .isEqualTo(manifest.get("currentRevision").asLong());
+        assertThat(state.store.compactRevision())
+                .as(name)
+                .isEqualTo(manifest.get("compactRevision").asLong());
         MvccView view = state.store.view();
         for (JsonNode hash : manifest.get("hashKV")) {
             long revision = hash.get("rev").asLong();
             // That of the compaction itself was taken by the compaction; the recorded one by reading afterwards.
             if (revision == state.store.compactRevision()) continue;
-            assertThat(state.store.hash(view, revision)).as("%s at %d", name, revision).isEqualTo(new HashAnswer.Hash(
-                    (int) hash.get("hash").asLong(), revision, hash.get("compactRevision").asLong(), view.revision()));
+            assertThat(state.store.hash(view, revision))
+                    .as("%s at %d", name, revision)
+                    .isEqualTo(new HashAnswer.Hash(
+                            (int) hash.get("hash").asLong(),
+                            revision,
+                            hash.get("compactRevision").asLong(),
+                            view.revision()));
             hashes++;
         }
         view.release();
@@ -117,10 +128,16 @@ class ReplayTest {
         if (bucket != Bucket.META) {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             ours.forEach((key, value) -> digest.update(HexFormat.of().parseHex(key + value)));
-            if (HexFormat.of().formatHex(digest.digest()).equals(recorded.get("sha256OfPairs").asText())) return;
+            if (HexFormat.of()
+                    .formatHex(digest.digest())
+                    .equals(recorded.get("sha256OfPairs").asText())) {
+                return;
+            }
         }
         Map<String, String> theirs = new TreeMap<>();
-        for (JsonNode pair : recorded.path("pairs")) theirs.put(pair.get(0).asText(), pair.get(1).asText("long"));
+        for (JsonNode pair : recorded.path("pairs")) {
+            theirs.put(pair.get(0).asText(), pair.get(1).asText("long"));
+        }
         theirs.forEach((key, value) -> {
             if (value.isEmpty()) ours.computeIfPresent(key, (same, _) -> ""); // a long value is recorded by its hash
         });
@@ -139,7 +156,8 @@ class ReplayTest {
         MvccView view = state.store.view();
         assertThat(view.revision()).as(name).isEqualTo(manifest.get("revision").asLong());
         for (JsonNode expected : manifest.path("live")) {
-            KeyValue pair = KvExecutor.pair(view, Bytes.of(HexFormat.of().parseHex(expected.get("key").asText())), view.revision());
+            KeyValue pair = KvExecutor.pair(
+                    view, Bytes.of(HexFormat.of().parseHex(expected.get("key").asText())), view.revision());
             assertThat(pair).as("%s, %s", name, expected).isNotNull();
             if (pair == null) continue;
             assertThat(pair.createRevision()).isEqualTo(expected.get("create").asLong());
@@ -160,7 +178,8 @@ class ReplayTest {
         Map<String, String> pairs = new TreeMap<>();
         BackendView view = state.backend.view();
         view.scan(bucket, Bytes.EMPTY, null, (key, value) -> {
-            pairs.put(HexFormat.of().formatHex(key.toByteArray()), HexFormat.of().formatHex(value.toByteArray()));
+            pairs.put(
+                    HexFormat.of().formatHex(key.toByteArray()), HexFormat.of().formatHex(value.toByteArray()));
             return true;
         });
         view.release();
@@ -172,7 +191,8 @@ class ReplayTest {
         Map<String, String> readable = new TreeMap<>();
         pairs.forEach((key, value) -> readable.put(
                 Bytes.of(HexFormat.of().parseHex(key)).toString() + " " + key,
-                value + " " + new String(HexFormat.of().parseHex(value), java.nio.charset.StandardCharsets.ISO_8859_1)));
+                value + " "
+                        + new String(HexFormat.of().parseHex(value), java.nio.charset.StandardCharsets.ISO_8859_1)));
         return readable;
     }
 

@@ -18,8 +18,10 @@ class CompactionPolicyTest {
 
     @Test
     void everythingElseIsADurationInBothModes() throws Malformed {
-        assertThat(CompactionPolicy.of(false, "1h")).isEqualTo(new CompactionPolicy.Periodic(TimeUnit.HOURS.toNanos(1)));
-        assertThat(CompactionPolicy.of(false, "-1h")).isEqualTo(new CompactionPolicy.Periodic(-TimeUnit.HOURS.toNanos(1)));
+        assertThat(CompactionPolicy.of(false, "1h"))
+                .isEqualTo(new CompactionPolicy.Periodic(TimeUnit.HOURS.toNanos(1)));
+        assertThat(CompactionPolicy.of(false, "-1h"))
+                .isEqualTo(new CompactionPolicy.Periodic(-TimeUnit.HOURS.toNanos(1)));
         assertThat(CompactionPolicy.of(true, "30m")).isEqualTo(new CompactionPolicy.Revisions(1_800_000_000_000L));
     }
 
@@ -34,9 +36,12 @@ class CompactionPolicyTest {
     @Test
     void whatIsNeitherIsRefusedWithGosWords() {
         for (boolean byRevision : new boolean[] {false, true}) {
-            assertThatThrownBy(() -> CompactionPolicy.of(byRevision, "abc")).hasMessage("time: invalid duration \"abc\"");
-            assertThatThrownBy(() -> CompactionPolicy.of(byRevision, "-1")).hasMessage("time: missing unit in duration \"-1\"");
-            assertThatThrownBy(() -> CompactionPolicy.of(byRevision, "0.5")).hasMessage("time: missing unit in duration \"0.5\"");
+            assertThatThrownBy(() -> CompactionPolicy.of(byRevision, "abc"))
+                    .hasMessage("time: invalid duration \"abc\"");
+            assertThatThrownBy(() -> CompactionPolicy.of(byRevision, "-1"))
+                    .hasMessage("time: missing unit in duration \"-1\"");
+            assertThatThrownBy(() -> CompactionPolicy.of(byRevision, "0.5"))
+                    .hasMessage("time: missing unit in duration \"0.5\"");
         }
     }
 }

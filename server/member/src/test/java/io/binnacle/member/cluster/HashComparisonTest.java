@@ -31,41 +31,55 @@ class HashComparisonTest {
 
     @Test
     void atTheStartOnlyAnotherHashWithTheSameCompactionCounts() {
-        assertThat(comparison.differsAtStart(OWN, List.of(peer(2, 12, 77, 5), silent(3)))).isFalse();
+        assertThat(comparison.differsAtStart(OWN, List.of(peer(2, 12, 77, 5), silent(3))))
+                .isFalse();
         assertThat(comparison.differsAtStart(OWN, List.of(peer(2, 12, 78, 6)))).isFalse();
-        assertThat(comparison.differsAtStart(OWN, List.of(peer(2, new Reply.Refused<>(Refusal.FUTURE_REVISION))))).isFalse();
-        assertThat(comparison.differsAtStart(OWN, List.of(peer(2, 12, 77, 5), peer(3, 12, 78, 5)))).isTrue();
+        assertThat(comparison.differsAtStart(OWN, List.of(peer(2, new Reply.Refused<>(Refusal.FUTURE_REVISION)))))
+                .isFalse();
+        assertThat(comparison.differsAtStart(OWN, List.of(peer(2, 12, 77, 5), peer(3, 12, 78, 5))))
+                .isTrue();
     }
 
     @Test
     void theRegularLookFindsTheFirstDamagedMember() {
-        assertThat(comparison.damagedPeer(OWN, List.of(peer(2, 10, 77, 5), peer(3, 9, 77, 5)), OWN)).isNull();
-        assertThat(comparison.damagedPeer(OWN, List.of(peer(2, 10, 77, 5), peer(3, 10, 78, 5), peer(4, 10, 79, 5)), OWN)).isEqualTo(3);
-        assertThat(comparison.damagedPeer(OWN, List.of(peer(2, 10, 78, 4)), OWN)).isNull();
+        assertThat(comparison.damagedPeer(OWN, List.of(peer(2, 10, 77, 5), peer(3, 9, 77, 5)), OWN))
+                .isNull();
+        assertThat(comparison.damagedPeer(
+                        OWN, List.of(peer(2, 10, 77, 5), peer(3, 10, 78, 5), peer(4, 10, 79, 5)), OWN))
+                .isEqualTo(3);
+        assertThat(comparison.damagedPeer(OWN, List.of(peer(2, 10, 78, 4)), OWN))
+                .isNull();
         assertThat(comparison.damagedPeer(OWN, List.of(silent(2)), OWN)).isNull();
     }
 
     @Test
     void nobodyMayBeAheadOfASureLeader() {
-        assertThat(comparison.damagedPeer(OWN, List.of(peer(2, 11, 77, 5)), OWN)).isEqualTo(2);
-        assertThat(comparison.damagedPeer(OWN, List.of(peer(2, 11, 77, 5)), new KeysHash(11, 99, 5, 11))).isNull();
-        assertThat(comparison.damagedPeer(OWN, List.of(peer(2, 10, 77, 6)), OWN)).isEqualTo(2);
+        assertThat(comparison.damagedPeer(OWN, List.of(peer(2, 11, 77, 5)), OWN))
+                .isEqualTo(2);
+        assertThat(comparison.damagedPeer(OWN, List.of(peer(2, 11, 77, 5)), new KeysHash(11, 99, 5, 11)))
+                .isNull();
+        assertThat(comparison.damagedPeer(OWN, List.of(peer(2, 10, 77, 6)), OWN))
+                .isEqualTo(2);
     }
 
     @Test
     void aLeaderWhoseOwnHashesDifferAccusesItself() {
-        assertThat(comparison.damagedPeer(OWN, List.of(peer(2, 10, 77, 5)), new KeysHash(10, 78, 5, 10))).isEqualTo(1);
+        assertThat(comparison.damagedPeer(OWN, List.of(peer(2, 10, 77, 5)), new KeysHash(10, 78, 5, 10)))
+                .isEqualTo(1);
     }
 
     @Test
     void aCompactionHashedAlikeByAllIsSettled() {
-        assertThat(comparison.ofCompaction(OWN, List.of(peer(2, 10, 77, 5), peer(3, 10, 77, 5)))).isEqualTo(new Verdict.Consistent());
+        assertThat(comparison.ofCompaction(OWN, List.of(peer(2, 10, 77, 5), peer(3, 10, 77, 5))))
+                .isEqualTo(new Verdict.Consistent());
     }
 
     @Test
     void aMemberThatCannotBeComparedLeavesItUnclear() {
-        assertThat(comparison.ofCompaction(OWN, List.of(peer(2, 10, 77, 5), silent(3)))).isEqualTo(new Verdict.Unclear());
-        assertThat(comparison.ofCompaction(OWN, List.of(peer(2, 10, 77, 5), peer(3, 10, 77, 4)))).isEqualTo(new Verdict.Unclear());
+        assertThat(comparison.ofCompaction(OWN, List.of(peer(2, 10, 77, 5), silent(3))))
+                .isEqualTo(new Verdict.Unclear());
+        assertThat(comparison.ofCompaction(OWN, List.of(peer(2, 10, 77, 5), peer(3, 10, 77, 4))))
+                .isEqualTo(new Verdict.Unclear());
     }
 
     @Test
@@ -78,7 +92,9 @@ class HashComparisonTest {
 
     @Test
     void withoutAMajorityTheAlarmNamesNobody() {
-        assertThat(comparison.ofCompaction(OWN, List.of(peer(2, 10, 78, 5)))).isEqualTo(new Verdict.Damaged(List.of(0L)));
-        assertThat(comparison.ofCompaction(OWN, List.of(peer(2, 10, 78, 5), silent(3)))).isEqualTo(new Verdict.Damaged(List.of(0L)));
+        assertThat(comparison.ofCompaction(OWN, List.of(peer(2, 10, 78, 5))))
+                .isEqualTo(new Verdict.Damaged(List.of(0L)));
+        assertThat(comparison.ofCompaction(OWN, List.of(peer(2, 10, 78, 5), silent(3))))
+                .isEqualTo(new Verdict.Damaged(List.of(0L)));
     }
 }

@@ -42,6 +42,7 @@ class PeerAnswersTest {
 
     /** Whose bodies are facts of the recorded cluster. */
     private static final Set<String> OTHER_FACTS = Set.of("members", "hashkv", "hashkv-0", "hashkv-no-cluster");
+
     private static final Pattern TTL_LEFT = Pattern.compile("\u0018.\u0004"); // of 600 s, some seconds later
     private static final int REVISION_ASKED = 20;
     private static final long LEASE = 119;
@@ -63,7 +64,13 @@ class PeerAnswersTest {
         Reconfiguration changes = new Reconfiguration(member, new LeaderCalls(member, others), true);
         port = new PeerHttp(member, changes, why -> RefusalStatus.of(why).message(), token -> denied, Runnable::run)
                 .routes(exchange -> PeerHttp.error(exchange, 404, "404 page not found"));
-        propose(Kind.LEASE_GRANT, Bytes.of(LeaseGrantRequest.newBuilder().setID(LEASE).setTTL(600).build().toByteArray()));
+        propose(
+                Kind.LEASE_GRANT,
+                Bytes.of(LeaseGrantRequest.newBuilder()
+                        .setID(LEASE)
+                        .setTTL(600)
+                        .build()
+                        .toByteArray()));
         for (int put = 0; put < REVISION_ASKED; put++) {
             propose(Kind.PUT, new Put(LEASED, Bytes.utf8("v"), LEASE, false, false, false).encoded());
         }
@@ -78,7 +85,13 @@ class PeerAnswersTest {
     }
 
     /** The way to this member's own port. */
-    private void call(List<String> urls, String method, String path, Metadata headers, Bytes body, long timeoutNanos,
+    private void call(
+            List<String> urls,
+            String method,
+            String path,
+            Metadata headers,
+            Bytes body,
+            long timeoutNanos,
             Consumer<PeerAnswer> then) {
         FakeExchange exchange = new FakeExchange(method, path, headers, body);
         port.handle(exchange);
@@ -100,7 +113,8 @@ class PeerAnswersTest {
                 if (!isHere(row)) continue;
                 Http asked = Http.parse(row.get("request").asText());
                 Http told = Http.parse(row.get("response").asText());
-                FakeExchange exchange = new FakeExchange(asked.word(0), asked.word(1), asked.headers(member.clusterId()), asked.body());
+                FakeExchange exchange =
+                        new FakeExchange(asked.word(0), asked.word(1), asked.headers(member.clusterId()), asked.body());
                 port.handle(exchange);
                 sim.run(exchange::ended);
                 compare(cluster + " " + row.get("name").asText(), exchange, told, differing);
@@ -112,7 +126,9 @@ class PeerAnswersTest {
         assertThat(compared).isGreaterThan(60);
     }
 
-    /** What the room of raft's messages answers is its own affair; a voter's promotion is asked of another member there. */
+    /**
+     * What the room of raft's messages answers is its own affair; a voter's promotion is asked of another member there.
+     */
     private static boolean isHere(JsonNode row) {
         String target = row.get("request").asText().split(" ", 3)[1];
         return !target.startsWith("/raft") && !row.get("name").asText().startsWith("promote-voter");
@@ -126,7 +142,8 @@ class PeerAnswersTest {
         String id = Member.hex(member.clusterId());
         Set<String> theirs = new TreeSet<>();
         for (String line : told.fields()) {
-            boolean transport = line.startsWith("Date:") || line.startsWith("Content-Length:") || line.startsWith("Connection:");
+            boolean transport =
+                    line.startsWith("Date:") || line.startsWith("Content-Length:") || line.startsWith("Connection:");
             if (!transport) theirs.add(line.replaceFirst("X-Etcd-Cluster-Id: .*", "X-Etcd-Cluster-Id: " + id));
         }
         if (exchange.status != Integer.parseInt(told.word(1)) || !ours.equals(theirs)) {
@@ -135,9 +152,12 @@ class PeerAnswersTest {
         if (OTHER_FACTS.contains(name.substring(name.indexOf(' ') + 1))) return;
         String text = new String(exchange.body.toByteArray(), StandardCharsets.ISO_8859_1);
         String expected = new String(told.body().toByteArray(), StandardCharsets.ISO_8859_1)
-                .replaceAll("3\\.7\\.1|3\\.6\\.14", SemVer.SERVER.toString()).replace("3.6.0", "3.7.0");
+                .replaceAll("3\\.7\\.1|3\\.6\\.14", SemVer.SERVER.toString())
+                .replace("3.6.0", "3.7.0");
         Matcher left = TTL_LEFT.matcher(expected);
-        if (name.contains("leases-internal") && left.find()) text = TTL_LEFT.matcher(text).replaceFirst(left.group());
+        if (name.contains("leases-internal") && left.find()) {
+            text = TTL_LEFT.matcher(text).replaceFirst(left.group());
+        }
         if (!text.equals(expected)) differing.add(name + "\n ours " + text + "\n etcd " + expected);
     }
 
@@ -146,7 +166,10 @@ class PeerAnswersTest {
         static Http parse(String text) {
             int head = text.indexOf("\r\n\r\n");
             List<String> lines = new ArrayList<>(List.of(text.substring(0, head).split("\r\n")));
-            return new Http(lines.removeFirst(), lines, Bytes.of(text.substring(head + 4).getBytes(StandardCharsets.ISO_8859_1)));
+            return new Http(
+                    lines.removeFirst(),
+                    lines,
+                    Bytes.of(text.substring(head + 4).getBytes(StandardCharsets.ISO_8859_1)));
         }
 
         String word(int at) {
@@ -184,8 +207,10 @@ class PeerAnswersTest {
 
     @Test
     void leasesAreRenewedAndTold() {
-        assertThat(this.<Long>told(then -> others.renewLease(self, LEASE, 1, then))).isEqualTo(new Reply.Got<>(600L));
-        assertThat(this.<Long>told(then -> others.renewLease(self, 5, 1, then))).isEqualTo(new Reply.Refused<>(Refusal.LEASE_NOT_FOUND));
+        assertThat(this.<Long>told(then -> others.renewLease(self, LEASE, 1, then)))
+                .isEqualTo(new Reply.Got<>(600L));
+        assertThat(this.<Long>told(then -> others.renewLease(self, 5, 1, then)))
+                .isEqualTo(new Reply.Refused<>(Refusal.LEASE_NOT_FOUND));
         Reply<OtherMembers.LeaseTimes> times = told(then -> others.leaseTimes(self, LEASE, true, 1, then));
         assertThat(times).isInstanceOfSatisfying(Reply.Got.class, got -> {
             OtherMembers.LeaseTimes lease = (OtherMembers.LeaseTimes) got.value();
@@ -221,7 +246,8 @@ class PeerAnswersTest {
     @Test
     void whoeverTheLeaderDoesNotKnowIsSentToIt() {
         denied = Refusal.USER_EMPTY; // known by a certificate at the member that was asked
-        assertThat(this.<List<Member>>told(then -> others.promote(self, 1234, null, 1, then))).isEqualTo(new Reply.Refused<>(Refusal.NOT_LEADER));
+        assertThat(this.<List<Member>>told(then -> others.promote(self, 1234, null, 1, then)))
+                .isEqualTo(new Reply.Refused<>(Refusal.NOT_LEADER));
         denied = Refusal.INVALID_AUTH_TOKEN;
         assertThat(this.<List<Member>>told(then -> others.promote(self, 1234, "old", 1, then)))
                 .isEqualTo(new Reply.Refused<>(Refusal.INVALID_AUTH_TOKEN));
@@ -229,12 +255,17 @@ class PeerAnswersTest {
 
     @Test
     void anAnswerThatIsNoneIsTriedAgain() {
-        OtherMembers broken = new HttpMembers((urls, method, path, headers, body, timeout, then) ->
-                then.accept(new PeerAnswer.Answered(200, Metadata.EMPTY, Bytes.utf8("<html>"))), member.clusterId());
+        OtherMembers broken = new HttpMembers(
+                (urls, method, path, headers, body, timeout, then) ->
+                        then.accept(new PeerAnswer.Answered(200, Metadata.EMPTY, Bytes.utf8("<html>"))),
+                member.clusterId());
 
-        assertThat(this.<OtherMembers.Versions>told(then -> broken.versions(self, 1, then))).isInstanceOf(Reply.Unreachable.class);
-        assertThat(this.<OtherMembers.KeysHash>told(then -> broken.hashKv(self, 0, 1, then))).isInstanceOf(Reply.Unreachable.class);
-        assertThat(this.<List<Member>>told(then -> broken.promote(self, 1, null, 1, then))).isInstanceOf(Reply.Unreachable.class);
+        assertThat(this.<OtherMembers.Versions>told(then -> broken.versions(self, 1, then)))
+                .isInstanceOf(Reply.Unreachable.class);
+        assertThat(this.<OtherMembers.KeysHash>told(then -> broken.hashKv(self, 0, 1, then)))
+                .isInstanceOf(Reply.Unreachable.class);
+        assertThat(this.<List<Member>>told(then -> broken.promote(self, 1, null, 1, then)))
+                .isInstanceOf(Reply.Unreachable.class);
         assertThat(this.<Long>told(then -> broken.renewLease(self, 1, 1, then))).isInstanceOf(Reply.Unreachable.class);
     }
 }

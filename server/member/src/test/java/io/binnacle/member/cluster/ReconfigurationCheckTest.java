@@ -36,7 +36,8 @@ class ReconfigurationCheckTest {
     }
 
     private ReconfigurationCheck check() {
-        Membership.State state = new Membership.State(List.copyOf(members), Set.of(), null, new Membership.Downgrade(false, ""));
+        Membership.State state =
+                new Membership.State(List.copyOf(members), Set.of(), null, new Membership.Downgrade(false, ""));
         return new ReconfigurationCheck(state, SELF, id -> active.getOrDefault(id, Transport.INACTIVE), NOW);
     }
 
@@ -115,7 +116,9 @@ class ReconfigurationCheckTest {
     void ofThreeThatAreThereAnyMayGo() {
         voters(3);
 
-        for (long id = 1; id <= 3; id++) assertThat(check().mayRemove(id)).as("member %d", id).isNull();
+        for (long id = 1; id <= 3; id++) {
+            assertThat(check().mayRemove(id)).as("member %d", id).isNull();
+        }
     }
 
     @Test

@@ -16,7 +16,9 @@ class VersionRulesTest {
     private static final Downgrade TO_36 = new Downgrade(true, "3.6.0");
 
     private static @Nullable String decided(@Nullable String current, Downgrade downgrade, @Nullable String lowest) {
-        SemVer version = VersionRules.clusterVersion(current == null ? null : SemVer.parse(current), downgrade,
+        SemVer version = VersionRules.clusterVersion(
+                current == null ? null : SemVer.parse(current),
+                downgrade,
                 lowest == null ? null : SemVer.parse(lowest));
         return version == null ? null : version.toString();
     }
@@ -56,10 +58,14 @@ class VersionRulesTest {
 
     @Test
     void membersOfPatchReleasesThatRefuseLessAreToldWhichOneTheyNeed() {
-        Map.of("3.4.44", "3.5.33", "3.5.32", "3.5.33", "3.6.13", "3.6.14", "3.7.0", "3.7.1").forEach((server, needed) ->
-                assertThat(VersionRules.patchNeeded(Check.present(SemVer.parse(server)))).as(server).hasToString(needed));
+        Map.of("3.4.44", "3.5.33", "3.5.32", "3.5.33", "3.6.13", "3.6.14", "3.7.0", "3.7.1")
+                .forEach((server, needed) -> assertThat(VersionRules.patchNeeded(Check.present(SemVer.parse(server))))
+                        .as(server)
+                        .hasToString(needed));
         for (String server : new String[] {"3.5.33", "3.6.16", "3.7.1", "3.8.0"}) {
-            assertThat(VersionRules.patchNeeded(Check.present(SemVer.parse(server)))).as(server).isNull();
+            assertThat(VersionRules.patchNeeded(Check.present(SemVer.parse(server))))
+                    .as(server)
+                    .isNull();
         }
     }
 }

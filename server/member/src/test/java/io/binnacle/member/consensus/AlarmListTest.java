@@ -29,7 +29,10 @@ class AlarmListTest {
         Random random = new Random(2);
         SimMember life = new SimMember(random, time);
         LocalMember member = life.start(disk, SimMember.setup(25));
-        Bytes question = Bytes.of(AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.GET).build().toByteArray());
+        Bytes question = Bytes.of(AlarmRequest.newBuilder()
+                .setAction(AlarmRequest.AlarmAction.GET)
+                .build()
+                .toByteArray());
         List<Outcome> outcomes = new ArrayList<>();
         for (int asked = 1; asked <= QUESTIONS; asked++) {
             int wanted = asked;
@@ -50,7 +53,9 @@ class AlarmListTest {
 
     private static long snapshots(SimDisk disk) {
         try {
-            return disk.list(Path.of("/d/data/member/snap")).stream().filter(name -> name.endsWith(".snap")).count();
+            return disk.list(Path.of("/d/data/member/snap")).stream()
+                    .filter(name -> name.endsWith(".snap"))
+                    .count();
         } catch (java.io.IOException failed) {
             throw new java.io.UncheckedIOException(failed);
         }

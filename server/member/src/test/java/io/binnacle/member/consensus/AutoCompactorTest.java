@@ -68,13 +68,18 @@ class AutoCompactorTest {
     }
 
     private List<String> said() {
-        return lines.list.stream().map(line -> {
-            StringBuilder text = new StringBuilder(line.getLevel() + " " + line.getFormattedMessage());
-            if (line.getKeyValuePairs() == null) return text.toString();
-            line.getKeyValuePairs().forEach(pair -> text.append(' ').append(pair.key).append('=')
-                    .append(pair.key.equals("took") ? "…" : pair.value));
-            return text.toString();
-        }).toList();
+        return lines.list.stream()
+                .map(line -> {
+                    StringBuilder text = new StringBuilder(line.getLevel() + " " + line.getFormattedMessage());
+                    if (line.getKeyValuePairs() == null) return text.toString();
+                    line.getKeyValuePairs()
+                            .forEach(pair -> text.append(' ')
+                                    .append(pair.key)
+                                    .append('=')
+                                    .append(pair.key.equals("took") ? "…" : pair.value));
+                    return text.toString();
+                })
+                .toList();
     }
 
     @Test
@@ -90,9 +95,10 @@ class AutoCompactorTest {
         assertThat(said()).isEmpty();
         pass(STEP_MILLIS + 1_000);
 
-        assertThat(said()).containsExactly(
-                "INFO starting auto periodic compaction revision=1 compact-period=2h0m0s",
-                "INFO completed auto periodic compaction revision=1 compact-period=2h0m0s took=…");
+        assertThat(said())
+                .containsExactly(
+                        "INFO starting auto periodic compaction revision=1 compact-period=2h0m0s",
+                        "INFO completed auto periodic compaction revision=1 compact-period=2h0m0s took=…");
         pass(STEP_MILLIS * 9);
         assertThat(said()).hasSize(2);
         pass(STEP_MILLIS);
@@ -128,7 +134,8 @@ class AutoCompactorTest {
         put();
         put();
         pass(25_000);
-        long compactions = said().stream().filter(line -> line.contains("starting")).count();
+        long compactions =
+                said().stream().filter(line -> line.contains("starting")).count();
         assertThat(compactions).as("of three members in two periods").isBetween(1L, 2L);
         group.awaitLeader().crash(false);
         group.awaitLeader();
@@ -148,8 +155,10 @@ class AutoCompactorTest {
         pass(30_000);
 
         String retention = " revision=" + (now - 10) + " revision-compaction-retention=10";
-        assertThat(said()).containsExactly("INFO starting auto revision compaction" + retention,
-                "INFO completed auto revision compaction" + retention + " took=…");
+        assertThat(said())
+                .containsExactly(
+                        "INFO starting auto revision compaction" + retention,
+                        "INFO completed auto revision compaction" + retention + " took=…");
         pass(TimeUnit.MINUTES.toMillis(11));
         assertThat(said()).hasSize(2);
         assertThat(compacted()).isEqualTo(now - 10);
@@ -169,15 +178,24 @@ class AutoCompactorTest {
         found(new CompactionPolicy.Periodic(TimeUnit.SECONDS.toNanos(10)), "m1");
         put();
         pass(8_000);
-        SimGroup.Put corrupt = group.awaitLeader().propose(Kind.ALARM, AlarmRequest.newBuilder()
-                .setAction(AlarmRequest.AlarmAction.ACTIVATE).setMemberID(1).setAlarm(AlarmType.CORRUPT).build());
+        SimGroup.Put corrupt = group.awaitLeader()
+                .propose(
+                        Kind.ALARM,
+                        AlarmRequest.newBuilder()
+                                .setAction(AlarmRequest.AlarmAction.ACTIVATE)
+                                .setMemberID(1)
+                                .setAlarm(AlarmType.CORRUPT)
+                                .build());
         group.until("the alarm", corrupt::done);
         pass(4_500);
 
-        assertThat(said()).startsWith(
-                "INFO starting auto periodic compaction revision=1 compact-period=10s",
-                "WARN failed auto periodic compaction revision=1 compact-period=10s retry-interval=1s error=CORRUPT",
-                "INFO starting auto periodic compaction revision=1 compact-period=10s",
-                "WARN failed auto periodic compaction revision=1 compact-period=10s retry-interval=1s error=CORRUPT");
+        assertThat(said())
+                .startsWith(
+                        "INFO starting auto periodic compaction revision=1 compact-period=10s",
+                        "WARN failed auto periodic compaction revision=1 compact-period=10s retry-interval=1s"
+                                + " error=CORRUPT",
+                        "INFO starting auto periodic compaction revision=1 compact-period=10s",
+                        "WARN failed auto periodic compaction revision=1 compact-period=10s retry-interval=1s"
+                                + " error=CORRUPT");
     }
 }

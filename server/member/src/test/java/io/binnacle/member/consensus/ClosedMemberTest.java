@@ -27,7 +27,10 @@ class ClosedMemberTest {
     }
 
     private static void assertRefused(LocalMember member) {
-        assertTimeoutPreemptively(Duration.ofSeconds(20), () ->
-                assertThatThrownBy(() -> member.hash(0)).isInstanceOf(MemberClosed.class).hasMessage("the member is closed"));
+        assertTimeoutPreemptively(
+                Duration.ofSeconds(20),
+                () -> assertThatThrownBy(() -> member.hash(0))
+                        .isInstanceOf(MemberClosed.class)
+                        .hasMessage("the member is closed"));
     }
 }

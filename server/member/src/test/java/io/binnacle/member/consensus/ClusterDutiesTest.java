@@ -51,14 +51,22 @@ class ClusterDutiesTest {
 
         private @Nullable LocalMember at(long id) {
             if (silent.contains(id)) return null;
-            return group.running().stream().map(SimGroup.Node::member).filter(each -> each.id() == id).findFirst().orElse(null);
+            return group.running().stream()
+                    .map(SimGroup.Node::member)
+                    .filter(each -> each.id() == id)
+                    .findFirst()
+                    .orElse(null);
         }
 
         @Override
         public void versions(Member of, long timeoutNanos, Consumer<Reply<Versions>> then) {
             LocalMember there = at(of.id());
-            if (there == null) then.accept(new Reply.Unreachable<>("silent"));
-            else then.accept(new Reply.Got<>(new Versions(versions.getOrDefault(of.id(), SemVer.SERVER.toString()), "3.7.0")));
+            if (there == null) {
+                then.accept(new Reply.Unreachable<>("silent"));
+            } else {
+                then.accept(new Reply.Got<>(
+                        new Versions(versions.getOrDefault(of.id(), SemVer.SERVER.toString()), "3.7.0")));
+            }
         }
 
         @Override
@@ -72,15 +80,17 @@ class ClusterDutiesTest {
             HashAnswer answer = there.store().hash(now.kv(), revision);
             now.kv().release();
             int flip = damaged.contains(of.id()) ? 1 : 0;
-            then.accept(switch (answer) {
-                case HashAnswer.Hash(int hash, long at, long compacted, long current) ->
-                        new Reply.Got<>(new KeysHash(current, hash ^ flip, compacted, at));
-                case HashAnswer.Refused _ -> new Reply.Refused<>(Refusal.FUTURE_REVISION);
-            });
+            then.accept(
+                    switch (answer) {
+                        case HashAnswer.Hash(int hash, long at, long compacted, long current) ->
+                            new Reply.Got<>(new KeysHash(current, hash ^ flip, compacted, at));
+                        case HashAnswer.Refused _ -> new Reply.Refused<>(Refusal.FUTURE_REVISION);
+                    });
         }
 
         @Override
-        public void promote(Member leader, long id, @Nullable String token, long timeoutNanos, Consumer<Reply<List<Member>>> then) {
+        public void promote(
+                Member leader, long id, @Nullable String token, long timeoutNanos, Consumer<Reply<List<Member>>> then) {
             throw new UnsupportedOperationException("nobody is promoted here");
         }
 
@@ -90,14 +100,21 @@ class ClusterDutiesTest {
         }
 
         @Override
-        public void leaseTimes(Member leader, long id, boolean keys, long timeoutNanos, Consumer<Reply<LeaseTimes>> then) {
+        public void leaseTimes(
+                Member leader, long id, boolean keys, long timeoutNanos, Consumer<Reply<LeaseTimes>> then) {
             throw new UnsupportedOperationException("no leases here");
         }
     }
 
     private void found(long keysNanos, long compactionsNanos) throws Exception {
-        group.duties = made -> List.<Agent>of(new VersionMonitor(made, others, CHECK_NANOS),
-                new HashMonitor(made, others, group.scheduler.offload(TimeUnit.MILLISECONDS.toNanos(5)), keysNanos, compactionsNanos));
+        group.duties = made -> List.<Agent>of(
+                new VersionMonitor(made, others, CHECK_NANOS),
+                new HashMonitor(
+                        made,
+                        others,
+                        group.scheduler.offload(TimeUnit.MILLISECONDS.toNanos(5)),
+                        keysNanos,
+                        compactionsNanos));
         group.found("m1", "m2", "m3");
         group.awaitReady();
     }
@@ -108,17 +125,24 @@ class ClusterDutiesTest {
     }
 
     private void awaitVersion(String version) {
-        group.until("version " + version, () -> group.running().stream().allMatch(node -> version.equals(version(node))));
+        group.until(
+                "version " + version, () -> group.running().stream().allMatch(node -> version.equals(version(node))));
     }
 
     private void awaitStorage(String version) {
-        group.until("storage " + version,
-                () -> group.running().stream().allMatch(node -> node.member().storageVersion().toString().equals(version)));
+        group.until(
+                "storage " + version,
+                () -> group.running().stream()
+                        .allMatch(node ->
+                                node.member().storageVersion().toString().equals(version)));
     }
 
     private SimGroup.Node follower() {
         SimGroup.Node leader = group.awaitLeader();
-        return group.running().stream().filter(node -> node != leader).findFirst().orElseThrow();
+        return group.running().stream()
+                .filter(node -> node != leader)
+                .findFirst()
+                .orElseThrow();
     }
 
     private void put(int keys) {
@@ -137,11 +161,19 @@ class ClusterDutiesTest {
     }
 
     private boolean corrupt() {
-        return group.running().stream().allMatch(node -> node.member().alarms().active().corrupt());
+        return group.running().stream()
+                .allMatch(node -> node.member().alarms().active().corrupt());
     }
 
     private long accused() {
-        return group.running().getFirst().member().alarms().active().raised().getFirst().getMemberID();
+        return group.running()
+                .getFirst()
+                .member()
+                .alarms()
+                .active()
+                .raised()
+                .getFirst()
+                .getMemberID();
     }
 
     @Test
@@ -184,13 +216,19 @@ class ClusterDutiesTest {
             logger.setLevel(null);
         }
 
-        assertThat(lines.list).hasSize(2).allSatisfy(line -> assertThat(String.valueOf(line.getKeyValuePairs()))
-                .contains(Member.hex(old)).contains("3.6.13").contains("3.6.14"));
+        assertThat(lines.list)
+                .hasSize(2)
+                .allSatisfy(line -> assertThat(String.valueOf(line.getKeyValuePairs()))
+                        .contains(Member.hex(old))
+                        .contains("3.6.13")
+                        .contains("3.6.14"));
     }
 
     @Test
     void aClusterWhoseMembersCannotAllBeAskedBeginsLowAndRises() throws Exception {
-        for (String name : List.of("m1", "m2", "m3")) others.silent.add(MemberIds.member(List.of(SimGroup.url(name)), "etcd-cluster"));
+        for (String name : List.of("m1", "m2", "m3")) {
+            others.silent.add(MemberIds.member(List.of(SimGroup.url(name)), "etcd-cluster"));
+        }
         found(0, 0);
 
         awaitVersion("3.0.0");
@@ -202,15 +240,25 @@ class ClusterDutiesTest {
     void aDowngradeLowersClusterAndStorageAndLastsWhileAMemberIsNew() throws Exception {
         found(0, 0);
         awaitStorage("3.7.0");
-        propose(Kind.DOWNGRADE_INFO_SET,
-                Bytes.of(DowngradeInfoSetRequest.newBuilder().setEnabled(true).setVer("3.6.0").build().toByteArray()));
+        propose(
+                Kind.DOWNGRADE_INFO_SET,
+                Bytes.of(DowngradeInfoSetRequest.newBuilder()
+                        .setEnabled(true)
+                        .setVer("3.6.0")
+                        .build()
+                        .toByteArray()));
 
         awaitVersion("3.6.0");
         awaitStorage("3.6.0");
         group.pass(10_000);
 
-        assertThat(group.running()).allSatisfy(node -> assertThat(node.member().membership().downgrade().enabled()).isTrue());
-        propose(Kind.DOWNGRADE_INFO_SET, Bytes.of(DowngradeInfoSetRequest.getDefaultInstance().toByteArray()));
+        assertThat(group.running())
+                .allSatisfy(node -> assertThat(
+                                node.member().membership().downgrade().enabled())
+                        .isTrue());
+        propose(
+                Kind.DOWNGRADE_INFO_SET,
+                Bytes.of(DowngradeInfoSetRequest.getDefaultInstance().toByteArray()));
         awaitVersion("3.7.0");
     }
 
@@ -221,8 +269,13 @@ class ClusterDutiesTest {
         SimGroup.Node slow = follower();
         slow.stallCommits(true); // a snapshot is written after the database
 
-        propose(Kind.DOWNGRADE_INFO_SET,
-                Bytes.of(DowngradeInfoSetRequest.newBuilder().setEnabled(true).setVer("3.6.0").build().toByteArray()));
+        propose(
+                Kind.DOWNGRADE_INFO_SET,
+                Bytes.of(DowngradeInfoSetRequest.newBuilder()
+                        .setEnabled(true)
+                        .setVer("3.6.0")
+                        .build()
+                        .toByteArray()));
         awaitVersion("3.6.0");
         group.pass(10_000);
 
@@ -236,17 +289,27 @@ class ClusterDutiesTest {
         found(0, 0);
         awaitStorage("3.7.0");
         SimGroup.Node ends = follower();
-        propose(Kind.DOWNGRADE_INFO_SET,
-                Bytes.of(DowngradeInfoSetRequest.newBuilder().setEnabled(true).setVer("3.6.0").build().toByteArray()));
+        propose(
+                Kind.DOWNGRADE_INFO_SET,
+                Bytes.of(DowngradeInfoSetRequest.newBuilder()
+                        .setEnabled(true)
+                        .setVer("3.6.0")
+                        .build()
+                        .toByteArray()));
         group.until("the lower version", () -> "3.6.0".equals(version(ends)));
         long lowered = ends.applied();
         group.until("it is in the database", () -> ends.member().backend().consistentIndex() >= lowered);
 
         ends.crash(false);
         ends.start();
-        group.until("the storage version falls", () -> ends.member().storageVersion().toString().equals("3.6.0"));
+        group.until(
+                "the storage version falls",
+                () -> ends.member().storageVersion().toString().equals("3.6.0"));
 
-        assertThat(WalReading.validSnapshots(ends.disk, ends.setup.walDir()).getLast().index()).isGreaterThanOrEqualTo(lowered);
+        assertThat(WalReading.validSnapshots(ends.disk, ends.setup.walDir())
+                        .getLast()
+                        .index())
+                .isGreaterThanOrEqualTo(lowered);
     }
 
     @Test
@@ -278,8 +341,11 @@ class ClusterDutiesTest {
         found(0, CHECK_NANOS);
         put(20);
         propose(Kind.COMPACTION, new io.binnacle.api.kv.Compaction(10, false).encoded());
-        group.until("compacted", () -> group.running().stream()
-                .allMatch(node -> !node.member().store().compactionHashes().all().isEmpty()));
+        group.until(
+                "compacted",
+                () -> group.running().stream()
+                        .allMatch(node ->
+                                !node.member().store().compactionHashes().all().isEmpty()));
         SimGroup.Node damaged = follower();
         others.damaged.add(damaged.member().id());
 

@@ -9,8 +9,9 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * A commit index alone is not synced, so after a loss of power the database may hold an entry that the log does not know to be committed.
- * A leader of two that is in this state could neither commit without the other member nor send it a snapshot.
+ * A commit index alone is not synced, so after a loss of power the database may hold an entry that the log does not
+ * know to be committed. A leader of two that is in this state could neither commit without the other member nor send it
+ * a snapshot.
  */
 class CommitOfTheDatabaseTest {
 
@@ -24,12 +25,15 @@ class CommitOfTheDatabaseTest {
             disk.createDirectories(Path.of("/d"));
             SimMember life = new SimMember(random, new SimTime());
             LocalMember before = life.start(disk, SimMember.setup(10_000));
-            life.run(() -> before.backend().consistentIndex() == before.published().appliedIndex());
+            life.run(() ->
+                    before.backend().consistentIndex() == before.published().appliedIndex());
             disk.powerLoss(random);
 
             LocalMember after = new SimMember(random, new SimTime()).open(disk, SimMember.setup(10_000));
 
-            assertThat(after.published().appliedIndex()).as("seed " + seed).isEqualTo(after.backend().consistentIndex());
+            assertThat(after.published().appliedIndex())
+                    .as("seed " + seed)
+                    .isEqualTo(after.backend().consistentIndex());
             after.close();
         }
     }

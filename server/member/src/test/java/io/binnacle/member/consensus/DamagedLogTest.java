@@ -24,7 +24,10 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A member whose log was damaged after it had been synced: it says so, and whoever mends the damage finds everything as it was. */
+/**
+ * A member whose log was damaged after it had been synced: it says so, and whoever mends the damage finds everything as
+ * it was.
+ */
 class DamagedLogTest {
 
     private static final Path LOG = SimMember.DATA.resolve("member/wal");
@@ -40,7 +43,10 @@ class DamagedLogTest {
         SimMember life = new SimMember(new Random(2), time);
         LocalMember member = life.start(disk, SimMember.setup(10_000));
         for (int put = 0; put < PUTS; put++) {
-            PutRequest request = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k" + put)).setValue(ByteString.copyFromUtf8("v")).build();
+            PutRequest request = PutRequest.newBuilder()
+                    .setKey(ByteString.copyFromUtf8("k" + put))
+                    .setValue(ByteString.copyFromUtf8("v"))
+                    .build();
             member.proposals().propose(Kind.PUT, Bytes.of(request.toByteArray()), Identity.NONE, _ -> {});
             life.run(() -> member.consensus().pendingProposals() == 0);
         }
@@ -50,7 +56,10 @@ class DamagedLogTest {
     }
 
     private Path segment() throws IOException {
-        return LOG.resolve(disk.list(LOG).stream().filter(name -> name.endsWith(".wal")).findFirst().orElseThrow());
+        return LOG.resolve(disk.list(LOG).stream()
+                .filter(name -> name.endsWith(".wal"))
+                .findFirst()
+                .orElseThrow());
     }
 
     private Map<String, Bytes> log() throws IOException {
@@ -90,9 +99,12 @@ class DamagedLogTest {
         }
         Map<String, Bytes> before = log();
 
-        assertThatThrownBy(this::start).isInstanceOf(StartError.class).hasMessageContaining("a part of the log is missing")
+        assertThatThrownBy(this::start)
+                .isInstanceOf(StartError.class)
+                .hasMessageContaining("a part of the log is missing")
                 .hasMessageContaining("unexpected EOF")
-                .hasMessageContaining("etcdutl snapshot restore --skip-hash-check --data-dir NEW_DIRECTORY " + SimMember.DATA.resolve("member/snap/db"));
+                .hasMessageContaining("etcdutl snapshot restore --skip-hash-check --data-dir NEW_DIRECTORY "
+                        + SimMember.DATA.resolve("member/snap/db"));
 
         assertThat(log().equals(before)).isTrue();
         try (DiskFile file = disk.open(segment(), Disk.Open.WRITE)) {
@@ -126,7 +138,8 @@ class DamagedLogTest {
 
     @Test
     void aBitOfTheLogThatFlippedIsNamedAndNothingIsLostOnceItIsTurnedBack() throws Exception {
-        WalContents whole = WalReading.readOnly(disk, LOG, WalReading.validSnapshots(disk, LOG).getLast());
+        WalContents whole = WalReading.readOnly(
+                disk, LOG, WalReading.validSnapshots(disk, LOG).getLast());
         byte[] content = content(segment());
         int end = content.length;
         while (content[end - 1] == 0) end--;
@@ -141,11 +154,18 @@ class DamagedLogTest {
             Map<String, Bytes> before = log();
             try {
                 start();
-                assertThat(WalReading.readOnly(disk, LOG, WalReading.validSnapshots(disk, LOG).getFirst()).entries())
-                        .as("seed %d, byte %d, bit %d", seed, position, bit).startsWith(whole.entries().toArray(new io.binnacle.api.raftpb.Entry[0]));
+                assertThat(WalReading.readOnly(
+                                        disk,
+                                        LOG,
+                                        WalReading.validSnapshots(disk, LOG).getFirst())
+                                .entries())
+                        .as("seed %d, byte %d, bit %d", seed, position, bit)
+                        .startsWith(whole.entries().toArray(new io.binnacle.api.raftpb.Entry[0]));
             } catch (StartError | IOException refused) {
                 named++;
-                assertThat(log().equals(before)).as("seed %d, byte %d, bit %d", seed, position, bit).isTrue();
+                assertThat(log().equals(before))
+                        .as("seed %d, byte %d, bit %d", seed, position, bit)
+                        .isTrue();
             }
             disk.processCrash();
             disk.flipBit(segment(), position, bit);

@@ -32,7 +32,8 @@ class DataDirectoryTest {
     void refusesTheDirectoryOfAProxyUntouched() throws IOException {
         disk.createDirectories(ROOT.resolve("proxy"));
 
-        assertThatThrownBy(directory::prepare).isInstanceOf(StartError.class)
+        assertThatThrownBy(directory::prepare)
+                .isInstanceOf(StartError.class)
                 .hasMessage("v2 http proxy has already been deprecated in 3.6");
         assertThat(disk.list(ROOT)).containsExactly("proxy");
     }
@@ -42,7 +43,8 @@ class DataDirectoryTest {
         disk.createDirectories(ROOT.resolve("proxy"));
         disk.createDirectories(ROOT.resolve("member"));
 
-        assertThatThrownBy(directory::prepare).isInstanceOf(StartError.class)
+        assertThatThrownBy(directory::prepare)
+                .isInstanceOf(StartError.class)
                 .hasMessage("invalid datadir; both member and proxy directories exist");
     }
 

@@ -30,8 +30,17 @@ class EarlyReadingTest {
     private final Path folder;
     private final ArrayDeque<Runnable> work = new ArrayDeque<>();
     private final List<EarlyReading.@Nullable Database> taken = new ArrayList<>();
-    private final MemberWorld world = new MemberWorld(new SystemDisk(), new SystemClock(), new Random(1), RaftLogger.SILENT, () -> {},
-            BackendConfig.defaults(() -> {}, () -> {}, why -> {}), WalConfig.DEFAULT, work::add, ReadAhead.BY_TURNS, TransportFactory.NONE,
+    private final MemberWorld world = new MemberWorld(
+            new SystemDisk(),
+            new SystemClock(),
+            new Random(1),
+            RaftLogger.SILENT,
+            () -> {},
+            BackendConfig.defaults(() -> {}, () -> {}, why -> {}),
+            WalConfig.DEFAULT,
+            work::add,
+            ReadAhead.BY_TURNS,
+            TransportFactory.NONE,
             RemoteCluster.NONE);
     private final EarlyReading early = new EarlyReading(world);
 
@@ -76,7 +85,9 @@ class EarlyReadingTest {
         EarlyReading.Database read = taken.getLast();
         assertThat(read).isNotNull();
         assertThat(read.backend().consistentIndex()).isEqualTo(7);
-        assertThat(read.fileKey()).isEqualTo(world.disk().fileKey(file)).isNotEqualTo(world.disk().fileKey(database("tmp2", 7)));
+        assertThat(read.fileKey())
+                .isEqualTo(world.disk().fileKey(file))
+                .isNotEqualTo(world.disk().fileKey(database("tmp2", 7)));
         read.backend().close();
         early.take(7, taken::add);
         assertThat(taken.getLast()).as("given once").isNull();

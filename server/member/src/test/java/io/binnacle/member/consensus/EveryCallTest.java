@@ -60,7 +60,9 @@ class EveryCallTest {
         group.awaitReady();
         for (int round = 0; round < ROUNDS; round++) {
             trouble();
-            for (SimGroup.Node node : group.running()) for (int at = 0; at < 10; at++) call(node, round);
+            for (SimGroup.Node node : group.running()) {
+                for (int at = 0; at < 10; at++) call(node, round);
+            }
             group.pass(group.random.nextInt(1500));
         }
         heal();
@@ -68,9 +70,13 @@ class EveryCallTest {
         group.until("all are answered", () -> calls.stream().allMatch(call -> call.answers > 0));
         group.pass(TimeUnit.SECONDS.toMillis(8)); // what was answered is kept for its deadline at most
 
-        assertThat(calls).as("seed %d", seed).allSatisfy(call -> assertThat(call.answers).as(call.what).isEqualTo(1));
+        assertThat(calls)
+                .as("seed %d", seed)
+                .allSatisfy(call -> assertThat(call.answers).as(call.what).isEqualTo(1));
         for (SimGroup.Node node : group.running()) {
-            assertThat(node.member().waiting()).as("seed %d: kept by %s", seed, node.name).isZero();
+            assertThat(node.member().waiting())
+                    .as("seed %d: kept by %s", seed, node.name)
+                    .isZero();
         }
     }
 
@@ -90,7 +96,8 @@ class EveryCallTest {
             LocalMember member = stops.member();
             stops.stop();
 
-            assertThat(calls).as("seed %d, round %d", seed, round)
+            assertThat(calls)
+                    .as("seed %d, round %d", seed, round)
                     .allSatisfy(call -> assertThat(call.answers).as(call.what).isEqualTo(1));
             assertThat(member.waiting()).as("seed %d, round %d", seed, round).isZero();
             heal();
@@ -99,7 +106,8 @@ class EveryCallTest {
     }
 
     private void trouble() {
-        SimGroup.Node node = group.running().get(group.random.nextInt(group.running().size()));
+        SimGroup.Node node =
+                group.running().get(group.random.nextInt(group.running().size()));
         switch (group.random.nextInt(6)) {
             case 0 -> cutOff(node);
             case 1 -> group.network.heal();
@@ -119,8 +127,11 @@ class EveryCallTest {
         group.network.heal();
         group.network.faults(0, 0);
         for (SimGroup.Node node : group.nodes.values()) {
-            if (node.member == null) node.start();
-            else node.stallCommits(false);
+            if (node.member == null) {
+                node.start();
+            } else {
+                node.stallCommits(false);
+            }
         }
     }
 
@@ -129,17 +140,42 @@ class EveryCallTest {
         Called call = new Called(node.name + " in round " + round);
         calls.add(call);
         switch (group.random.nextInt(8)) {
-            case 0, 1, 2 -> propose(member, call, Kind.PUT, PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k" + round % 7))
-                    .setValue(ByteString.copyFrom(new byte[group.random.nextInt(3000)])).build().toByteArray());
-            case 3 -> propose(member, call, Kind.LEASE_GRANT,
-                    LeaseGrantRequest.newBuilder().setID(1 + group.random.nextInt(1000)).setTTL(2).build().toByteArray());
-            case 4 -> propose(member, call, Kind.COMPACTION,
-                    new Compaction(Math.max(1, member.published().kv().revision() - 3), true).encoded().toByteArray());
+            case 0, 1, 2 ->
+                propose(
+                        member,
+                        call,
+                        Kind.PUT,
+                        PutRequest.newBuilder()
+                                .setKey(ByteString.copyFromUtf8("k" + round % 7))
+                                .setValue(ByteString.copyFrom(new byte[group.random.nextInt(3000)]))
+                                .build()
+                                .toByteArray());
+            case 3 ->
+                propose(
+                        member,
+                        call,
+                        Kind.LEASE_GRANT,
+                        LeaseGrantRequest.newBuilder()
+                                .setID(1 + group.random.nextInt(1000))
+                                .setTTL(2)
+                                .build()
+                                .toByteArray());
+            case 4 ->
+                propose(
+                        member,
+                        call,
+                        Kind.COMPACTION,
+                        new Compaction(Math.max(1, member.published().kv().revision() - 3), true)
+                                .encoded()
+                                .toByteArray());
             case 5 -> {
                 Member self = group.describe(node);
-                member.proposeConfChange(ConfChangeType.UPDATE_NODE, self.id(),
+                member.proposeConfChange(
+                        ConfChangeType.UPDATE_NODE,
+                        self.id(),
                         new Member(self.id(), self.peerUrls(), false, "", List.of()).toJson(),
-                        member.clock().nanoTime() + TimeUnit.SECONDS.toNanos(5 + group.random.nextInt(20)), _ -> call.answers++);
+                        member.clock().nanoTime() + TimeUnit.SECONDS.toNanos(5 + group.random.nextInt(20)),
+                        _ -> call.answers++);
             }
             default -> member.readBarrier(call);
         }

@@ -42,7 +42,11 @@ class ExpiredLeaseTest {
         private final List<Due> due = new ArrayList<>();
 
         void turn() {
-            for (Due next : List.copyOf(due)) if (next.nanos() <= time.nanos() && due.remove(next)) next.task().run();
+            for (Due next : List.copyOf(due)) {
+                if (next.nanos() <= time.nanos() && due.remove(next)) {
+                    next.task().run();
+                }
+            }
         }
 
         @Override
@@ -92,7 +96,8 @@ class ExpiredLeaseTest {
         }
 
         @Override
-        public void promote(Member leader, long id, @Nullable String token, long timeoutNanos, Consumer<Reply<List<Member>>> then) {
+        public void promote(
+                Member leader, long id, @Nullable String token, long timeoutNanos, Consumer<Reply<List<Member>>> then) {
             throw new AssertionError("there is nobody");
         }
 
@@ -102,7 +107,8 @@ class ExpiredLeaseTest {
         }
 
         @Override
-        public void leaseTimes(Member leader, long id, boolean keys, long timeoutNanos, Consumer<Reply<LeaseTimes>> then) {
+        public void leaseTimes(
+                Member leader, long id, boolean keys, long timeoutNanos, Consumer<Reply<LeaseTimes>> then) {
             throw new AssertionError("there is nobody");
         }
     }
@@ -112,9 +118,18 @@ class ExpiredLeaseTest {
         SimDisk disk = new SimDisk(new Random(1));
         disk.createDirectories(Path.of("/d"));
         LocalMember member = life.start(disk, SimMember.setup(10_000));
-        propose(member, Kind.LEASE_GRANT, LeaseGrantRequest.newBuilder().setID(7).setTTL(2).build());
-        propose(member, Kind.ALARM, AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.ACTIVATE).setMemberID(1)
-                .setAlarm(AlarmType.CORRUPT).build());
+        propose(
+                member,
+                Kind.LEASE_GRANT,
+                LeaseGrantRequest.newBuilder().setID(7).setTTL(2).build());
+        propose(
+                member,
+                Kind.ALARM,
+                AlarmRequest.newBuilder()
+                        .setAction(AlarmRequest.AlarmAction.ACTIVATE)
+                        .setMemberID(1)
+                        .setAlarm(AlarmType.CORRUPT)
+                        .build());
         long expiredNanos = time.nanos() + TimeUnit.SECONDS.toNanos(3);
         life.run(() -> time.nanos() >= expiredNanos);
 
@@ -127,7 +142,8 @@ class ExpiredLeaseTest {
         });
 
         assertThat(replies).containsExactly(new Reply.Refused<>(Refusal.TIMEOUT));
-        assertThat(time.nanos() - expiredNanos).isGreaterThanOrEqualTo(member.setup().requestTimeoutNanos());
+        assertThat(time.nanos() - expiredNanos)
+                .isGreaterThanOrEqualTo(member.setup().requestTimeoutNanos());
         life.stop();
     }
 

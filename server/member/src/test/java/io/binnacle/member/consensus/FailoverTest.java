@@ -36,10 +36,16 @@ class FailoverTest {
 
             SimGroup.Node next = group.awaitLeader();
 
-            assertThat(group.time.nanos() - diedNanos).as("-Dtest.seed=%d, kill %d", SEED, kill).isLessThan(MOST_NANOS);
+            assertThat(group.time.nanos() - diedNanos)
+                    .as("-Dtest.seed=%d, kill %d", SEED, kill)
+                    .isLessThan(MOST_NANOS);
             long term = next.member().consensus().leadership().term();
             leader.start();
-            group.until("all follow", () -> group.running().stream().allMatch(node -> node.member().consensus().leadership().term() == term));
+            group.until(
+                    "all follow",
+                    () -> group.running().stream()
+                            .allMatch(node ->
+                                    node.member().consensus().leadership().term() == term));
         }
     }
 }

@@ -40,7 +40,9 @@ class GroupTest {
 
         assertEqual();
         assertThat(group.node("m2").value("k7")).isEqualTo("v7");
-        assertThat(group.node("m2").member().membership().members()).extracting(Member::name).containsExactlyInAnyOrder("m1", "m2", "m3");
+        assertThat(group.node("m2").member().membership().members())
+                .extracting(Member::name)
+                .containsExactlyInAnyOrder("m1", "m2", "m3");
     }
 
     @Test
@@ -84,7 +86,11 @@ class GroupTest {
         assertThat(away.replaced).isPositive();
         assertEqual();
         assertThat(away.value("k3")).isEqualTo("r29-3");
-        assertThat(Check.present(KvExecutor.pair(held.kv(), Bytes.utf8("k3"), held.kv().revision())).value().toUtf8()).isEqualTo("v3");
+        assertThat(Check.present(KvExecutor.pair(
+                                held.kv(), Bytes.utf8("k3"), held.kv().revision()))
+                        .value()
+                        .toUtf8())
+                .isEqualTo("v3");
         held.kv().release();
 
         putEach(10); // and it goes on from there
@@ -111,7 +117,9 @@ class GroupTest {
 
             group.until("ready", away.member()::isReady);
 
-            assertThat(group.time.nanos() - beganNanos).as("seed %d, round %d", seed, round).isLessThan(away.setup.requestTimeoutNanos() / 2);
+            assertThat(group.time.nanos() - beganNanos)
+                    .as("seed %d, round %d", seed, round)
+                    .isLessThan(away.setup.requestTimeoutNanos() / 2);
         }
         assertThat(group.network.snapshots()).isGreaterThan(10);
     }
@@ -169,7 +177,9 @@ class GroupTest {
             }
             writeSome(written, 100 + round);
             group.pass(group.random.nextInt(3000));
-            for (SimGroup.Node node : group.nodes.values()) if (node.member == null) node.start();
+            for (SimGroup.Node node : group.nodes.values()) {
+                if (node.member == null) node.start();
+            }
             group.awaitLeader();
         }
         group.settle();
@@ -222,11 +232,16 @@ class GroupTest {
         long asked = group.network.voteRequests();
 
         for (SimGroup.Node follower : group.running()) {
-            if (follower != leader) follower.disk.faults(operation -> operation.path().toString().endsWith(".wal") ? new DiskFault.IoError() : null);
+            if (follower != leader) {
+                follower.disk.faults(
+                        operation -> operation.path().toString().endsWith(".wal") ? new DiskFault.IoError() : null);
+            }
         }
         group.network.cut((from, to) -> from == away || to == away);
 
-        assertThatThrownBy(() -> group.pass(10_000)).isInstanceOf(AssertionError.class).hasMessageContaining("core m");
+        assertThatThrownBy(() -> group.pass(10_000))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining("core m");
         assertThat(group.network.voteRequests()).isEqualTo(asked);
     }
 
@@ -235,8 +250,12 @@ class GroupTest {
         group.found("m1", "m2", "m3");
         group.awaitReady();
         SimGroup.Node survivor = follower();
-        for (SimGroup.Node node : group.running()) if (node != survivor) node.crash(false);
-        group.until("it sees no leader", () -> survivor.member().consensus().leadership().leader() == 0);
+        for (SimGroup.Node node : group.running()) {
+            if (node != survivor) node.crash(false);
+        }
+        group.until(
+                "it sees no leader",
+                () -> survivor.member().consensus().leadership().leader() == 0);
 
         SimGroup.Put vain = survivor.put("a", "1");
         SimGroup.Read read = survivor.read("a");
@@ -245,7 +264,9 @@ class GroupTest {
         assertThat(read.refusal).isEqualTo(Refusal.TIMEOUT);
 
         SimGroup.Put patient = survivor.put("b", "2");
-        for (SimGroup.Node node : group.nodes.values()) if (node.member == null) node.start();
+        for (SimGroup.Node node : group.nodes.values()) {
+            if (node.member == null) node.start();
+        }
         group.until("it is answered", patient::done);
         assertThat(patient.succeeded()).isTrue();
     }
@@ -260,7 +281,8 @@ class GroupTest {
         long id = 0x4444;
         Member learner = new Member(id, List.of(SimGroup.url("m4")), true, "", List.of());
         SimGroup.Node through = follower();
-        assertThat(group.change(through, ConfChangeType.ADD_LEARNER_NODE, id, learner.toJson())).isInstanceOf(Outcome.Done.class);
+        assertThat(group.change(through, ConfChangeType.ADD_LEARNER_NODE, id, learner.toJson()))
+                .isInstanceOf(Outcome.Done.class);
         group.settle();
         SimGroup.Node joined = group.newcomer("m4", List.of("m1", "m2", "m3", "m4"));
         joined.start(SimGroup.remote(leader));
@@ -276,7 +298,9 @@ class GroupTest {
         assertThat(group.describe(joined).learner()).isFalse();
 
         SimGroup.Node gone = group.awaitLeader();
-        assertThat(group.change(follower(), ConfChangeType.REMOVE_NODE, gone.member().id(), null)).isInstanceOf(Outcome.Done.class);
+        assertThat(group.change(
+                        follower(), ConfChangeType.REMOVE_NODE, gone.member().id(), null))
+                .isInstanceOf(Outcome.Done.class);
         group.until("the removed one ends", () -> gone.removed);
         gone.crash(false);
         group.nodes.remove(gone.name);
@@ -296,7 +320,9 @@ class GroupTest {
         group.found("m1", "m2", "m3");
         group.awaitReady();
         SimGroup.Node leader = group.awaitLeader();
-        SimGroup.Put grant = leader.propose(Kind.LEASE_GRANT, LeaseGrantRequest.newBuilder().setID(77).setTTL(10).build());
+        SimGroup.Put grant = leader.propose(
+                Kind.LEASE_GRANT,
+                LeaseGrantRequest.newBuilder().setID(77).setTTL(10).build());
         group.until("granted", grant::done);
         group.settle();
         group.pass(5_000);
@@ -309,8 +335,10 @@ class GroupTest {
         leader.start();
         group.pass(9_000);
         assertThat(next.member().leases().find(77)).isNotNull();
-        group.until("it has ended everywhere", () -> group.running().stream()
-                .allMatch(node -> node.member().leases().find(77) == null));
+        group.until(
+                "it has ended everywhere",
+                () -> group.running().stream()
+                        .allMatch(node -> node.member().leases().find(77) == null));
         group.settle();
         assertEqual();
     }
@@ -347,24 +375,49 @@ class GroupTest {
             if (!write.put.succeeded()) continue;
             acknowledged++;
             for (SimGroup.Node node : group.running()) {
-                assertThat(node.value(write.key)).as("seed %d: %s on %s", seed, write.key, node.name).isEqualTo(write.value);
+                assertThat(node.value(write.key))
+                        .as("seed %d: %s on %s", seed, write.key, node.name)
+                        .isEqualTo(write.value);
             }
         }
         return acknowledged;
     }
 
     static MemberSetup limited(MemberSetup from, long snapshotCount, long catchupEntries, long logBytesMax) {
-        return new MemberSetup(from.name(), from.dataDir(), from.walDir(), from.initialCluster(), from.initialClusterToken(),
-                from.joinsExisting(), from.advertisePeerUrls(), from.advertiseClientUrls(), from.tickNanos(), from.electionTicks(),
-                from.preVote(), from.tickAdvance(), from.requestTimeoutNanos(), snapshotCount, catchupEntries, from.snapshotsMax(), from.walsMax(),
-                from.quotaBytes(), from.compactionBatch(), from.compactionPauseNanos(), from.learnersMax(), false, logBytesMax);
+        return new MemberSetup(
+                from.name(),
+                from.dataDir(),
+                from.walDir(),
+                from.initialCluster(),
+                from.initialClusterToken(),
+                from.joinsExisting(),
+                from.advertisePeerUrls(),
+                from.advertiseClientUrls(),
+                from.tickNanos(),
+                from.electionTicks(),
+                from.preVote(),
+                from.tickAdvance(),
+                from.requestTimeoutNanos(),
+                snapshotCount,
+                catchupEntries,
+                from.snapshotsMax(),
+                from.walsMax(),
+                from.quotaBytes(),
+                from.compactionBatch(),
+                from.compactionPauseNanos(),
+                from.learnersMax(),
+                false,
+                logBytesMax);
     }
 
     private SimGroup.Node follower(SimGroup.Node... butNot) {
         SimGroup.Node leader = group.awaitLeader();
         Set<SimGroup.Node> out = new HashSet<>(List.of(butNot));
         out.add(leader);
-        return group.running().stream().filter(node -> !out.contains(node)).findFirst().orElseThrow();
+        return group.running().stream()
+                .filter(node -> !out.contains(node))
+                .findFirst()
+                .orElseThrow();
     }
 
     private void putAll(SimGroup.Node through, int count, String value) {
@@ -392,8 +445,11 @@ class GroupTest {
     private void assertEqual() {
         List<SimGroup.Node> nodes = group.running();
         for (SimGroup.Node node : nodes) {
-            assertThat(node.hash()).as("seed %d: hash of %s", seed, node.name).isEqualTo(nodes.getFirst().hash());
-            assertThat(node.member().membership().members()).as("seed %d: members of %s", seed, node.name)
+            assertThat(node.hash())
+                    .as("seed %d: hash of %s", seed, node.name)
+                    .isEqualTo(nodes.getFirst().hash());
+            assertThat(node.member().membership().members())
+                    .as("seed %d: members of %s", seed, node.name)
                     .isEqualTo(nodes.getFirst().member().membership().members());
         }
     }

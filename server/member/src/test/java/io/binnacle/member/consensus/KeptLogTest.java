@@ -24,7 +24,10 @@ class KeptLogTest {
         group.found(setup -> GroupTest.limited(setup, 50, 20, 40_000), "m1", "m2", "m3");
         group.awaitReady();
         SimGroup.Node leader = group.awaitLeader();
-        SimGroup.Node away = group.running().stream().filter(node -> node != leader).findFirst().orElseThrow();
+        SimGroup.Node away = group.running().stream()
+                .filter(node -> node != leader)
+                .findFirst()
+                .orElseThrow();
         away.crash(false);
         write(leader, 30);
 

@@ -37,8 +37,17 @@ class LatecomerTest {
 
     LatecomerTest() {
         log.applySnapshot(new Snapshot(new SnapshotMeta(ConfState.of(List.of(1L), List.of(LATE)), 1, 1), null));
-        raft = new RaftNode(new RaftConfig(1, 1, 10, 1, RaftLimits.etcd(),
-                new RaftOptions(false, false, false, false, ReadOnlyOption.SAFE, false, false, false)), log, new Random(1), RaftLogger.SILENT);
+        raft = new RaftNode(
+                new RaftConfig(
+                        1,
+                        1,
+                        10,
+                        1,
+                        RaftLimits.etcd(),
+                        new RaftOptions(false, false, false, false, ReadOnlyOption.SAFE, false, false, false)),
+                log,
+                new Random(1),
+                RaftLogger.SILENT);
         kept = new KeptLog(raft, log, new SimClock(time, 0), SimGroup.setup("m1", List.of("m1"), false), BYTES_MIN);
         raft.campaign();
         settle();

@@ -31,7 +31,11 @@ class LearnersTest {
     private SimGroup.Node join(String... founders) throws Exception {
         group.found(founders);
         group.awaitReady();
-        assertThat(group.change(group.awaitLeader(), ConfChangeType.ADD_LEARNER_NODE, ID, learner(SimGroup.url("m9")).toJson()))
+        assertThat(group.change(
+                        group.awaitLeader(),
+                        ConfChangeType.ADD_LEARNER_NODE,
+                        ID,
+                        learner(SimGroup.url("m9")).toJson()))
                 .isInstanceOf(Outcome.Done.class);
         group.settle();
         List<String> all = new ArrayList<>(List.of(founders));
@@ -48,8 +52,10 @@ class LearnersTest {
     void oneThatMovesStaysALearner() throws Exception {
         SimGroup.Node joined = join("m1", "m2", "m3");
 
-        Member moved = new Member(ID, List.of("http://127.0.0.1:9999"), false, "", List.of()); // as a request to move it is written
-        assertThat(group.change(group.awaitLeader(), ConfChangeType.UPDATE_NODE, ID, moved.toJson())).isInstanceOf(Outcome.Done.class);
+        // as a request to move it is written
+        Member moved = new Member(ID, List.of("http://127.0.0.1:9999"), false, "", List.of());
+        assertThat(group.change(group.awaitLeader(), ConfChangeType.UPDATE_NODE, ID, moved.toJson()))
+                .isInstanceOf(Outcome.Done.class);
         group.settle();
 
         for (SimGroup.Node node : group.running()) {
@@ -73,7 +79,9 @@ class LearnersTest {
         alone.start();
         group.awaitReady();
 
-        assertThat(alone.member().membership().members()).extracting(Member::name).containsExactly("m1");
+        assertThat(alone.member().membership().members())
+                .extracting(Member::name)
+                .containsExactly("m1");
         assertThat(alone.member().membership().removed()).hasSize(3).contains(ID);
         assertThat(alone.member().consensus().raft().confState().learners()).isEmpty();
         SimGroup.Put put = alone.put("k", "v");
@@ -90,7 +98,8 @@ class LearnersTest {
             old.awaitReady();
             SimGroup.Node node = old.node("m1");
             Bytes record = learner(SimGroup.url("m9")).toJson();
-            assertThat(old.change(node, ConfChangeType.ADD_LEARNER_NODE, ID, record)).isInstanceOf(Outcome.Done.class);
+            assertThat(old.change(node, ConfChangeType.ADD_LEARNER_NODE, ID, record))
+                    .isInstanceOf(Outcome.Done.class);
             SimGroup.Node joined = old.newcomer("m9", List.of("m1", "m9"));
             joined.start(SimGroup.remote(node));
             old.awaitReady();
@@ -107,7 +116,8 @@ class LearnersTest {
 
             node.start();
 
-            assertThat(node.member().consensus().raft().confState().voters()).as("snapshots after %d", snapshotCount)
+            assertThat(node.member().consensus().raft().confState().voters())
+                    .as("snapshots after %d", snapshotCount)
                     .containsExactlyInAnyOrder(node.member().id(), ID);
             assertThat(node.member().membership().voters()).isEqualTo(2);
             old.awaitReady();
@@ -115,10 +125,29 @@ class LearnersTest {
     }
 
     private static MemberSetup forced(MemberSetup from) {
-        return new MemberSetup(from.name(), from.dataDir(), from.walDir(), from.initialCluster(), from.initialClusterToken(),
-                from.joinsExisting(), from.advertisePeerUrls(), from.advertiseClientUrls(), from.tickNanos(), from.electionTicks(),
-                from.preVote(), from.tickAdvance(), from.requestTimeoutNanos(), from.snapshotCount(), from.catchupEntries(),
-                from.snapshotsMax(), from.walsMax(), from.quotaBytes(), from.compactionBatch(), from.compactionPauseNanos(),
-                from.learnersMax(), true, from.logBytesMax());
+        return new MemberSetup(
+                from.name(),
+                from.dataDir(),
+                from.walDir(),
+                from.initialCluster(),
+                from.initialClusterToken(),
+                from.joinsExisting(),
+                from.advertisePeerUrls(),
+                from.advertiseClientUrls(),
+                from.tickNanos(),
+                from.electionTicks(),
+                from.preVote(),
+                from.tickAdvance(),
+                from.requestTimeoutNanos(),
+                from.snapshotCount(),
+                from.catchupEntries(),
+                from.snapshotsMax(),
+                from.walsMax(),
+                from.quotaBytes(),
+                from.compactionBatch(),
+                from.compactionPauseNanos(),
+                from.learnersMax(),
+                true,
+                from.logBytesMax());
     }
 }

@@ -35,22 +35,34 @@ class LogOrderTest {
         for (Raw record : records(disk)) order.add(describe(record));
 
         // Two commits may be noted at once; the rest is fixed.
-        assertThat(order.subList(0, 8)).containsExactly("crc", "metadata", "snapshot", "entry 1/1 conf change",
-                "state 1/0/1", "state 2/self/1", "entry 2/2 empty", "entry 2/3");
+        assertThat(order.subList(0, 8))
+                .containsExactly(
+                        "crc",
+                        "metadata",
+                        "snapshot",
+                        "entry 1/1 conf change",
+                        "state 1/0/1",
+                        "state 2/self/1",
+                        "entry 2/2 empty",
+                        "entry 2/3");
         assertThat(order).contains("entry 2/4").endsWith("state 2/self/4");
-        assertThat(order.stream().filter(line -> line.startsWith("entry"))).containsExactly("entry 1/1 conf change",
-                "entry 2/2 empty", "entry 2/3", "entry 2/4");
+        assertThat(order.stream().filter(line -> line.startsWith("entry")))
+                .containsExactly("entry 1/1 conf change", "entry 2/2 empty", "entry 2/3", "entry 2/4");
     }
 
     @Test
     void itsFirstRecordsAreEtcdsToTheByte() throws Exception {
         List<Raw> ours = records(newMemberStopped());
 
-        JsonNode theirs = SharedFolder.json(SharedFolder.file("golden/etcd/data/empty-3.7.1-clean").resolve("wal.json"))
-                .get(0).get("records");
+        JsonNode theirs = SharedFolder.json(
+                        SharedFolder.file("golden/etcd/data/empty-3.7.1-clean").resolve("wal.json"))
+                .get(0)
+                .get("records");
         for (int at = 0; at < 7; at++) { // up to the empty entry of the first term; what follows carries request ids
             JsonNode record = theirs.get(at);
-            assertThat(ours.get(at).crc()).as("crc of %s", record).isEqualTo(record.get("crc").asLong());
+            assertThat(ours.get(at).crc())
+                    .as("crc of %s", record)
+                    .isEqualTo(record.get("crc").asLong());
             String data = java.util.HexFormat.of().formatHex(ours.get(at).data().toByteArray());
             assertThat(data).isEqualTo(record.path("data").asText(""));
         }
@@ -61,8 +73,10 @@ class LogOrderTest {
         disk.createDirectories(Path.of("/d"));
         SimMember life = new SimMember(new Random(2), new SimTime());
         LocalMember member = life.start(disk, SimMember.setup(10_000));
-        Bytes version = Bytes.of(ClusterVersionSetRequest.newBuilder().setVer("3.7.0").build().toByteArray());
-        member.proposals().propose(Kind.CLUSTER_VERSION_SET, version, Identity.NONE, outcome -> {}); // as the process would
+        Bytes version = Bytes.of(
+                ClusterVersionSetRequest.newBuilder().setVer("3.7.0").build().toByteArray());
+        // as the process would
+        member.proposals().propose(Kind.CLUSTER_VERSION_SET, version, Identity.NONE, outcome -> {});
         life.run(() -> member.published().appliedIndex() == 4);
         for (int turn = 0; turn < 200; turn++) life.turn(); // the commit index is noted by another agent
         life.stop();
@@ -75,7 +89,8 @@ class LogOrderTest {
             case 2 -> {
                 Entry entry = Entry.decode(record.data());
                 boolean empty = entry.data() == null || entry.data().isEmpty();
-                yield "entry " + entry.term() + "/" + entry.index() + (entry.type() == 1 ? " conf change" : empty ? " empty" : "");
+                yield "entry " + entry.term() + "/" + entry.index()
+                        + (entry.type() == 1 ? " conf change" : empty ? " empty" : "");
             }
             case 3 -> {
                 HardState state = HardState.decode(record.data());

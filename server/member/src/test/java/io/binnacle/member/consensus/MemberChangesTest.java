@@ -33,7 +33,9 @@ class MemberChangesTest {
         group.awaitReady();
         group.awaitLeader();
 
-        for (SimGroup.Node node : group.running()) for (int at = 0; at < 8; at++) update(node, HOUR_NANOS);
+        for (SimGroup.Node node : group.running()) {
+            for (int at = 0; at < 8; at++) update(node, HOUR_NANOS);
+        }
         group.until("all are answered", () -> outcomes.size() == 24);
 
         assertThat(outcomes).allSatisfy(outcome -> assertThat(outcome).isInstanceOf(Outcome.Done.class));
@@ -50,7 +52,8 @@ class MemberChangesTest {
         group.until("it is answered", () -> !outcomes.isEmpty());
 
         assertThat(outcomes).allSatisfy(outcome -> assertThat(outcome).isInstanceOf(Outcome.Refused.class));
-        assertThat(group.time.nanos() - beganNanos).isBetween(REQUEST_NANOS, REQUEST_NANOS + TimeUnit.SECONDS.toNanos(1));
+        assertThat(group.time.nanos() - beganNanos)
+                .isBetween(REQUEST_NANOS, REQUEST_NANOS + TimeUnit.SECONDS.toNanos(1));
     }
 
     @Test
@@ -72,8 +75,12 @@ class MemberChangesTest {
         group.found("m1", "m2", "m3");
         group.awaitReady();
         SimGroup.Node survivor = group.awaitLeader();
-        for (SimGroup.Node node : group.running()) if (node != survivor) node.crash(false);
-        group.until("it sees no leader", () -> survivor.member().consensus().leadership().leader() == 0);
+        for (SimGroup.Node node : group.running()) {
+            if (node != survivor) node.crash(false);
+        }
+        group.until(
+                "it sees no leader",
+                () -> survivor.member().consensus().leadership().leader() == 0);
 
         update(survivor, 3 * REQUEST_NANOS);
         group.pass(TimeUnit.NANOSECONDS.toMillis(2 * REQUEST_NANOS));
@@ -82,7 +89,9 @@ class MemberChangesTest {
         assertThat(outcomes).containsExactly(new Outcome.Refused(Refusal.DEADLINE_EXCEEDED));
 
         update(survivor, HOUR_NANOS);
-        for (SimGroup.Node node : group.nodes.values()) if (node.member == null) node.start();
+        for (SimGroup.Node node : group.nodes.values()) {
+            if (node.member == null) node.start();
+        }
         group.until("it is made", () -> outcomes.size() == 2);
         assertThat(outcomes.getLast()).isInstanceOf(Outcome.Done.class);
     }
@@ -92,9 +101,16 @@ class MemberChangesTest {
         group.found("m1", "m2", "m3");
         group.awaitReady();
         SimGroup.Node survivor = group.awaitLeader();
-        Member other = group.describe(group.running().stream().filter(node -> node != survivor).findFirst().orElseThrow());
-        for (SimGroup.Node node : group.running()) if (node != survivor) node.crash(false);
-        group.until("it sees no leader", () -> survivor.member().consensus().leadership().leader() == 0);
+        Member other = group.describe(group.running().stream()
+                .filter(node -> node != survivor)
+                .findFirst()
+                .orElseThrow());
+        for (SimGroup.Node node : group.running()) {
+            if (node != survivor) node.crash(false);
+        }
+        group.until(
+                "it sees no leader",
+                () -> survivor.member().consensus().leadership().leader() == 0);
         boolean[] left = new boolean[1];
         Completion caller = new Completion() {
             @Override
@@ -108,12 +124,19 @@ class MemberChangesTest {
             }
         };
 
-        survivor.member().proposeConfChange(ConfChangeType.REMOVE_NODE, other.id(), null, survivor.member().clock().nanoTime() + HOUR_NANOS,
-                caller);
+        survivor.member()
+                .proposeConfChange(
+                        ConfChangeType.REMOVE_NODE,
+                        other.id(),
+                        null,
+                        survivor.member().clock().nanoTime() + HOUR_NANOS,
+                        caller);
         group.pass(1000);
         assertThat(outcomes).isEmpty();
         left[0] = true;
-        for (SimGroup.Node node : group.nodes.values()) if (node.member == null) node.start();
+        for (SimGroup.Node node : group.nodes.values()) {
+            if (node.member == null) node.start();
+        }
         group.awaitLeader();
         group.settle();
 
@@ -134,8 +157,12 @@ class MemberChangesTest {
     /** Gives the member the peer URL that it has. */
     private void update(SimGroup.Node node, long patienceNanos) {
         Member self = group.describe(node);
-        node.member().proposeConfChange(ConfChangeType.UPDATE_NODE, self.id(),
-                new Member(self.id(), self.peerUrls(), false, "", List.of()).toJson(), node.member().clock().nanoTime() + patienceNanos,
-                outcomes::add);
+        node.member()
+                .proposeConfChange(
+                        ConfChangeType.UPDATE_NODE,
+                        self.id(),
+                        new Member(self.id(), self.peerUrls(), false, "", List.of()).toJson(),
+                        node.member().clock().nanoTime() + patienceNanos,
+                        outcomes::add);
     }
 }

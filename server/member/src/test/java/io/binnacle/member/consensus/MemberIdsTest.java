@@ -17,17 +17,21 @@ class MemberIdsTest {
     @Test
     void membersAndClustersHaveEtcdsIds() throws Exception {
         int vectors = 0;
-        for (JsonNode vector : SharedFolder.json(SharedFolder.file("golden/etcd/ids.json")).get("vectors")) {
+        for (JsonNode vector :
+                SharedFolder.json(SharedFolder.file("golden/etcd/ids.json")).get("vectors")) {
             if (!vector.has("clusterId")) continue;
             List<Long> ids = new ArrayList<>();
             for (JsonNode member : vector.get("members")) {
                 List<String> urls = new ArrayList<>();
                 member.get("peerURLs").forEach(url -> urls.add(url.asText()));
                 long id = MemberIds.member(urls, vector.get("token").asText());
-                assertThat(Long.toHexString(id)).as(vector.toString()).isEqualTo(member.get("id").asText());
+                assertThat(Long.toHexString(id))
+                        .as(vector.toString())
+                        .isEqualTo(member.get("id").asText());
                 ids.add(id);
             }
-            assertThat(Long.toHexString(MemberIds.cluster(ids))).isEqualTo(vector.get("clusterId").asText());
+            assertThat(Long.toHexString(MemberIds.cluster(ids)))
+                    .isEqualTo(vector.get("clusterId").asText());
             vectors++;
         }
         System.out.println("id vectors: " + vectors);

@@ -73,7 +73,11 @@ class PendingCallsTest {
     }
 
     private void add(long id, long deadline) {
-        pending.add(new Proposal(id, Bytes.EMPTY, deadline, outcome -> answered.add(id + " "
-                + (outcome instanceof Outcome.Refused(Refusal why) ? why.name() : "done"))));
+        pending.add(new Proposal(
+                id,
+                Bytes.EMPTY,
+                deadline,
+                outcome -> answered.add(
+                        id + " " + (outcome instanceof Outcome.Refused(Refusal why) ? why.name() : "done"))));
     }
 }

@@ -26,7 +26,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** A member that loses its power, or the last free block of its disk, at any moment still has all that it has acknowledged. */
+/**
+ * A member that loses its power, or the last free block of its disk, at any moment still has all that it has
+ * acknowledged.
+ */
 class PowerLossTest {
 
     private static final int WORLDS = Integer.getInteger("test.count", 12);
@@ -40,6 +43,7 @@ class PowerLossTest {
         final long seed;
         /** What befalls the member: its disk is full from some operation on, or its power goes. */
         final boolean fills;
+
         final Random random;
         final SimTime time = new SimTime();
         final SimDisk disk;
@@ -60,7 +64,8 @@ class PowerLossTest {
         }
 
         void live(boolean toTheEnd) throws Exception {
-            long faultAt = toTheEnd ? Long.MAX_VALUE : disk.operations() + 1 + random.nextInt(random.nextBoolean() ? 60 : 600);
+            long faultAt =
+                    toTheEnd ? Long.MAX_VALUE : disk.operations() + 1 + random.nextInt(random.nextBoolean() ? 60 : 600);
             disk.faults(operation -> operation.number() >= faultAt ? fault(operation.kind()) : null);
             SimMember life = new SimMember(random, time);
             try {
@@ -72,7 +77,8 @@ class PowerLossTest {
                     for (int turn = 0; turn < turns; turn++) life.turn();
                 }
                 long wanted = member.consensus().committed();
-                life.run(() -> member.consensus().pendingProposals() == 0 && member.published().appliedIndex() >= wanted);
+                life.run(() -> member.consensus().pendingProposals() == 0
+                        && member.published().appliedIndex() >= wanted);
                 checkAcknowledged(member);
                 life.stop();
             } catch (Exception ended) {
@@ -80,9 +86,17 @@ class PowerLossTest {
                 powerLosses++;
             }
             disk.faults(_ -> null);
-            trace.append(time.nanos()).append(' ').append(disk.operations()).append(' ').append(acknowledged).append('\n');
-            if (fills || random.nextInt(4) == 0) disk.processCrash();
-            else disk.powerLoss(random);
+            trace.append(time.nanos())
+                    .append(' ')
+                    .append(disk.operations())
+                    .append(' ')
+                    .append(acknowledged)
+                    .append('\n');
+            if (fills || random.nextInt(4) == 0) {
+                disk.processCrash();
+            } else {
+                disk.powerLoss(random);
+            }
         }
 
         private @Nullable DiskFault fault(DiskOperation.Kind kind) {
@@ -118,24 +132,35 @@ class PowerLossTest {
             int kind = random.nextInt(20);
             if (kind == 0 && !byRevision.isEmpty()) {
                 long at = byRevision.lastKey() - random.nextInt(5);
-                propose(member, Kind.COMPACTION, CompactionRequest.newBuilder().setRevision(at).build(), done -> {
-                    compacted = Math.max(compacted, at);
-                });
+                propose(
+                        member,
+                        Kind.COMPACTION,
+                        CompactionRequest.newBuilder().setRevision(at).build(),
+                        done -> {
+                            compacted = Math.max(compacted, at);
+                        });
             } else if (kind <= 3) {
-                propose(member, Kind.DELETE_RANGE, DeleteRangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build(),
+                propose(
+                        member,
+                        Kind.DELETE_RANGE,
+                        DeleteRangeRequest.newBuilder()
+                                .setKey(ByteString.copyFromUtf8(key))
+                                .build(),
                         done -> {
                             if (!done.body().isEmpty()) acknowledge(done.revision(), new Acknowledged(key, null));
                         });
             } else {
                 String value = "v" + values++ + "-".repeat(random.nextInt(300));
-                PutRequest put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key))
-                        .setValue(ByteString.copyFromUtf8(value)).build();
+                PutRequest put = PutRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8(key))
+                        .setValue(ByteString.copyFromUtf8(value))
+                        .build();
                 propose(member, Kind.PUT, put, done -> acknowledge(done.revision(), new Acknowledged(key, value)));
             }
         }
 
-        private static void propose(LocalMember member, Kind kind, MessageLite request,
-                java.util.function.Consumer<Outcome.Done> then) {
+        private static void propose(
+                LocalMember member, Kind kind, MessageLite request, java.util.function.Consumer<Outcome.Done> then) {
             member.proposals().propose(kind, Bytes.of(request.toByteArray()), Identity.NONE, outcome -> {
                 if (outcome instanceof Outcome.Done done) then.accept(done);
             });
@@ -143,7 +168,9 @@ class PowerLossTest {
 
         private void acknowledge(long revision, Acknowledged change) {
             Acknowledged before = byRevision.put(revision, change);
-            assertThat(before).as("seed %d: revision %d was given twice", seed, revision).isNull();
+            assertThat(before)
+                    .as("seed %d: revision %d was given twice", seed, revision)
+                    .isNull();
             acknowledged++;
         }
 
@@ -220,7 +247,8 @@ class PowerLossTest {
             for (int life = 0; life < LIVES; life++) world.live(false);
             world.live(true);
         } catch (AssertionError failed) {
-            throw new AssertionError("reproduce: -Dtest.seed=" + seed + " -Dtest.count=1: " + failed.getMessage(), failed);
+            throw new AssertionError(
+                    "reproduce: -Dtest.seed=" + seed + " -Dtest.count=1: " + failed.getMessage(), failed);
         }
         return world;
     }

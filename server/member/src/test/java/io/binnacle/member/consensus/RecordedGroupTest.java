@@ -56,8 +56,12 @@ class RecordedGroupTest {
             if (!name.startsWith("cluster-") && !name.startsWith("snapshot-")) continue;
             JsonNode manifest = SharedFolder.json(recorded.resolve("manifest.json"));
             LocalMember member = start(restored(recorded), false);
-            assertThat(Member.hex(member.id())).as(name).isEqualTo(manifest.get("memberId").asText());
-            assertThat(Member.hex(member.clusterId())).as(name).isEqualTo(manifest.get("clusterId").asText());
+            assertThat(Member.hex(member.id()))
+                    .as(name)
+                    .isEqualTo(manifest.get("memberId").asText());
+            assertThat(Member.hex(member.clusterId()))
+                    .as(name)
+                    .isEqualTo(manifest.get("clusterId").asText());
             assertThat(member.membership().members()).as(name).hasSameSizeAs(manifest.get("members"));
             assertHash(member, manifest, name);
             scheduler.runFor(TimeUnit.SECONDS.toNanos(3), 1_000_000);
@@ -76,17 +80,22 @@ class RecordedGroupTest {
         LocalMember member = start(data, true);
         scheduler.runUntil(member::isReady, 1_000_000);
         List<Outcome> outcomes = new ArrayList<>();
-        PutRequest put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("alone"))
-                .setValue(ByteString.copyFromUtf8("again")).build();
+        PutRequest put = PutRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("alone"))
+                .setValue(ByteString.copyFromUtf8("again"))
+                .build();
         member.proposals().propose(Kind.PUT, Bytes.of(put.toByteArray()), Identity.NONE, outcomes::add);
         scheduler.runUntil(() -> !outcomes.isEmpty(), 1_000_000);
 
         assertThat(failures).isEmpty();
-        JsonNode manifest = SharedFolder.json(SharedFolder.file("golden/etcd/data/force-new-cluster-3.7.1").resolve("manifest.json"));
+        JsonNode manifest = SharedFolder.json(
+                SharedFolder.file("golden/etcd/data/force-new-cluster-3.7.1").resolve("manifest.json"));
         assertThat(outcomes.getFirst()).isInstanceOf(Outcome.Done.class);
-        assertThat(member.membership().members()).extracting(one -> Member.hex(one.id()))
+        assertThat(member.membership().members())
+                .extracting(one -> Member.hex(one.id()))
                 .containsExactly(manifest.get("memberId").asText());
-        assertThat(member.membership().removed()).extracting(Member::hex)
+        assertThat(member.membership().removed())
+                .extracting(Member::hex)
                 .containsExactlyInAnyOrderElementsOf(texts(manifest.get("removedMembers")));
         stop(member);
         assertSameRemovals(data);
@@ -98,19 +107,24 @@ class RecordedGroupTest {
 
     private static void assertSameRemovals(Path data) throws Exception {
         List<String> theirs = new ArrayList<>();
-        for (JsonNode segment : SharedFolder.json(SharedFolder.file("golden/etcd/data/force-new-cluster-3.7.1").resolve("wal.json"))) {
+        for (JsonNode segment : SharedFolder.json(
+                SharedFolder.file("golden/etcd/data/force-new-cluster-3.7.1").resolve("wal.json"))) {
             for (JsonNode record : segment.get("records")) {
                 long index = record.path("entry").path("index").asLong(0);
-                if (index == 96 || index == 97) theirs.add(record.get("entry").get("data").asText());
+                if (index == 96 || index == 97) {
+                    theirs.add(record.get("entry").get("data").asText());
+                }
             }
         }
         List<String> ours = new ArrayList<>();
         SystemDisk disk = new SystemDisk();
         List<WalSnapshot> snapshots = WalReading.validSnapshots(disk, data.resolve("member/wal"));
-        for (Entry entry : WalReading.readOnly(disk, data.resolve("member/wal"), snapshots.getFirst()).entries()) {
+        for (Entry entry : WalReading.readOnly(disk, data.resolve("member/wal"), snapshots.getFirst())
+                .entries()) {
             if (entry.index() != 96 && entry.index() != 97) continue;
             assertThat(entry.term()).isEqualTo(3);
-            ours.add(HexFormat.of().formatHex(java.util.Objects.requireNonNull(entry.data()).toByteArray()));
+            ours.add(HexFormat.of()
+                    .formatHex(java.util.Objects.requireNonNull(entry.data()).toByteArray()));
         }
         assertThat(ours).hasSize(2).isEqualTo(theirs);
     }
@@ -124,12 +138,18 @@ class RecordedGroupTest {
     private static void assertHash(LocalMember member, JsonNode manifest, String name) {
         Published now = member.hold();
         try {
-            assertThat(now.kv().revision()).as(name).isEqualTo(manifest.get("currentRevision").asLong());
+            assertThat(now.kv().revision())
+                    .as(name)
+                    .isEqualTo(manifest.get("currentRevision").asLong());
             JsonNode recorded = manifest.get("hashKVLatest");
             if (recorded == null) return;
-            HashAnswer answer = member.store().hash(now.kv(), recorded.get("rev").asLong());
+            HashAnswer answer =
+                    member.store().hash(now.kv(), recorded.get("rev").asLong());
             assertThat(answer).as(name).isInstanceOf(HashAnswer.Hash.class);
-            if (answer instanceof HashAnswer.Hash hash) assertThat(hash.hash()).as(name).isEqualTo((int) recorded.get("hash").asLong());
+            if (answer instanceof HashAnswer.Hash hash) {
+                assertThat(hash.hash()).as(name).isEqualTo((int)
+                        recorded.get("hash").asLong());
+            }
         } finally {
             now.kv().release();
         }
@@ -143,19 +163,54 @@ class RecordedGroupTest {
 
     private LocalMember start(Path data, boolean forced) throws Exception {
         SimClock clock = new SimClock(time, 1_700_000_000_000L + time.nanos() / 1_000_000);
-        MemberSetup setup = new MemberSetup("a", data, data.resolve("member/wal"), Map.of(), "etcd-cluster", false, List.of(),
-                List.of("http://127.0.0.1:12001"), TimeUnit.MILLISECONDS.toNanos(100), 10, true, true, TimeUnit.SECONDS.toNanos(7),
-                10_000, 5_000, 5, 5, -1, 1000, 0, 1, forced, 256L << 20);
+        MemberSetup setup = new MemberSetup(
+                "a",
+                data,
+                data.resolve("member/wal"),
+                Map.of(),
+                "etcd-cluster",
+                false,
+                List.of(),
+                List.of("http://127.0.0.1:12001"),
+                TimeUnit.MILLISECONDS.toNanos(100),
+                10,
+                true,
+                true,
+                TimeUnit.SECONDS.toNanos(7),
+                10_000,
+                5_000,
+                5,
+                5,
+                -1,
+                1000,
+                0,
+                1,
+                forced,
+                256L << 20);
         List<SimScheduler.Handle> handles = new ArrayList<>();
-        BackendConfig backend = BackendConfig.defaults(() -> handles.forEach(SimScheduler.Handle::wake),
-                () -> handles.forEach(SimScheduler.Handle::wake), why -> failures.add(new IllegalStateException(why)))
+        BackendConfig backend = BackendConfig.defaults(
+                        () -> handles.forEach(SimScheduler.Handle::wake),
+                        () -> handles.forEach(SimScheduler.Handle::wake),
+                        why -> failures.add(new IllegalStateException(why)))
                 .withFile(0, false);
-        LocalMember member = new MemberStart(setup, new MemberWorld(new SystemDisk(), clock, new Random(2), RaftLogger.SILENT,
-                () -> handles.forEach(SimScheduler.Handle::wake), backend, WalConfig.DEFAULT, Runnable::run, ReadAhead.BY_TURNS,
-                TransportFactory.NONE, RemoteCluster.NONE))
+        LocalMember member = new MemberStart(
+                        setup,
+                        new MemberWorld(
+                                new SystemDisk(),
+                                clock,
+                                new Random(2),
+                                RaftLogger.SILENT,
+                                () -> handles.forEach(SimScheduler.Handle::wake),
+                                backend,
+                                WalConfig.DEFAULT,
+                                Runnable::run,
+                                ReadAhead.BY_TURNS,
+                                TransportFactory.NONE,
+                                RemoteCluster.NONE))
                 .start();
         agents.clear();
-        agents.addAll(List.of(new AgentGroup("core", member.coreAgents()), member.backend().committer(), member.compactor()));
+        agents.addAll(List.of(
+                new AgentGroup("core", member.coreAgents()), member.backend().committer(), member.compactor()));
         for (Agent agent : agents) handles.add(scheduler.add(agent, clock));
         running.addAll(handles);
         member.publish();

@@ -60,6 +60,7 @@ final class SimGroup {
     Function<LocalMember, List<Agent>> duties = made -> List.of();
     /** How the logs of members are written that start from now on. */
     WalConfig log = WalConfig.DEFAULT;
+
     private final long seed;
     private final List<String> failures = new ArrayList<>();
 
@@ -78,7 +79,8 @@ final class SimGroup {
 
     /** A waker whose target comes later. */
     private static final class Late implements Waker {
-        @Nullable Waker target;
+        @Nullable
+        Waker target;
 
         @Override
         public void wake() {
@@ -92,7 +94,10 @@ final class SimGroup {
         final SimDisk disk = new SimDisk(new Random(random.nextLong()));
         final List<SimScheduler.Handle> handles = new ArrayList<>();
         MemberSetup setup;
-        @Nullable LocalMember member;
+
+        @Nullable
+        LocalMember member;
+
         boolean removed;
         List<Agent> agents = List.of();
         /** How often its state was replaced by a received one. */
@@ -118,11 +123,22 @@ final class SimGroup {
             SimClock clock = new SimClock(time, 1_700_000_000_000L + time.nanos() / 1_000_000);
             Late core = new Late();
             Late committer = new Late();
-            BackendConfig backend = BackendConfig.defaults(committer, core, why -> failures.add(name + ": " + stack(why)))
-                    .withBytes(1 << 20, 2 << 10, 4 << 10).withFile(0, false);
-            MemberWorld world = new MemberWorld(disk, clock, new Random(random.nextLong()), RaftLogger.SILENT, core, backend,
-                    log, scheduler.offload(TimeUnit.MILLISECONDS.toNanos(20)), ReadAhead.BY_TURNS,
-                    (id, cluster) -> network.transport(id, new ArrayList<>(), clock::nanoTime, inbox -> network.up(id, port(inbox))),
+            BackendConfig backend = BackendConfig.defaults(
+                            committer, core, why -> failures.add(name + ": " + stack(why)))
+                    .withBytes(1 << 20, 2 << 10, 4 << 10)
+                    .withFile(0, false);
+            MemberWorld world = new MemberWorld(
+                    disk,
+                    clock,
+                    new Random(random.nextLong()),
+                    RaftLogger.SILENT,
+                    core,
+                    backend,
+                    log,
+                    scheduler.offload(TimeUnit.MILLISECONDS.toNanos(20)),
+                    ReadAhead.BY_TURNS,
+                    (id, cluster) -> network.transport(
+                            id, new ArrayList<>(), clock::nanoTime, inbox -> network.up(id, port(inbox))),
                     remote);
             LocalMember made = new MemberStart(setup, world).start();
             member = made;
@@ -182,8 +198,11 @@ final class SimGroup {
             network.down(member().id());
             for (SimScheduler.Handle handle : handles) handle.remove();
             handles.clear();
-            if (powerLoss) disk.powerLoss(random);
-            else disk.processCrash();
+            if (powerLoss) {
+                disk.powerLoss(random);
+            } else {
+                disk.processCrash();
+            }
             member = null;
         }
 
@@ -216,10 +235,12 @@ final class SimGroup {
             }
         }
 
-        @Nullable String value(String key) {
+        @Nullable
+        String value(String key) {
             Published now = member().hold();
             try {
-                KeyValue found = KvExecutor.pair(now.kv(), Bytes.utf8(key), now.kv().revision());
+                KeyValue found =
+                        KvExecutor.pair(now.kv(), Bytes.utf8(key), now.kv().revision());
                 return found == null ? null : found.value().toUtf8();
             } finally {
                 now.kv().release();
@@ -227,13 +248,18 @@ final class SimGroup {
         }
 
         Put put(String key, String value) {
-            return propose(Kind.PUT, PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key))
-                    .setValue(ByteString.copyFromUtf8(value)).build());
+            return propose(
+                    Kind.PUT,
+                    PutRequest.newBuilder()
+                            .setKey(ByteString.copyFromUtf8(key))
+                            .setValue(ByteString.copyFromUtf8(value))
+                            .build());
         }
 
         Put propose(Kind kind, MessageLite request) {
             Put put = new Put();
-            member().proposals().propose(kind, Bytes.of(request.toByteArray()), Identity.NONE, outcome -> put.outcome = outcome);
+            member().proposals()
+                    .propose(kind, Bytes.of(request.toByteArray()), Identity.NONE, outcome -> put.outcome = outcome);
             return put;
         }
 
@@ -257,7 +283,8 @@ final class SimGroup {
     }
 
     static final class Put {
-        @Nullable Outcome outcome;
+        @Nullable
+        Outcome outcome;
 
         boolean done() {
             return outcome != null;
@@ -270,8 +297,12 @@ final class SimGroup {
 
     static final class Read {
         boolean done;
-        @Nullable String value;
-        @Nullable Refusal refusal;
+
+        @Nullable
+        String value;
+
+        @Nullable
+        Refusal refusal;
     }
 
     /** A member to be: it has an empty disk. */
@@ -294,7 +325,8 @@ final class SimGroup {
         return new RemoteCluster() {
             @Override
             public @Nullable Found members(List<String> peerUrls, long timeoutNanos) {
-                return new Found(node.member().clusterId(), node.member().membership().members());
+                return new Found(
+                        node.member().clusterId(), node.member().membership().members());
             }
 
             @Override
@@ -316,9 +348,30 @@ final class SimGroup {
     static MemberSetup setup(String name, List<String> names, boolean joins) {
         Map<String, List<String>> cluster = new TreeMap<>();
         for (String each : names) cluster.put(each, List.of(url(each)));
-        return new MemberSetup(name, DATA, DATA.resolve("member/wal"), cluster, "etcd-cluster", joins, List.of(url(name)),
-                List.of("http://127.0.0.1:2379"), TimeUnit.MILLISECONDS.toNanos(100), 10, true, true, TimeUnit.SECONDS.toNanos(7),
-                50, 20, 2, 2, -1, 1000, 0, 1, false, 256L << 20);
+        return new MemberSetup(
+                name,
+                DATA,
+                DATA.resolve("member/wal"),
+                cluster,
+                "etcd-cluster",
+                joins,
+                List.of(url(name)),
+                List.of("http://127.0.0.1:2379"),
+                TimeUnit.MILLISECONDS.toNanos(100),
+                10,
+                true,
+                true,
+                TimeUnit.SECONDS.toNanos(7),
+                50,
+                20,
+                2,
+                2,
+                -1,
+                1000,
+                0,
+                1,
+                false,
+                256L << 20);
     }
 
     /** Makes founders of these names and starts them. */
@@ -345,12 +398,16 @@ final class SimGroup {
     }
 
     /** The node that leads in the highest term, null if there is none. */
-    @Nullable Node leader() {
+    @Nullable
+    Node leader() {
         Node leader = null;
         for (Node node : running()) {
             Leadership seen = node.member().consensus().leadership();
             if (!seen.local()) continue;
-            if (leader == null || seen.term() > leader.member().consensus().leadership().term()) leader = node;
+            if (leader == null
+                    || seen.term() > leader.member().consensus().leadership().term()) {
+                leader = node;
+            }
         }
         return leader;
     }
@@ -364,7 +421,9 @@ final class SimGroup {
         long end = time.nanos() + TimeUnit.SECONDS.toNanos(120);
         for (long step = 0; !done.getAsBoolean(); step++) {
             if (!failures.isEmpty()) throw new AssertionError("seed " + seed + ": " + failures.getFirst());
-            if (time.nanos() > end || step > STEPS_MAX) throw new AssertionError("seed " + seed + ": never " + what + "; " + describe());
+            if (time.nanos() > end || step > STEPS_MAX) {
+                throw new AssertionError("seed " + seed + ": never " + what + "; " + describe());
+            }
             scheduler.step();
         }
         if (!failures.isEmpty()) throw new AssertionError("seed " + seed + ": " + failures.getFirst());
@@ -377,32 +436,45 @@ final class SimGroup {
     }
 
     void awaitReady() {
-        until("all ready", () -> running().stream().allMatch(node -> node.member().isReady()));
+        until(
+                "all ready",
+                () -> running().stream().allMatch(node -> node.member().isReady()));
     }
 
     /**
-     * Waits until everybody has applied all that anybody has committed, what was acknowledged before all members lost their power
-     * included: a leader knows that it is committed once an entry of its own term is.
+     * Waits until everybody has applied all that anybody has committed, what was acknowledged before all members lost
+     * their power included: a leader knows that it is committed once an entry of its own term is.
      */
     void settle() {
         until("all settled", () -> {
             Node leader = leader();
             if (leader == null || !leader.member().consensus().raft().leadsWithCommit()) return false;
-            long committed = running().stream().mapToLong(node -> node.member().consensus().committed()).max().orElse(0);
+            long committed = running().stream()
+                    .mapToLong(node -> node.member().consensus().committed())
+                    .max()
+                    .orElse(0);
             return running().stream().allMatch(node -> node.applied() >= committed);
         });
     }
 
     Member describe(Node node) {
-        return java.util.Objects.requireNonNull(node.member().membership().member(node.member().id()));
+        return java.util.Objects.requireNonNull(
+                node.member().membership().member(node.member().id()));
     }
 
     String describe() {
         StringBuilder text = new StringBuilder("at " + time.nanos() / 1_000_000 + " ms");
         for (Node node : running()) {
-            text.append("; ").append(node.name).append(' ').append(Member.hex(node.member().id())).append(' ')
-                    .append(node.member().consensus().leadership()).append(" committed ")
-                    .append(node.member().consensus().committed()).append(" applied ").append(node.applied());
+            text.append("; ")
+                    .append(node.name)
+                    .append(' ')
+                    .append(Member.hex(node.member().id()))
+                    .append(' ')
+                    .append(node.member().consensus().leadership())
+                    .append(" committed ")
+                    .append(node.member().consensus().committed())
+                    .append(" applied ")
+                    .append(node.applied());
         }
         return text.toString();
     }

@@ -46,9 +46,30 @@ public final class SimMember {
     /** With a limit of the database in bytes. */
     public static MemberSetup setup(long snapshotCount, long quotaBytes) {
         List<String> peers = List.of(PEER_URL);
-        return new MemberSetup("m1", DATA, DATA.resolve("member/wal"), Map.of("m1", peers), "etcd-cluster", false, peers,
-                List.of("http://127.0.0.1:12001"), TimeUnit.MILLISECONDS.toNanos(100), 10, true, true,
-                TimeUnit.SECONDS.toNanos(7), snapshotCount, 5, 2, 2, quotaBytes, 1000, 0, 1, false, 256L << 20);
+        return new MemberSetup(
+                "m1",
+                DATA,
+                DATA.resolve("member/wal"),
+                Map.of("m1", peers),
+                "etcd-cluster",
+                false,
+                peers,
+                List.of("http://127.0.0.1:12001"),
+                TimeUnit.MILLISECONDS.toNanos(100),
+                10,
+                true,
+                true,
+                TimeUnit.SECONDS.toNanos(7),
+                snapshotCount,
+                5,
+                2,
+                2,
+                quotaBytes,
+                1000,
+                0,
+                1,
+                false,
+                256L << 20);
     }
 
     /** Starts the member and lets it run until it has published itself. */
@@ -65,8 +86,18 @@ public final class SimMember {
         BackendConfig backend = BackendConfig.defaults(() -> {}, () -> {}, fatal::add)
                 .withBytes(1 << 20, 2 << 10, 4 << 10)
                 .withFile(0, false);
-        MemberWorld world = new MemberWorld(disk, clock, random, RaftLogger.SILENT, () -> {}, backend, WalConfig.DEFAULT,
-                Runnable::run, ReadAhead.BY_TURNS, TransportFactory.NONE, RemoteCluster.NONE);
+        MemberWorld world = new MemberWorld(
+                disk,
+                clock,
+                random,
+                RaftLogger.SILENT,
+                () -> {},
+                backend,
+                WalConfig.DEFAULT,
+                Runnable::run,
+                ReadAhead.BY_TURNS,
+                TransportFactory.NONE,
+                RemoteCluster.NONE);
         LocalMember made = new MemberStart(setup, world).start();
         member = made;
         agents.addAll(made.coreAgents());
@@ -99,9 +130,12 @@ public final class SimMember {
     private AssertionError stuck() {
         LocalMember stuck = java.util.Objects.requireNonNull(member);
         return new AssertionError("nothing comes of " + turns + " turns at " + time.nanos() + " ns: committed "
-                + stuck.consensus().committed() + ", applied " + stuck.published().appliedIndex() + ", durable "
-                + stuck.backend().consistentIndex() + ", uncommitted " + stuck.backend().uncommittedBytes() + " bytes, "
-                + stuck.consensus().pendingProposals() + " waiting, " + stuck.consensus().leadership());
+                + stuck.consensus().committed() + ", applied "
+                + stuck.published().appliedIndex() + ", durable "
+                + stuck.backend().consistentIndex() + ", uncommitted "
+                + stuck.backend().uncommittedBytes() + " bytes, "
+                + stuck.consensus().pendingProposals() + " waiting, "
+                + stuck.consensus().leadership());
     }
 
     /** Gives an agent no turns from now on, as if its thread hung in a system call; null lets all run again. */

@@ -30,6 +30,7 @@ final class SimNetwork {
     private final Map<Long, Map<Long, Long>> since = new HashMap<>();
     /** Whether messages from the first to the second are lost. */
     private BiPredicate<Long, Long> cut = (from, to) -> false;
+
     private boolean inOrder;
     private long snapshotNanos;
     private double loss;
@@ -109,8 +110,10 @@ final class SimNetwork {
         scheduler.after(snapshotNanos + DELAY_NANOS + random.nextLong(10 * DELAY_NANOS), () -> {
             Port sender = ports.get(from);
             Port port = ports.get(message.to());
-            boolean arrives = port != null && !loses(from, message.to())
-                    && port.store(java.util.Objects.requireNonNull(message.snapshot()).index(), database);
+            boolean arrives = port != null
+                    && !loses(from, message.to())
+                    && port.store(
+                            java.util.Objects.requireNonNull(message.snapshot()).index(), database);
             if (arrives && port != null) {
                 port.inbox().received(message);
                 snapshots++;
@@ -120,7 +123,11 @@ final class SimNetwork {
     }
 
     /** The transport of one member. */
-    Transport transport(long self, List<Long> reached, java.util.function.LongSupplier nanos, java.util.function.Consumer<TransportInbox> inbox) {
+    Transport transport(
+            long self,
+            List<Long> reached,
+            java.util.function.LongSupplier nanos,
+            java.util.function.Consumer<TransportInbox> inbox) {
         return new Transport() {
             @Override
             public void connect(TransportInbox to) {
@@ -167,14 +174,17 @@ final class SimNetwork {
 
             @Override
             public long activeSince(long id) {
-                if (!ports.containsKey(id) || !reached.contains(id) || cut.test(self, id) || cut.test(id, self)) return INACTIVE;
+                if (!ports.containsKey(id) || !reached.contains(id) || cut.test(self, id) || cut.test(id, self)) {
+                    return INACTIVE;
+                }
                 return since.computeIfAbsent(self, _ -> new HashMap<>()).computeIfAbsent(id, _ -> nanos.getAsLong());
             }
         };
     }
 
     /** Who is there, or null. */
-    @Nullable Port port(long id) {
+    @Nullable
+    Port port(long id) {
         return ports.get(id);
     }
 }

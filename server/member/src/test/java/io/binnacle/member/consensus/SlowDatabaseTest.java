@@ -67,7 +67,7 @@ class SlowDatabaseTest {
     }
 
     private void write(LocalMember member, int count) throws Exception {
-        for (long wanted = acknowledged + count; acknowledged < wanted;) {
+        for (long wanted = acknowledged + count; acknowledged < wanted; ) {
             if (waiting == 0) put(member);
             life.turn();
         }
@@ -79,8 +79,10 @@ class SlowDatabaseTest {
 
     private void put(LocalMember member) {
         waiting++;
-        PutRequest put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k" + random.nextInt(20)))
-                .setValue(ByteString.copyFrom(new byte[VALUE_BYTES])).build();
+        PutRequest put = PutRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("k" + random.nextInt(20)))
+                .setValue(ByteString.copyFrom(new byte[VALUE_BYTES]))
+                .build();
         // No deadline of a client's: what is proposed waits for apply.
         member.proposals().propose(Kind.PUT, Bytes.of(put.toByteArray()), Identity.NONE, outcome -> {
             waiting--;
@@ -107,7 +109,8 @@ class SlowDatabaseTest {
         assertThat(answered[0]).as("answered at once").isTrue();
         Published now = member.hold();
         try {
-            assertThat(KvExecutor.pair(now.kv(), Bytes.utf8("none"), now.kv().revision())).isNull();
+            assertThat(KvExecutor.pair(now.kv(), Bytes.utf8("none"), now.kv().revision()))
+                    .isNull();
         } finally {
             now.kv().release();
         }

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
-/** A sole voter reads without asking anybody; where another member was or is there, that one may have answered for a write before. */
+/**
+ * A sole voter reads without asking anybody; where another member was or is there, that one may have answered for a
+ * write before.
+ */
 class SoleVoterTest {
 
     private final long seed = Long.getLong("test.seed", System.nanoTime() & 0xFFFFFF);
@@ -29,7 +32,10 @@ class SoleVoterTest {
         group.awaitReady();
         group.settle();
         SimGroup.Node leaves = group.awaitLeader();
-        SimGroup.Node stays = group.running().stream().filter(node -> node != leaves).findFirst().orElseThrow();
+        SimGroup.Node stays = group.running().stream()
+                .filter(node -> node != leaves)
+                .findFirst()
+                .orElseThrow();
         long id = leaves.member().id();
 
         Consensus old = leaves.member().consensus();
@@ -39,16 +45,23 @@ class SoleVoterTest {
         leaves.member().wakeCore();
         group.until("its removal is in the log", () -> old.raft().lastIndex() > last);
         SimGroup.Put put = leaves.put("k", "new");
-        group.until("the other has applied it", () -> stays.member().membership().removed().contains(id));
-        withoutApply(stays, "it leads alone", () -> stays.member().consensus().leadership().local()
-                && stays.member().consensus().leadership().soleVoter());
+        group.until(
+                "the other has applied it",
+                () -> stays.member().membership().removed().contains(id));
+        withoutApply(
+                stays,
+                "it leads alone",
+                () -> stays.member().consensus().leadership().local()
+                        && stays.member().consensus().leadership().soleVoter());
         SimGroup.Read read = stays.read("k");
         boolean atOnce = read.done;
         stays.handles.getFirst().stall(false);
         group.until("both are answered", () -> read.done && put.done());
 
         assertThat(put.succeeded()).isTrue();
-        assertThat(atOnce).as("seed %d: what is committed is not applied yet", seed).isFalse();
+        assertThat(atOnce)
+                .as("seed %d: what is committed is not applied yet", seed)
+                .isFalse();
         assertThat(read.value).isEqualTo("new");
         group.until("it reads by itself", () -> stays.read("k").done);
     }
@@ -60,7 +73,8 @@ class SoleVoterTest {
         SimGroup.Node alone = group.awaitLeader();
         long id = 0x2222;
         Bytes learner = new Member(id, List.of(SimGroup.url("m2")), true, "", List.of()).toJson();
-        assertThat(group.change(alone, ConfChangeType.ADD_LEARNER_NODE, id, learner)).isInstanceOf(Outcome.Done.class);
+        assertThat(group.change(alone, ConfChangeType.ADD_LEARNER_NODE, id, learner))
+                .isInstanceOf(Outcome.Done.class);
         SimGroup.Node joined = group.newcomer("m2", List.of("m1", "m2"));
         joined.start(SimGroup.remote(alone));
         group.awaitReady();
@@ -69,7 +83,8 @@ class SoleVoterTest {
 
         Bytes promotion = Bytes.utf8("{\"id\":" + id + ",\"peerURLs\":null,\"isPromote\":true}");
         alone.member().proposeConfChange(ConfChangeType.ADD_NODE, id, promotion, Long.MAX_VALUE, outcome -> {});
-        withoutApply(alone, "the other has a vote", () -> !group.describe(joined).learner());
+        withoutApply(
+                alone, "the other has a vote", () -> !group.describe(joined).learner());
         SimGroup.Put put = joined.put("k", "new");
         withoutApply(alone, "the other has answered", put::done);
         assertThat(put.succeeded()).isTrue();

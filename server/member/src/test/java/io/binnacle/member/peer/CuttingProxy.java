@@ -54,9 +54,10 @@ final class CuttingProxy implements AutoCloseable {
         Thread.ofVirtual().start(() -> {
             int left = budget;
             byte[] buffer = new byte[4096];
-            try (from; to) {
+            try (from;
+                    to) {
                 InputStream in = from.getInputStream();
-                for (int read; (read = in.read(buffer)) >= 0;) {
+                for (int read; (read = in.read(buffer)) >= 0; ) {
                     if (cutting && (left -= read) < 0) {
                         to.getOutputStream().write(buffer, 0, Math.max(0, read + left)); // in the middle of a message
                         cuts.incrementAndGet();

@@ -35,9 +35,12 @@ class DirectRequestsTest {
             String[] parts = text.split("\r\n\r\n", 2);
             String[] lines = parts[0].split("\r\n", -1);
             Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-            for (int at = 1; at < lines.length; at++) headers.put(lines[at].split(": ", 2)[0], lines[at].split(": ", 2)[1]);
+            for (int at = 1; at < lines.length; at++) {
+                headers.put(lines[at].split(": ", 2)[0], lines[at].split(": ", 2)[1]);
+            }
             headers.remove("Date");
-            headers.computeIfPresent("X-Server-Version", (_, version) -> version.equals("3.7.1") ? SemVer.SERVER.toString() : version);
+            headers.computeIfPresent(
+                    "X-Server-Version", (_, version) -> version.equals("3.7.1") ? SemVer.SERVER.toString() : version);
             String body = parts[1];
             if ("chunked".equals(headers.remove("Transfer-Encoding"))) {
                 // etcd breaks such an answer off; here it is whole.
@@ -59,11 +62,13 @@ class DirectRequestsTest {
         int compared = 0;
         try (TestMember member = new TestMember(self, folder, 0)) {
             member.transport.addPeer(OTHER, List.of("http://127.0.0.1:1"));
-            for (JsonNode row : SharedFolder.json(SharedFolder.file("golden/etcd/peer/cluster-3.7.1/direct-requests.json"))) {
+            for (JsonNode row :
+                    SharedFolder.json(SharedFolder.file("golden/etcd/peer/cluster-3.7.1/direct-requests.json"))) {
                 String request = row.get("request").asText();
                 if (!request.contains(" /raft")) continue;
                 if (request.contains(Long.toHexString(REMOVED))) member.removed.add(REMOVED);
-                assertThat(Answer.of(answer(member.port, request))).as(row.get("name").asText())
+                assertThat(Answer.of(answer(member.port, request)))
+                        .as(row.get("name").asText())
                         .isEqualTo(Answer.of(row.get("response").asText()));
                 compared++;
             }

@@ -53,7 +53,8 @@ class RaftTransportTest {
     void threeMembersExchangeMessagesInOrderOnEachChannel() throws Exception {
         System.out.println("seed " + seed);
         SplittableRandom random = new SplittableRandom(seed);
-        try (TestMember a = TestMember.start(1, folder); TestMember b = TestMember.start(2, folder);
+        try (TestMember a = TestMember.start(1, folder);
+                TestMember b = TestMember.start(2, folder);
                 TestMember c = TestMember.start(3, folder)) {
             List<TestMember> all = List.of(a, b, c);
             TestMember.acquaint(a, b);
@@ -87,8 +88,12 @@ class RaftTransportTest {
                 assertThat(got).hasSize(2 * messages);
                 for (TestMember other : all) {
                     for (MessageType type : List.of(MessageType.APP, MessageType.HEARTBEAT)) {
-                        assertThat(got.stream().filter(message -> message.from() == other.self.id() && message.type() == type)
-                                .map(Message::commit)).as("seed %d", seed).isSorted().doesNotHaveDuplicates();
+                        assertThat(got.stream()
+                                        .filter(message -> message.from() == other.self.id() && message.type() == type)
+                                        .map(Message::commit))
+                                .as("seed %d", seed)
+                                .isSorted()
+                                .doesNotHaveDuplicates();
                     }
                 }
                 assertThat(one.unreachable).isEmpty();
@@ -98,7 +103,8 @@ class RaftTransportTest {
 
     @Test
     void idleStreamsStay() throws Exception {
-        try (TestMember a = TestMember.start(1, folder); TestMember b = TestMember.start(2, folder)) {
+        try (TestMember a = TestMember.start(1, folder);
+                TestMember b = TestMember.start(2, folder)) {
             TestMember.acquaint(a, b);
             TestMember.until("streams", () -> a.streamsTo(b) && b.streamsTo(a));
             long since = a.transport.activeSince(2);
@@ -128,7 +134,8 @@ class RaftTransportTest {
                 b.transport.addPeer(1, a.urls());
                 TestMember.until("streams again", () -> a.active(b) && a.streamsTo(b) && b.streamsTo(a));
                 a.transport.send(List.of(Message.bare(MessageType.TIMEOUT_NOW, 2, 1, 9)));
-                TestMember.until("it arrives", () -> b.received.contains(Message.bare(MessageType.TIMEOUT_NOW, 2, 1, 9)));
+                TestMember.until(
+                        "it arrives", () -> b.received.contains(Message.bare(MessageType.TIMEOUT_NOW, 2, 1, 9)));
             }
             assertThat(a.changes).startsWith("+2", "-2", "+2");
         }
@@ -138,12 +145,16 @@ class RaftTransportTest {
     void brokenConnectionsLoseMessagesButNeverBendThem() throws Exception {
         System.out.println("seed " + seed);
         SplittableRandom random = new SplittableRandom(seed);
-        try (TestMember a = TestMember.start(1, folder); TestMember b = TestMember.start(2, folder);
-                CuttingProxy toA = new CuttingProxy(a.port, seed); CuttingProxy toB = new CuttingProxy(b.port, seed + 1)) {
+        try (TestMember a = TestMember.start(1, folder);
+                TestMember b = TestMember.start(2, folder);
+                CuttingProxy toA = new CuttingProxy(a.port, seed);
+                CuttingProxy toB = new CuttingProxy(b.port, seed + 1)) {
             a.transport.addPeer(2, List.of(toB.url()));
             b.transport.addPeer(1, List.of(toA.url()));
             long number = 0;
-            for (long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(3); System.nanoTime() - until < 0; number += 10) {
+            for (long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(3);
+                    System.nanoTime() - until < 0;
+                    number += 10) {
                 List<Message> batch = new ArrayList<>();
                 for (long next = number; next < number + 10; next++) batch.add(telling(random, next));
                 a.transport.send(batch);
@@ -160,12 +171,19 @@ class RaftTransportTest {
 
             Set<Long> seen = new HashSet<>();
             for (Message message : b.received) {
-                if (message.index() < last) assertThat(seen.add(message.index())).as("twice, seed %d", seed).isTrue();
+                if (message.index() < last) {
+                    assertThat(seen.add(message.index()))
+                            .as("twice, seed %d", seed)
+                            .isTrue();
+                }
                 assertThat(message.commit()).as("seed %d", seed).isEqualTo(message.index() * 31);
                 assertThat(message.entries()).hasSize(1);
-                assertThat(message.entries().getFirst()).isEqualTo(Entry.proposed(content(message.index())).at(3, message.index() + 1));
+                assertThat(message.entries().getFirst())
+                        .isEqualTo(Entry.proposed(content(message.index())).at(3, message.index() + 1));
             }
-            System.out.printf("connections cut: %d, messages: %d, arrived: %d%n", toA.cuts.get() + toB.cuts.get(), number, seen.size());
+            System.out.printf(
+                    "connections cut: %d, messages: %d, arrived: %d%n",
+                    toA.cuts.get() + toB.cuts.get(), number, seen.size());
             assertThat(toA.cuts.get() + toB.cuts.get()).isGreaterThan(5);
             assertThat(seen.size()).isGreaterThan(100);
         }
@@ -175,7 +193,21 @@ class RaftTransportTest {
     private static Message telling(SplittableRandom random, long number) {
         EntrySlice entries = EntrySlice.of(Entry.proposed(content(number)).at(3, number + 1));
         if (random.nextInt(3) > 0) return Message.append(2, 1, 3, 3, number, entries, number * 31);
-        return new Message(MessageType.READ_INDEX_RESP, 2, 1, 3, 0, number, entries, number * 31, null, false, 0, null, 0, List.of());
+        return new Message(
+                MessageType.READ_INDEX_RESP,
+                2,
+                1,
+                3,
+                0,
+                number,
+                entries,
+                number * 31,
+                null,
+                false,
+                0,
+                null,
+                0,
+                List.of());
     }
 
     private static Bytes content(long number) {
@@ -186,7 +218,8 @@ class RaftTransportTest {
 
     @Test
     void whileThereIsNoStreamMessagesArePosted() throws Exception {
-        try (TestMember a = TestMember.start(1, folder); TestMember b = TestMember.start(2, folder)) {
+        try (TestMember a = TestMember.start(1, folder);
+                TestMember b = TestMember.start(2, folder)) {
             a.transport.addPeer(2, b.urls()); // b does not dial
             for (long number = 0; number < 20; number++) {
                 a.transport.send(List.of(Message.heartbeat(MessageType.HEARTBEAT, 2, 1, 1, number, null)));
@@ -198,21 +231,26 @@ class RaftTransportTest {
 
             // b has met a by its posts, and can answer it, though it is no member there.
             b.transport.send(List.of(Message.bare(MessageType.VOTE_RESP, 1, 2, 4)));
-            TestMember.until("b's own URL is refused", () -> b.unreachable.contains(1L)); // port 1 of what a says about itself
+            // port 1 of what a says about itself
+            TestMember.until("b's own URL is refused", () -> b.unreachable.contains(1L));
         }
     }
 
     @Test
     void aDeadAndASlowMemberHoldUpNobody() throws Exception {
-        try (TestMember a = TestMember.start(1, folder); TestMember b = TestMember.start(2, folder);
-                Socket slow = new Socket(); ServerSocket dead = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+        try (TestMember a = TestMember.start(1, folder);
+                TestMember b = TestMember.start(2, folder);
+                Socket slow = new Socket();
+                ServerSocket dead = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             TestMember.acquaint(a, b);
             a.transport.addPeer(3, List.of("http://127.0.0.1:" + dead.getLocalPort())); // accepts, answers never
             a.transport.addPeer(4, List.of("http://127.0.0.1:1"));
             slow.setReceiveBufferSize(16 * 1024);
             slow.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), a.port));
-            slow.getOutputStream().write(("GET /raft/stream/message/4 HTTP/1.1\r\nHost: a\r\nX-Server-Version: 3.7.3\r\n"
-                    + "X-Min-Cluster-Version: 3.0.0\r\nX-Etcd-Cluster-Id: c105\r\nX-Raft-To: 1\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
+            slow.getOutputStream()
+                    .write(("GET /raft/stream/message/4 HTTP/1.1\r\nHost: a\r\nX-Server-Version: 3.7.3\r\n"
+                                    + "X-Min-Cluster-Version: 3.0.0\r\nX-Etcd-Cluster-Id: c105\r\nX-Raft-To: 1\r\n\r\n")
+                            .getBytes(StandardCharsets.US_ASCII));
             TestMember.until("streams", () -> a.streamsTo(b) && fourIsAttached(a));
 
             byte[] data = new byte[4096];
@@ -227,7 +265,8 @@ class RaftTransportTest {
                 long sent = number;
                 if (number % 100 == 99) TestMember.until("b keeps up", () -> b.received.size() > sent - 50);
             }
-            System.out.printf("10000 messages beside a dead and a slow member: %d ms%n", (System.nanoTime() - began) / 1_000_000);
+            System.out.printf(
+                    "10000 messages beside a dead and a slow member: %d ms%n", (System.nanoTime() - began) / 1_000_000);
             TestMember.until("b has all", () -> b.received.size() == 10_000);
             assertThat(a.unreachable).contains(3L, 4L).doesNotContain(2L);
             TestMember.until("the slow stream is given up", () -> !fourIsAttached(a));
@@ -243,12 +282,16 @@ class RaftTransportTest {
 
     @Test
     void whatWaitsForASlowStreamIsBoundedInBytesToo() throws Exception {
-        try (TestMember a = TestMember.start(1, folder); Socket slow = new Socket(InetAddress.getLoopbackAddress(), a.port)) {
+        try (TestMember a = TestMember.start(1, folder);
+                Socket slow = new Socket(InetAddress.getLoopbackAddress(), a.port)) {
             a.transport.addPeer(4, List.of("http://127.0.0.1:1"));
-            slow.getOutputStream().write(("GET /raft/stream/message/4 HTTP/1.1\r\nHost: a\r\nX-Server-Version: 3.7.3\r\n"
-                    + "X-Min-Cluster-Version: 3.0.0\r\nX-Etcd-Cluster-Id: c105\r\nX-Raft-To: 1\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
+            slow.getOutputStream()
+                    .write(("GET /raft/stream/message/4 HTTP/1.1\r\nHost: a\r\nX-Server-Version: 3.7.3\r\n"
+                                    + "X-Min-Cluster-Version: 3.0.0\r\nX-Etcd-Cluster-Id: c105\r\nX-Raft-To: 1\r\n\r\n")
+                            .getBytes(StandardCharsets.US_ASCII));
             TestMember.until("the stream", () -> fourIsAttached(a));
-            EntrySlice large = EntrySlice.of(Entry.proposed(Bytes.of(new byte[1 << 20])).at(1, 1));
+            EntrySlice large =
+                    EntrySlice.of(Entry.proposed(Bytes.of(new byte[1 << 20])).at(1, 1));
             List<Message> batch = new ArrayList<>();
             for (int count = 0; count < 300; count++) batch.add(Message.append(4, 1, 1, 1, 0, large, 0));
             a.transport.send(batch);
@@ -258,16 +301,24 @@ class RaftTransportTest {
 
     @Test
     void aNewerStreamReplacesTheOlder() throws Exception {
-        try (TestMember a = TestMember.start(1, folder); Socket first = new Socket(InetAddress.getLoopbackAddress(), a.port);
+        try (TestMember a = TestMember.start(1, folder);
+                Socket first = new Socket(InetAddress.getLoopbackAddress(), a.port);
                 Socket second = new Socket(InetAddress.getLoopbackAddress(), a.port)) {
             a.transport.addPeer(4, List.of("http://127.0.0.1:1"));
-            byte[] request = ("GET /raft/stream/message/4 HTTP/1.1\r\nHost: a\r\nX-Server-Version: 3.7.3\r\nConnection: close\r\n"
-                    + "X-Min-Cluster-Version: 3.0.0\r\nX-Etcd-Cluster-Id: c105\r\nX-Raft-To: 1\r\n\r\n").getBytes(StandardCharsets.US_ASCII);
+            byte[] request = ("GET /raft/stream/message/4 HTTP/1.1\r\n"
+                            + "Host: a\r\n"
+                            + "X-Server-Version: 3.7.3\r\n"
+                            + "Connection: close\r\n"
+                            + "X-Min-Cluster-Version: 3.0.0\r\n"
+                            + "X-Etcd-Cluster-Id: c105\r\n"
+                            + "X-Raft-To: 1\r\n\r\n")
+                    .getBytes(StandardCharsets.US_ASCII);
             first.getOutputStream().write(request);
             TestMember.until("the first", () -> fourIsAttached(a));
             second.getOutputStream().write(request);
             first.setSoTimeout(10_000);
-            assertThat(new String(first.getInputStream().readAllBytes(), StandardCharsets.US_ASCII)).endsWith("0\r\n\r\n");
+            assertThat(new String(first.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
+                    .endsWith("0\r\n\r\n");
             assertThat(fourIsAttached(a)).isTrue();
         }
     }
@@ -297,7 +348,8 @@ class RaftTransportTest {
 
     @Test
     void aRemovedMemberIsToldSo() throws Exception {
-        try (TestMember a = TestMember.start(1, folder); TestMember b = TestMember.start(2, folder)) {
+        try (TestMember a = TestMember.start(1, folder);
+                TestMember b = TestMember.start(2, folder)) {
             TestMember.acquaint(a, b);
             TestMember.until("streams", () -> a.streamsTo(b) && b.streamsTo(a));
             a.removed.add(2L);
@@ -312,7 +364,8 @@ class RaftTransportTest {
 
     @Test
     void aMemberIsFoundAtItsNewUrl() throws IOException {
-        try (TestMember a = TestMember.start(1, folder); TestMember b = TestMember.start(2, folder)) {
+        try (TestMember a = TestMember.start(1, folder);
+                TestMember b = TestMember.start(2, folder)) {
             a.transport.addPeer(2, List.of("http://127.0.0.1:1", "http://127.0.0.1:2"));
             b.transport.addPeer(1, a.urls());
             TestMember.until("b dials a", () -> a.streamsTo(b));

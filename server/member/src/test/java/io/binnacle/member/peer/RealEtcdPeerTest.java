@@ -36,8 +36,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Half of a cluster of two is a real member, the other half is this transport with as little raft behind it as a test needs. Runs only
- * where {@code BINNACLE_INTEROP=1}.
+ * Half of a cluster of two is a real member, the other half is this transport with as little raft behind it as a test
+ * needs. Runs only where {@code BINNACLE_INTEROP=1}.
  */
 class RealEtcdPeerTest {
 
@@ -87,15 +87,26 @@ class RealEtcdPeerTest {
             real = MemberIds.member(List.of(realUrl), TOKEN);
             long id = MemberIds.member(List.of(ourUrl), TOKEN);
             Path snapshots = Files.createDirectories(folder.resolve("ours"));
-            ours = new TestMember(new LocalPeer(id, MemberIds.cluster(List.of(real, id)), List.of(ourUrl), SemVer.SERVER), snapshots,
+            ours = new TestMember(
+                    new LocalPeer(id, MemberIds.cluster(List.of(real, id)), List.of(ourUrl), SemVer.SERVER),
+                    snapshots,
                     ourPort);
             ours.transport.addPeer(real, List.of(realUrl));
-            List<String> command = new ArrayList<>(List.of(binaries.resolve("server").toString(), "--name=real",
-                    "--data-dir=" + folder.resolve("real"), "--listen-peer-urls=" + realUrl, "--initial-advertise-peer-urls=" + realUrl,
-                    "--listen-client-urls=http://127.0.0.1:" + clientPort, "--advertise-client-urls=http://127.0.0.1:" + clientPort,
-                    "--initial-cluster=real=" + realUrl + ",ours=" + ourUrl, "--initial-cluster-token=" + TOKEN));
+            List<String> command = new ArrayList<>(List.of(
+                    binaries.resolve("server").toString(),
+                    "--name=real",
+                    "--data-dir=" + folder.resolve("real"),
+                    "--listen-peer-urls=" + realUrl,
+                    "--initial-advertise-peer-urls=" + realUrl,
+                    "--listen-client-urls=http://127.0.0.1:" + clientPort,
+                    "--advertise-client-urls=http://127.0.0.1:" + clientPort,
+                    "--initial-cluster=real=" + realUrl + ",ours=" + ourUrl,
+                    "--initial-cluster-token=" + TOKEN));
             command.addAll(List.of(flags));
-            process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(folder.resolve("real.log").toFile()).start();
+            process = new ProcessBuilder(command)
+                    .redirectErrorStream(true)
+                    .redirectOutput(folder.resolve("real.log").toFile())
+                    .start();
         }
 
         /** The next message, which is counted. */
@@ -113,9 +124,13 @@ class RealEtcdPeerTest {
             switch (message.type()) {
                 case PRE_VOTE -> send(Message.bare(MessageType.PRE_VOTE_RESP, real, self, message.term()));
                 case VOTE -> send(Message.bare(MessageType.VOTE_RESP, real, self, message.term()));
-                case HEARTBEAT -> send(Message.heartbeat(MessageType.HEARTBEAT_RESP, real, self, message.term(), 0, message.context()));
+                case HEARTBEAT ->
+                    send(Message.heartbeat(
+                            MessageType.HEARTBEAT_RESP, real, self, message.term(), 0, message.context()));
                 case APP -> {
-                    long last = message.entries().isEmpty() ? message.index() : message.entries().last().index();
+                    long last = message.entries().isEmpty()
+                            ? message.index()
+                            : message.entries().last().index();
                     send(Message.indexed(MessageType.APP_RESP, real, self, message.term(), last));
                 }
                 default -> {
@@ -130,8 +145,8 @@ class RealEtcdPeerTest {
         }
 
         Process ctl(String... arguments) throws IOException {
-            List<String> command = new ArrayList<>(List.of(directory.resolve("etcdctl").toString(),
-                    "--endpoints=http://127.0.0.1:" + clientPort));
+            List<String> command = new ArrayList<>(
+                    List.of(directory.resolve("etcdctl").toString(), "--endpoints=http://127.0.0.1:" + clientPort));
             command.addAll(List.of(arguments));
             return new ProcessBuilder(command).redirectErrorStream(true).start();
         }
@@ -143,8 +158,13 @@ class RealEtcdPeerTest {
             try (HttpClient client = HttpClient.newHttpClient()) {
                 for (int at = 0; at < count; at++) {
                     var request = HttpRequest.newBuilder(uri)
-                            .POST(HttpRequest.BodyPublishers.ofString("{\"key\":\"a2V5\",\"value\":\"dmFsdWU=\"}")).build();
-                    if (client.send(request, HttpResponse.BodyHandlers.ofString()).statusCode() == 200) succeeded++;
+                            .POST(HttpRequest.BodyPublishers.ofString("{\"key\":\"a2V5\",\"value\":\"dmFsdWU=\"}"))
+                            .build();
+                    if (client.send(request, HttpResponse.BodyHandlers.ofString())
+                                    .statusCode()
+                            == 200) {
+                        succeeded++;
+                    }
                 }
             } catch (IOException | InterruptedException failed) {
                 System.out.println("puts ended: " + failed);
@@ -189,8 +209,10 @@ class RealEtcdPeerTest {
                 assertThat(pair.follow(message)).as("%s", message).isTrue();
                 if (put == null && heard.getOrDefault(MessageType.APP, 0) >= 3) put = pair.ctl("put", "k", "v");
             }
-            assertThat(new String(Check.present(put).getInputStream().readAllBytes(), StandardCharsets.UTF_8)).isEqualTo("OK\n");
-            assertThat(heard).containsKeys(MessageType.PRE_VOTE, MessageType.VOTE, MessageType.APP, MessageType.HEARTBEAT);
+            assertThat(new String(Check.present(put).getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                    .isEqualTo("OK\n");
+            assertThat(heard)
+                    .containsKeys(MessageType.PRE_VOTE, MessageType.VOTE, MessageType.APP, MessageType.HEARTBEAT);
         }
     }
 
@@ -223,7 +245,8 @@ class RealEtcdPeerTest {
             for (int count = 0; message.type() != MessageType.SNAP; count++) {
                 assertThat(count).isLessThan(200);
                 if (message.type() == MessageType.APP) {
-                    pair.send(Message.rejectedAppend(pair.real, pair.ours.self.id(), message.term(), message.index(), 0, 0));
+                    pair.send(Message.rejectedAppend(
+                            pair.real, pair.ours.self.id(), message.term(), message.index(), 0, 0));
                 } else {
                     pair.follow(message);
                 }
@@ -231,9 +254,16 @@ class RealEtcdPeerTest {
             }
             long index = Check.present(message.snapshot()).index();
             Path database = folder.resolve("ours").resolve(String.format("%016x.snap.db", index));
-            assertThat(Check.present(message.snapshot()).meta().confState().voters()).contains(pair.real, pair.ours.self.id());
-            Process status = new ProcessBuilder(pair.directory.resolve("etcdutl").toString(), "snapshot", "status", database.toString(),
-                    "--write-out=simple").redirectErrorStream(true).start();
+            assertThat(Check.present(message.snapshot()).meta().confState().voters())
+                    .contains(pair.real, pair.ours.self.id());
+            Process status = new ProcessBuilder(
+                            pair.directory.resolve("etcdutl").toString(),
+                            "snapshot",
+                            "status",
+                            database.toString(),
+                            "--write-out=simple")
+                    .redirectErrorStream(true)
+                    .start();
             String said = new String(status.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             System.out.println("database received at " + index + ": " + said.strip());
             assertThat(status.waitFor()).as(said).isZero();
@@ -245,9 +275,12 @@ class RealEtcdPeerTest {
         for (String version : List.of("37", "36")) {
             try (Pair pair = new Pair(binaries(version))) {
                 pair.ours.deaf(); // so that it cannot dial our streams; we read from its own
-                Message request = Message.voteRequest(MessageType.PRE_VOTE, pair.real, pair.ours.self.id(), 9, 1, 2, null);
+                Message request =
+                        Message.voteRequest(MessageType.PRE_VOTE, pair.real, pair.ours.self.id(), 9, 1, 2, null);
                 TestMember.until("an answer", () -> {
-                    if (pair.ours.received.stream().anyMatch(message -> message.type() == MessageType.PRE_VOTE_RESP)) return true;
+                    if (pair.ours.received.stream().anyMatch(message -> message.type() == MessageType.PRE_VOTE_RESP)) {
+                        return true;
+                    }
                     pair.send(request);
                     return false;
                 });
@@ -272,18 +305,23 @@ class RealEtcdPeerTest {
             long term = 5;
             TestMember.until("streams", () -> {
                 PeerLink link = ours.transport.peer(to);
-                return link != null && link.writer(StreamKind.APPEND) != null && link.writer(StreamKind.MESSAGE) != null;
+                return link != null
+                        && link.writer(StreamKind.APPEND) != null
+                        && link.writer(StreamKind.MESSAGE) != null;
             });
-            pair.send(Message.voteRequest(MessageType.VOTE, to, self, term, 1, 2, null)); // both began with two entries of term 1
+            // both began with two entries of term 1
+            pair.send(Message.voteRequest(MessageType.VOTE, to, self, term, 1, 2, null));
             List<Entry> log = new ArrayList<>();
             long commit = 2;
             @Nullable Process get = null;
             boolean putSent = false;
-            for (boolean done = false; !done;) {
+            for (boolean done = false; !done; ) {
                 Message message = pair.next();
                 List<Entry> added = new ArrayList<>();
                 switch (message.type()) {
-                    case PRE_VOTE, VOTE -> { /* this half wins, whatever the other one wants */ }
+                    case PRE_VOTE, VOTE -> {
+                        /* this half wins, whatever the other one wants */
+                    }
                     case VOTE_RESP -> {
                         assertThat(message.reject()).isFalse();
                         added.add(Entry.proposed(null));
@@ -296,9 +334,25 @@ class RealEtcdPeerTest {
                             pair.send(Message.heartbeat(MessageType.HEARTBEAT, to, self, term, commit, null));
                         }
                     }
-                    case HEARTBEAT_RESP -> { /* it lives */ }
-                    case READ_INDEX -> pair.send(new Message(MessageType.READ_INDEX_RESP, to, self, term, 0, commit, message.entries(), 0,
-                            null, false, 0, null, 0, List.of()));
+                    case HEARTBEAT_RESP -> {
+                        /* it lives */
+                    }
+                    case READ_INDEX ->
+                        pair.send(new Message(
+                                MessageType.READ_INDEX_RESP,
+                                to,
+                                self,
+                                term,
+                                0,
+                                commit,
+                                message.entries(),
+                                0,
+                                null,
+                                false,
+                                0,
+                                null,
+                                0,
+                                List.of()));
                     default -> throw new AssertionError("unexpected " + message);
                 }
                 if (message.type() == MessageType.PROP && !putSent) { // k1 = v1, asked by request 77
@@ -309,15 +363,20 @@ class RealEtcdPeerTest {
                     long previous = 2L + log.size();
                     long previousTerm = log.isEmpty() ? 1 : term;
                     Entry[] placed = new Entry[added.size()];
-                    for (int at = 0; at < placed.length; at++) placed[at] = added.get(at).at(term, previous + 1 + at);
+                    for (int at = 0; at < placed.length; at++) {
+                        placed[at] = added.get(at).at(term, previous + 1 + at);
+                    }
                     log.addAll(List.of(placed));
                     pair.send(Message.append(to, self, term, previousTerm, previous, EntrySlice.of(placed), commit));
                 }
                 if (get == null && putSent && commit == 2L + log.size()) get = pair.ctl("get", "k1");
                 done = get != null && !get.isAlive();
             }
-            assertThat(new String(Check.present(get).getInputStream().readAllBytes(), StandardCharsets.UTF_8)).isEqualTo("k1\nv1\n");
-            assertThat(heard).containsKeys(MessageType.VOTE_RESP, MessageType.APP_RESP, MessageType.PROP, MessageType.READ_INDEX);
+            assertThat(new String(Check.present(get).getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                    .isEqualTo("k1\nv1\n");
+            assertThat(heard)
+                    .containsKeys(
+                            MessageType.VOTE_RESP, MessageType.APP_RESP, MessageType.PROP, MessageType.READ_INDEX);
         }
     }
 }

@@ -39,15 +39,19 @@ record RecordedStream(String name, StreamKind kind, long reader, long writer, bo
         for (Path recording : recordings()) {
             for (JsonNode exchange : JSON.readTree(gunzip(recording.resolve("exchanges.json.gz")))) {
                 if (!exchange.has("frames") || exchange.get("frames").findValue("sha256") != null) continue;
-                String[] path = exchange.get("request").asText().split(" ", -1)[1].split("/", -1);
+                String[] path =
+                        exchange.get("request").asText().split(" ", -1)[1].split("/", -1);
                 List<Bytes> frames = new ArrayList<>();
                 for (JsonNode frame : exchange.get("frames")) {
                     frames.add(Bytes.of(HexFormat.of().parseHex(frame.get("hex").asText())));
                 }
-                streams.add(new RecordedStream(recording.getFileName() + " connection " + exchange.get("conn"),
-                        Objects.requireNonNull(StreamKind.ofPath(path[3])), Long.parseUnsignedLong(path[4], 16),
+                streams.add(new RecordedStream(
+                        recording.getFileName() + " connection " + exchange.get("conn"),
+                        Objects.requireNonNull(StreamKind.ofPath(path[3])),
+                        Long.parseUnsignedLong(path[4], 16),
                         Long.parseUnsignedLong(header(exchange, "requestHeaders", "X-Raft-To"), 16),
-                        header(exchange, "responseHeaders", "X-Server-Version").startsWith("3.7"), frames));
+                        header(exchange, "responseHeaders", "X-Server-Version").startsWith("3.7"),
+                        frames));
             }
         }
         return streams;
@@ -55,7 +59,9 @@ record RecordedStream(String name, StreamKind kind, long reader, long writer, bo
 
     private static String header(JsonNode exchange, String part, String name) {
         for (JsonNode field : exchange.get(part)) {
-            if (field.get(0).asText().equalsIgnoreCase(name)) return field.get(1).asText();
+            if (field.get(0).asText().equalsIgnoreCase(name)) {
+                return field.get(1).asText();
+            }
         }
         throw new AssertionError("no " + name + " in " + exchange);
     }

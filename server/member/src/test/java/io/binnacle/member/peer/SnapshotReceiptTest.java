@@ -75,7 +75,9 @@ class SnapshotReceiptTest implements SnapshotReceipt.Watcher {
         assertThat(heard).containsExactly("room", "room", "written", (12 << 20) + " null");
         byte[] written = Files.readAllBytes(folder.resolve("0000000000000007.snap.db"));
         assertThat(written).hasSize(12 << 20);
-        for (int at = 0; at < written.length; at += 4096) assertThat(written[at]).isEqualTo((byte) ((at >> 20) % 6));
+        for (int at = 0; at < written.length; at += 4096) {
+            assertThat(written[at]).isEqualTo((byte) ((at >> 20) % 6));
+        }
     }
 
     @Test

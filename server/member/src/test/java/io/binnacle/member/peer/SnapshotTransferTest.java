@@ -43,8 +43,11 @@ class SnapshotTransferTest {
     }
 
     private static Message snapshot(long to, long from, long index) {
-        return Message.install(to, from, 5, new Snapshot(new SnapshotMeta(ConfState.of(List.of(from, to), List.of()), index, 5),
-                Bytes.utf8("{}")));
+        return Message.install(
+                to,
+                from,
+                5,
+                new Snapshot(new SnapshotMeta(ConfState.of(List.of(from, to), List.of()), index, 5), Bytes.utf8("{}")));
     }
 
     /** A made-up database: each block of a MiB is the same noise with another beginning. */
@@ -78,7 +81,9 @@ class SnapshotTransferTest {
         public void read(long offset, ByteBuffer target) throws IOException {
             if (closed.get() > 0) throw new AssertionError("read after the close");
             if (offset >= failsAt) throw new IOException("bad sector");
-            while (target.hasRemaining() && offset + target.position() < length) target.put(at(offset + target.position()));
+            while (target.hasRemaining() && offset + target.position() < length) {
+                target.put(at(offset + target.position()));
+            }
             read.set(offset + target.position());
         }
 
@@ -104,14 +109,18 @@ class SnapshotTransferTest {
         ConcurrentLinkedQueue<Throwable> failures = new ConcurrentLinkedQueue<>();
         VirtualThreadOffload threads = new VirtualThreadOffload("disk", failures::add);
         LocalPeer self = new LocalPeer(2, TestMember.CLUSTER, List.of("http://127.0.0.1:1"), SemVer.SERVER);
-        try (TestMember a = TestMember.start(1, folder); TestMember b = new TestMember(self, folder, work -> threads.run(() -> {
-            try {
-                disk.await();
-            } catch (InterruptedException stopped) {
-                throw new AssertionError(stopped);
-            }
-            work.run();
-        }))) {
+        try (TestMember a = TestMember.start(1, folder);
+                TestMember b = new TestMember(
+                        self,
+                        folder,
+                        work -> threads.run(() -> {
+                            try {
+                                disk.await();
+                            } catch (InterruptedException stopped) {
+                                throw new AssertionError(stopped);
+                            }
+                            work.run();
+                        }))) {
             TestMember.acquaint(a, b);
             MadeUp database = new MadeUp(length, Long.MAX_VALUE);
             a.transport.sendSnapshot(snapshot(2, 1, 0x1f), database);
@@ -146,7 +155,8 @@ class SnapshotTransferTest {
 
     @Test
     void whatBreaksOnTheWayLeavesNothingAndIsReported() throws Exception {
-        try (TestMember a = TestMember.start(1, folder); TestMember b = TestMember.start(2, folder)) {
+        try (TestMember a = TestMember.start(1, folder);
+                TestMember b = TestMember.start(2, folder)) {
             TestMember.acquaint(a, b);
             MadeUp bad = new MadeUp(16 << 20, 5 << 20);
             a.transport.sendSnapshot(snapshot(2, 1, 7), bad);
@@ -179,19 +189,29 @@ class SnapshotTransferTest {
     /** The head of a transfer by hand. */
     private static void begin(Socket socket) throws IOException {
         socket.setSoTimeout(20_000);
-        socket.getOutputStream().write(("POST /raft/snapshot HTTP/1.1\r\nHost: b\r\nX-Server-Version: 3.7.3\r\nX-Server-From: 1\r\n"
-                + "X-Min-Cluster-Version: 3.0.0\r\nX-Etcd-Cluster-Id: c105\r\nContent-Length: 1000000\r\n\r\n")
-                .getBytes(StandardCharsets.US_ASCII));
+        socket.getOutputStream()
+                .write(("POST /raft/snapshot HTTP/1.1\r\n"
+                                + "Host: b\r\n"
+                                + "X-Server-Version: 3.7.3\r\n"
+                                + "X-Server-From: 1\r\n"
+                                + "X-Min-Cluster-Version: 3.0.0\r\n"
+                                + "X-Etcd-Cluster-Id: c105\r\n"
+                                + "Content-Length: 1000000\r\n\r\n")
+                        .getBytes(StandardCharsets.US_ASCII));
     }
 
     @Test
     void theMessageBeforeADatabaseHasABound() throws Exception {
         for (long length : new long[] {(64 << 20) + 1, Long.MAX_VALUE, -1}) {
-            try (TestMember b = TestMember.start(2, folder); Socket socket = new Socket(InetAddress.getLoopbackAddress(), b.port)) {
+            try (TestMember b = TestMember.start(2, folder);
+                    Socket socket = new Socket(InetAddress.getLoopbackAddress(), b.port)) {
                 begin(socket);
-                socket.getOutputStream().write(ByteBuffer.allocate(Long.BYTES).putLong(length).array());
-                assertThat(new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII)).readLine())
-                        .as("%d bytes", length).isEqualTo("HTTP/1.1 400 Bad Request");
+                socket.getOutputStream()
+                        .write(ByteBuffer.allocate(Long.BYTES).putLong(length).array());
+                assertThat(new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII))
+                                .readLine())
+                        .as("%d bytes", length)
+                        .isEqualTo("HTTP/1.1 400 Bad Request");
             }
         }
     }
@@ -205,7 +225,8 @@ class SnapshotTransferTest {
                     begin(socket);
                     socket.getOutputStream().write(Arrays.copyOf(envelope, sent));
                     socket.shutdownOutput();
-                    assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII)).as("after %d bytes", sent)
+                    assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
+                            .as("after %d bytes", sent)
                             .startsWith("HTTP/1.1 400 Bad Request\r\n");
                 }
                 TestMember.until("nothing is left", () -> names().isEmpty());
@@ -216,9 +237,11 @@ class SnapshotTransferTest {
 
     @Test
     void aSilentSenderIsGivenUp() throws Exception {
-        try (TestMember b = TestMember.start(2, folder); Socket socket = new Socket(InetAddress.getLoopbackAddress(), b.port)) {
+        try (TestMember b = TestMember.start(2, folder);
+                Socket socket = new Socket(InetAddress.getLoopbackAddress(), b.port)) {
             begin(socket);
-            socket.getOutputStream().write(SnapshotEnvelope.of(snapshot(2, 1, 7)).toByteArray());
+            socket.getOutputStream()
+                    .write(SnapshotEnvelope.of(snapshot(2, 1, 7)).toByteArray());
             socket.getOutputStream().write(new byte[1000]);
             TestMember.until("it comes", () -> !names().isEmpty());
             assertThat(socket.getInputStream().readAllBytes()).isEmpty();

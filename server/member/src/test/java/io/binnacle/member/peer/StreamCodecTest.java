@@ -40,8 +40,11 @@ class StreamCodecTest {
         ProtoWriter writer = new ProtoWriter(1024);
         StreamEncoder encoder = kind.encoder();
         for (Message message : messages) {
-            if (RaftMessages.isLinkHeartbeat(message)) encoder.heartbeat(writer);
-            else encoder.encode(message, writer);
+            if (RaftMessages.isLinkHeartbeat(message)) {
+                encoder.heartbeat(writer);
+            } else {
+                encoder.encode(message, writer);
+            }
         }
         return writer.take();
     }
@@ -54,7 +57,7 @@ class StreamCodecTest {
 
     private List<Bytes> cut(Bytes whole) {
         List<Bytes> pieces = new ArrayList<>();
-        for (int at = 0; at < whole.length();) {
+        for (int at = 0; at < whole.length(); ) {
             int most = random.nextBoolean() ? 12 : 3000;
             int end = Math.min(whole.length(), at + 1 + random.nextInt(most));
             pieces.add(whole.slice(at, end));
@@ -80,7 +83,9 @@ class StreamCodecTest {
                 types.merge(message.type(), 1, Integer::sum);
                 assertThat(message.to()).as("%s", stream.name()).isEqualTo(stream.reader());
                 // A transfer of leadership names the future leader, whoever passes it on.
-                if (message.type() != MessageType.TRANSFER_LEADER) assertThat(message.from()).isEqualTo(stream.writer());
+                if (message.type() != MessageType.TRANSFER_LEADER) {
+                    assertThat(message.from()).isEqualTo(stream.writer());
+                }
             }
             Bytes again = encode(stream.kind(), messages);
             // An answer to a read index repeats the entry of whoever asked, with the zeros that 3.6 wrote into it.
@@ -90,10 +95,12 @@ class StreamCodecTest {
                 assertThat(again).as("%s", stream.name()).isEqualTo(recorded);
                 written += messages.size();
             } else { // those zeros mean the same
-                assertThat(decode(stream.kind(), stream.reader(), stream.writer(), List.of(again))).isEqualTo(messages);
+                assertThat(decode(stream.kind(), stream.reader(), stream.writer(), List.of(again)))
+                        .isEqualTo(messages);
             }
         }
-        System.out.println("recorded frames read: " + read + ", written byte for byte: " + written + ", by type: " + types);
+        System.out.println(
+                "recorded frames read: " + read + ", written byte for byte: " + written + ", by type: " + types);
         assertThat(read).isGreaterThan(14_000);
         assertThat(written).isGreaterThan(6_000);
     }
@@ -103,7 +110,8 @@ class StreamCodecTest {
         int bodies = 0;
         for (Path recording : RecordedStream.recordings()) {
             try (Stream<Path> files = Files.list(recording)) {
-                for (Path file : files.filter(name -> name.toString().endsWith("-body.bin.gz")).toList()) {
+                for (Path file : files.filter(name -> name.toString().endsWith("-body.bin.gz"))
+                        .toList()) {
                     Bytes body = Bytes.of(RecordedStream.gunzip(file));
                     SnapshotEnvelope envelope = new SnapshotEnvelope();
                     List<Bytes> database = new ArrayList<>();
@@ -116,9 +124,12 @@ class StreamCodecTest {
                     assertThat(message.type()).as("%s, seed %d", file, seed).isEqualTo(MessageType.SNAP);
                     Bytes data = joined(database);
                     assertThat(data.length() % 4096).isZero();
-                    assertThat(data.slice(16, 20)).isEqualTo(Bytes.of(HexFormat.of().parseHex("edda0ced"))); // bbolt's meta page
+                    // bbolt's meta page
+                    assertThat(data.slice(16, 20))
+                            .isEqualTo(Bytes.of(HexFormat.of().parseHex("edda0ced")));
                     if (recording.getFileName().toString().matches(".*(cluster|received)-3.7.1|.*3.7.1-to-3.6.14")) {
-                        assertThat(joined(List.of(SnapshotEnvelope.of(message), data))).isEqualTo(body);
+                        assertThat(joined(List.of(SnapshotEnvelope.of(message), data)))
+                                .isEqualTo(body);
                     }
                     bodies++;
                 }
@@ -148,8 +159,12 @@ class StreamCodecTest {
                 sent.add(append);
             }
 
-            assertThat(decode(StreamKind.APPEND, 7, 9, cut(encode(StreamKind.APPEND, sent)))).as("seed %d", seed).isEqualTo(sent);
-            assertThat(decode(StreamKind.MESSAGE, 7, 9, cut(encode(StreamKind.MESSAGE, sent)))).as("seed %d", seed).isEqualTo(sent);
+            assertThat(decode(StreamKind.APPEND, 7, 9, cut(encode(StreamKind.APPEND, sent))))
+                    .as("seed %d", seed)
+                    .isEqualTo(sent);
+            assertThat(decode(StreamKind.MESSAGE, 7, 9, cut(encode(StreamKind.MESSAGE, sent))))
+                    .as("seed %d", seed)
+                    .isEqualTo(sent);
         }
     }
 
@@ -158,7 +173,8 @@ class StreamCodecTest {
         for (int at = 0; at < entries.length; at++) {
             byte[] data = new byte[random.nextInt(random.nextInt(20) == 0 ? 5000 : 50)];
             random.nextBytes(data);
-            entries[at] = Entry.proposed(random.nextBoolean() ? null : Bytes.of(data)).at(term, index + 1 + at);
+            entries[at] =
+                    Entry.proposed(random.nextBoolean() ? null : Bytes.of(data)).at(term, index + 1 + at);
         }
         return Message.append(7, 9, term, logTerm, index, EntrySlice.of(entries), random.nextLong(1L << 40));
     }
@@ -167,13 +183,18 @@ class StreamCodecTest {
     void randomBytesAreRefusedOrReadAndNeverCostMoreMemoryThanArrived() throws IOException {
         System.out.println("seed " + seed);
         int refused = 0;
-        List<Bytes> samples = RecordedStream.all().stream().map(stream -> joined(stream.frames()))
-                .filter(bytes -> bytes.length() > 100).limit(20).toList();
+        List<Bytes> samples = RecordedStream.all().stream()
+                .map(stream -> joined(stream.frames()))
+                .filter(bytes -> bytes.length() > 100)
+                .limit(20)
+                .toList();
         for (int round = 0; round < 4_000; round++) {
             StreamKind kind = random.nextBoolean() ? StreamKind.APPEND : StreamKind.MESSAGE;
             byte[] bytes = samples.get(random.nextInt(samples.size())).toByteArray();
             int length = Math.min(bytes.length, 600);
-            for (int flips = random.nextInt(1, 6); flips > 0; flips--) bytes[random.nextInt(length)] = (byte) random.nextInt();
+            for (int flips = random.nextInt(1, 6); flips > 0; flips--) {
+                bytes[random.nextInt(length)] = (byte) random.nextInt();
+            }
             try {
                 decode(kind, 7, 9, cut(Bytes.of(bytes, 0, length)));
             } catch (BadFrame expected) {
@@ -189,14 +210,16 @@ class StreamCodecTest {
         Bytes tooLong = Bytes.of(HexFormat.of().parseHex("0000000020000001"));
         Bytes negative = Bytes.of(HexFormat.of().parseHex("ffffffffffffffff"));
         for (Bytes length : List.of(tooLong, negative)) {
-            assertThatThrownBy(() -> decode(StreamKind.MESSAGE, 7, 9, List.of(length))).isInstanceOf(BadFrame.class);
+            assertThatThrownBy(() -> decode(StreamKind.MESSAGE, 7, 9, List.of(length)))
+                    .isInstanceOf(BadFrame.class);
             assertThatThrownBy(() -> decode(StreamKind.APPEND, 7, 9, List.of(Bytes.of(new byte[] {2}), length)))
                     .isInstanceOf(BadFrame.class);
             assertThatThrownBy(() -> decode(StreamKind.APPEND, 7, 9, List.of(Bytes.of(new byte[] {1}), length)))
                     .isInstanceOf(BadFrame.class);
             assertThatThrownBy(() -> new SnapshotEnvelope().feed(length)).isInstanceOf(BadFrame.class);
         }
-        assertThatThrownBy(() -> decode(StreamKind.APPEND, 7, 9, List.of(Bytes.of(new byte[] {3})))).isInstanceOf(BadFrame.class)
+        assertThatThrownBy(() -> decode(StreamKind.APPEND, 7, 9, List.of(Bytes.of(new byte[] {3}))))
+                .isInstanceOf(BadFrame.class)
                 .hasMessageContaining("type 3");
     }
 
@@ -209,8 +232,14 @@ class StreamCodecTest {
             encoder.encode(message, new ProtoWriter(64));
             long whole = new MessageEncoder().encode(message, new ProtoWriter(64));
 
-            Message next = Message.append(7, 9, 3, 3, message.entries().isEmpty() ? 5 : message.entries().last().index(),
-                    message.entries(), 1);
+            Message next = Message.append(
+                    7,
+                    9,
+                    3,
+                    3,
+                    message.entries().isEmpty() ? 5 : message.entries().last().index(),
+                    message.entries(),
+                    1);
             long counted = encoder.encode(next, shortForm);
 
             assertThat(RaftMessages.appendBytes(message)).isEqualTo(whole);

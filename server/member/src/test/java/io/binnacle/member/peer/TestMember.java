@@ -37,8 +37,8 @@ final class TestMember implements AutoCloseable {
     private static final long MILLI = TimeUnit.MILLISECONDS.toNanos(1);
 
     /** Quick ones: streams are given up after 1.2 s of silence. */
-    static final PeerLimits LIMITS = new PeerLimits(1000 * MILLI, 1200 * MILLI, 300 * MILLI, 50 * MILLI, 2000 * MILLI, 5000 * MILLI,
-            10_000 * MILLI, 1L << 30);
+    static final PeerLimits LIMITS = new PeerLimits(
+            1000 * MILLI, 1200 * MILLI, 300 * MILLI, 50 * MILLI, 2000 * MILLI, 5000 * MILLI, 10_000 * MILLI, 1L << 30);
 
     final ConcurrentLinkedQueue<Throwable> failures = new ConcurrentLinkedQueue<>();
     final BlockingQueue<Message> received = new LinkedBlockingQueue<>();
@@ -134,7 +134,8 @@ final class TestMember implements AutoCloseable {
 
     private RpcServer listen(int onPort) throws IOException {
         RpcServer bound = RpcServer.builder(loops)
-                .http(routes.addTo(HttpRoutes.builder(exchange -> exchange.respond(404, Metadata.EMPTY, Bytes.EMPTY))).build())
+                .http(routes.addTo(HttpRoutes.builder(exchange -> exchange.respond(404, Metadata.EMPTY, Bytes.EMPTY)))
+                        .build())
                 .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), onPort)));
         bound.serve();
         return bound;

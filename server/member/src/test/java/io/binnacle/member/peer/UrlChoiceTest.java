@@ -18,13 +18,15 @@ class UrlChoiceTest {
     @Test
     void urlsLeadToHostAndPort() {
         assertThat(UrlChoice.targetOf("http://127.0.0.1:2380")).isEqualTo(new HttpTarget(false, "127.0.0.1", 2380));
-        assertThat(UrlChoice.targetOf("https://etcd_1.example:2380")).isEqualTo(new HttpTarget(true, "etcd_1.example", 2380));
+        assertThat(UrlChoice.targetOf("https://etcd_1.example:2380"))
+                .isEqualTo(new HttpTarget(true, "etcd_1.example", 2380));
         assertThat(UrlChoice.targetOf("http://[::1]:2380")).isEqualTo(new HttpTarget(false, "::1", 2380));
         assertThat(UrlChoice.targetOf("https://a:")).isEqualTo(new HttpTarget(true, "a", 443));
         assertThat(UrlChoice.targetOf("http://u@a:1")).isEqualTo(new HttpTarget(false, "a", 1));
         assertThat(UrlChoice.targetOf("unix://localhost:20001")).isEqualTo(HttpTarget.ofFile(false, "localhost:20001"));
         assertThat(UrlChoice.targetOf("unixs:///run/etcd")).isEqualTo(HttpTarget.ofFile(true, "/run/etcd"));
-        for (String other : List.of("unix:", "ftp://a:1", "http://", "a:1", "http://a:b", "http://a:1/b", "http://:1", "unix:///a%00b")) {
+        for (String other : List.of(
+                "unix:", "ftp://a:1", "http://", "a:1", "http://a:b", "http://a:1/b", "http://:1", "unix:///a%00b")) {
             assertThat(UrlChoice.targetOf(other)).as(other).isNull();
         }
     }
@@ -51,7 +53,14 @@ class UrlChoiceTest {
         List<PeerAnswer> answers = new ArrayList<>();
 
         new PeerRequests(nobody, List.of(FakeExchange.INLINE))
-                .call(Collections.nCopies(200_000, "http://:1"), "GET", "/", Metadata.EMPTY, Bytes.EMPTY, 1, answers::add);
+                .call(
+                        Collections.nCopies(200_000, "http://:1"),
+                        "GET",
+                        "/",
+                        Metadata.EMPTY,
+                        Bytes.EMPTY,
+                        1,
+                        answers::add);
 
         assertThat(answers).containsExactly(new PeerAnswer.Failed("unsupported URL http://:1"));
     }

@@ -27,11 +27,15 @@ import org.junit.jupiter.api.Test;
 class CandidacyTest {
 
     private static final ByteString OWN = ByteString.copyFromUtf8("l/2");
-    private static final KeyValue OLDER = KeyValue.newBuilder().setKey(ByteString.copyFromUtf8("l/1")).setCreateRevision(3).build();
+    private static final KeyValue OLDER = KeyValue.newBuilder()
+            .setKey(ByteString.copyFromUtf8("l/1"))
+            .setCreateRevision(3)
+            .build();
 
     private final List<Call> watches = new ArrayList<>();
     /** From where on each of them was asked for. */
     private final List<Long> starts = new ArrayList<>();
+
     private final List<String> heard = new ArrayList<>();
     private long revision = 6;
     private boolean olderGone;
@@ -63,15 +67,21 @@ class CandidacyTest {
 
     private void range(Call call, Bytes message) throws InvalidProtocolBufferException {
         RangeRequest request = RangeRequest.parseFrom(message.asByteBuffer());
-        RangeResponse.Builder response = RangeResponse.newBuilder().setHeader(ResponseHeader.newBuilder().setRevision(revision));
-        if (request.getKey().equals(OWN)) response.addKvs(KeyValue.newBuilder().setKey(OWN).setCreateRevision(5));
-        else if (!olderGone) response.addKvs(OLDER);
+        RangeResponse.Builder response =
+                RangeResponse.newBuilder().setHeader(ResponseHeader.newBuilder().setRevision(revision));
+        if (request.getKey().equals(OWN)) {
+            response.addKvs(KeyValue.newBuilder().setKey(OWN).setCreateRevision(5));
+        } else if (!olderGone) {
+            response.addKvs(OLDER);
+        }
         call.reply(encoded(response.build()));
     }
 
     private void watch(Call call, Bytes message) throws InvalidProtocolBufferException {
         watches.add(call);
-        starts.add(WatchRequest.parseFrom(message.asByteBuffer()).getCreateRequest().getStartRevision());
+        starts.add(WatchRequest.parseFrom(message.asByteBuffer())
+                .getCreateRequest()
+                .getStartRevision());
     }
 
     @Test
@@ -79,20 +89,33 @@ class CandidacyTest {
         InnerCalls calls = new InnerCalls(List.of(
                 method("KV", "Range", CallKind.UNARY, this::range),
                 method("Watch", "Watch", CallKind.BIDI, this::watch)));
-        RpcMethod waits = method("Lock", "Lock", CallKind.UNARY, (call, name) ->
-                new Candidacy(calls, call, ByteString.copyFromUtf8("l"), heard::add)
-                        .awaitTurn(OWN, 5, header -> heard.add("its turn at " + header.getRevision()), () -> heard.add("lost")));
+        RpcMethod waits = method(
+                "Lock",
+                "Lock",
+                CallKind.UNARY,
+                (call, name) -> new Candidacy(calls, call, ByteString.copyFromUtf8("l"), heard::add)
+                        .awaitTurn(
+                                OWN,
+                                5,
+                                header -> heard.add("its turn at " + header.getRevision()),
+                                () -> heard.add("lost")));
         FakeCall.of(List.of(waits), waits.path(), Metadata.EMPTY, Bytes.EMPTY);
         revision = 9;
 
-        watches.getFirst().send(encoded(WatchResponse.newBuilder().setCanceled(true).setCompactRevision(8).build()));
+        watches.getFirst()
+                .send(encoded(WatchResponse.newBuilder()
+                        .setCanceled(true)
+                        .setCompactRevision(8)
+                        .build()));
 
         assertThat(heard).isEmpty();
         assertThat(starts).containsExactly(6L, 9L);
         olderGone = true;
         revision = 10;
-        Event gone = Event.newBuilder().setType(Event.EventType.DELETE).setKv(OLDER).build();
-        watches.getLast().send(encoded(WatchResponse.newBuilder().addEvents(gone).build()));
+        Event gone =
+                Event.newBuilder().setType(Event.EventType.DELETE).setKv(OLDER).build();
+        watches.getLast()
+                .send(encoded(WatchResponse.newBuilder().addEvents(gone).build()));
         assertThat(heard).containsExactly("its turn at 10");
     }
 }

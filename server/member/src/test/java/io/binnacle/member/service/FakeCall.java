@@ -26,7 +26,10 @@ final class FakeCall extends TestCall {
     /** Calls a method with one message. */
     static FakeCall of(List<RpcMethod> methods, String path, Metadata metadata, Bytes message) {
         FakeCall call = new FakeCall(path, metadata);
-        RpcMethod method = methods.stream().filter(one -> one.path().equals(path)).findFirst().orElseThrow();
+        RpcMethod method = methods.stream()
+                .filter(one -> one.path().equals(path))
+                .findFirst()
+                .orElseThrow();
         method.handler().start(call).message(message);
         return call;
     }
@@ -55,7 +58,9 @@ final class FakeCall extends TestCall {
     public void send(long length, MessageBody body) {
         ByteArrayOutputStream whole = new ByteArrayOutputStream();
         try (body) {
-            while (whole.size() < length) whole.writeBytes(body.next(PIECE_BYTES).toByteArray());
+            while (whole.size() < length) {
+                whole.writeBytes(body.next(PIECE_BYTES).toByteArray());
+            }
         }
         answer = Bytes.of(whole.toByteArray());
     }

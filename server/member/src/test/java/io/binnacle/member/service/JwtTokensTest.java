@@ -49,11 +49,15 @@ class JwtTokensTest {
 
             assertThat(tokens.identify(token, NOW)).as(algorithm).isEqualTo(ALICE);
             String[] parts = token.split("\\.", -1);
-            String claims = new String(Base64.getUrlDecoder().decode(parts[1]), StandardCharsets.UTF_8).replace("alice", "admin");
-            String forged = parts[0] + "." + Base64.getUrlEncoder().withoutPadding().encodeToString(claims.getBytes(StandardCharsets.UTF_8))
+            String claims = new String(Base64.getUrlDecoder().decode(parts[1]), StandardCharsets.UTF_8)
+                    .replace("alice", "admin");
+            String forged = parts[0] + "."
+                    + Base64.getUrlEncoder().withoutPadding().encodeToString(claims.getBytes(StandardCharsets.UTF_8))
                     + "." + parts[2];
             assertThat(tokens.identify(forged, NOW)).as(algorithm).isNull();
-            assertThat(tokens.identify(token.substring(0, token.length() - 3), NOW)).as(algorithm).isNull();
+            assertThat(tokens.identify(token.substring(0, token.length() - 3), NOW))
+                    .as(algorithm)
+                    .isNull();
         }
     }
 
@@ -64,18 +68,25 @@ class JwtTokensTest {
 
         assertThat(tokens.identify(token, NOW + 299_000)).isEqualTo(ALICE);
         assertThat(tokens.identify(token, NOW + 300_000)).isNull();
-        assertThat(tokens.identify(token, NOW + 1)).as("a remembered token is judged anew").isEqualTo(ALICE);
+        assertThat(tokens.identify(token, NOW + 1))
+                .as("a remembered token is judged anew")
+                .isEqualTo(ALICE);
     }
 
     @Test
     void aTokenOfAnotherKeyOrAlgorithmIsNobodys() throws Exception {
         JwtTokens tokens = new JwtTokens(secret("0123456789"), TTL);
-        String none = Base64.getUrlEncoder().withoutPadding().encodeToString("{\"alg\":\"none\"}".getBytes(StandardCharsets.UTF_8));
+        String none = Base64.getUrlEncoder()
+                .withoutPadding()
+                .encodeToString("{\"alg\":\"none\"}".getBytes(StandardCharsets.UTF_8));
         String token = tokens.sign(ALICE, NOW);
 
-        assertThat(new JwtTokens(secret("9876543210"), TTL).identify(token, NOW)).isNull();
-        assertThat(tokens.identify(none + token.substring(token.indexOf('.')), NOW)).isNull();
-        assertThat(tokens.identify(none + token.substring(token.indexOf('.'), token.lastIndexOf('.') + 1), NOW)).isNull();
+        assertThat(new JwtTokens(secret("9876543210"), TTL).identify(token, NOW))
+                .isNull();
+        assertThat(tokens.identify(none + token.substring(token.indexOf('.')), NOW))
+                .isNull();
+        assertThat(tokens.identify(none + token.substring(token.indexOf('.'), token.lastIndexOf('.') + 1), NOW))
+                .isNull();
         for (String text : new String[] {"", ".", "..", "a.b.c", "a.b.c.d", "%%.%%.%%"}) {
             assertThat(tokens.identify(text, NOW)).as(text).isNull();
         }
@@ -90,7 +101,8 @@ class JwtTokensTest {
         javax.crypto.Mac mac = javax.crypto.Mac.getInstance("HmacSHA256");
         mac.init(new SecretKeySpec("secret".getBytes(StandardCharsets.US_ASCII), "RAW"));
         byte[] signature = mac.doFinal((header + "." + claims).getBytes(StandardCharsets.US_ASCII));
-        String token = header + "." + claims + "." + Base64.getUrlEncoder().withoutPadding().encodeToString(signature);
+        String token = header + "." + claims + "."
+                + Base64.getUrlEncoder().withoutPadding().encodeToString(signature);
 
         assertThat(tokens.identify(token, NOW)).isEqualTo(new Identity("bob", 3));
         assertThat(tokens.identify(token, NOW - 1000)).as("not valid yet").isNull();
@@ -107,8 +119,10 @@ class JwtTokensTest {
         KeyPair other = generator.generateKeyPair();
 
         assertThatThrownBy(() -> new JwtKey("EdDSA", one.getPrivate(), other.getPublic()))
-                .isInstanceOf(InvalidKeyException.class).hasMessageContaining("don't match");
+                .isInstanceOf(InvalidKeyException.class)
+                .hasMessageContaining("don't match");
         assertThatThrownBy(() -> new JwtKey("RS256", null, one.getPublic())).isInstanceOf(InvalidKeyException.class);
-        assertThat(new JwtTokens(new JwtKey("EdDSA", null, one.getPublic()), TTL).verifiesOnly()).isTrue();
+        assertThat(new JwtTokens(new JwtKey("EdDSA", null, one.getPublic()), TTL).verifiesOnly())
+                .isTrue();
     }
 }

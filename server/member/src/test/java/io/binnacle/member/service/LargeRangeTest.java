@@ -29,7 +29,8 @@ import org.junit.jupiter.api.Test;
 class LargeRangeTest {
 
     private static final int KEYS = 10_001;
-    private static final String ALL = "\"key\":\"" + base64("k") + "\",\"range_end\":\"" + base64("l") + "\",\"keys_only\":true";
+    private static final String ALL =
+            "\"key\":\"" + base64("k") + "\",\"range_end\":\"" + base64("l") + "\",\"keys_only\":true";
 
     private final SimMember sim = new SimMember(new Random(1), new SimTime());
     private final ArrayDeque<Runnable> aside = new ArrayDeque<>();
@@ -39,11 +40,13 @@ class LargeRangeTest {
         SimDisk disk = new SimDisk(new Random(1));
         disk.createDirectories(Path.of("/d"));
         LocalMember member = sim.start(disk, SimMember.setup(10_000));
-        Services services = new Services(member, new Identities(member, new TokenScheme.Simple(new SecureRandom()), false), 4 << 20, KEYS);
+        Services services = new Services(
+                member, new Identities(member, new TokenScheme.Simple(new SecureRandom()), false), 4 << 20, KEYS);
         List<RpcMethod> methods = new ArrayList<>(JsonMethods.refusing());
         methods.addAll(new KvService(services, aside::add).methods());
         gateway = new JsonApi(methods, RpcObserver.NONE, 1, 4 << 20, 0);
-        String puts = IntStream.range(0, KEYS).mapToObj(key -> "{\"request_put\":{\"key\":\"" + base64("k" + key) + "\"}}")
+        String puts = IntStream.range(0, KEYS)
+                .mapToObj(key -> "{\"request_put\":{\"key\":\"" + base64("k" + key) + "\"}}")
                 .collect(Collectors.joining(","));
         assertThat(answer(send("txn", "{\"success\":[" + puts + "]}"))).contains("\"succeeded\":true");
     }
@@ -68,7 +71,8 @@ class LargeRangeTest {
     void othersAreAnsweredBeforeIt() throws Exception {
         FakeExchange all = send("range", "{" + ALL + "}");
         sim.run(() -> !aside.isEmpty());
-        assertThat(answer(send("range", "{" + ALL + ",\"limit\":\"5\"}"))).contains("\"count\":\"" + KEYS + "\"", "\"more\":true");
+        assertThat(answer(send("range", "{" + ALL + ",\"limit\":\"5\"}")))
+                .contains("\"count\":\"" + KEYS + "\"", "\"more\":true");
         assertThat(all.ended()).isFalse();
         aside.remove().run();
         assertThat(answer(all)).contains("\"count\":\"" + KEYS + "\"", base64("k" + (KEYS - 1)));

@@ -50,9 +50,12 @@ class LeaseKeysTest {
         SimDisk disk = new SimDisk(new Random(1));
         disk.createDirectories(Path.of("/d"));
         member = sim.start(disk, SimMember.setup(10_000));
-        Services services = new Services(member, new Identities(member, new TokenScheme.Simple(new SecureRandom()), false), 4 << 20, 128);
-        OtherMembers nobody = new HttpMembers((urls, method, path, headers, body, timeout, then) ->
-                then.accept(new PeerAnswer.Failed("there is nobody")), member.clusterId());
+        Services services = new Services(
+                member, new Identities(member, new TokenScheme.Simple(new SecureRandom()), false), 4 << 20, 128);
+        OtherMembers nobody = new HttpMembers(
+                (urls, method, path, headers, body, timeout, then) ->
+                        then.accept(new PeerAnswer.Failed("there is nobody")),
+                member.clusterId());
         LeaderLeases leases = new LeaderLeases(member, new LeaderCalls(member, nobody));
         List<RpcMethod> methods = new ArrayList<>(JsonMethods.refusing());
         methods.addAll(new LeaseService(services, leases).methods());
@@ -72,31 +75,60 @@ class LeaseKeysTest {
     }
 
     private void user(String name) throws Exception {
-        done(Kind.AUTH_USER_ADD, AuthUserAddRequest.newBuilder().setName(name).setHashedPassword("YQ==")
-                .setOptions(UserAddOptions.getDefaultInstance()).build());
+        done(
+                Kind.AUTH_USER_ADD,
+                AuthUserAddRequest.newBuilder()
+                        .setName(name)
+                        .setHashedPassword("YQ==")
+                        .setOptions(UserAddOptions.getDefaultInstance())
+                        .build());
     }
 
     @Test
     void aKeyThatIsAttachedWhileTheLeaderIsAskedIsJudgedToo() throws Exception {
-        done(Kind.LEASE_GRANT, LeaseGrantRequest.newBuilder().setID(7).setTTL(1000).build());
+        done(
+                Kind.LEASE_GRANT,
+                LeaseGrantRequest.newBuilder().setID(7).setTTL(1000).build());
         user("root");
         user("guest");
         done(Kind.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName("root").build());
-        done(Kind.AUTH_USER_GRANT_ROLE, AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root").build());
+        done(
+                Kind.AUTH_USER_GRANT_ROLE,
+                AuthUserGrantRoleRequest.newBuilder()
+                        .setUser("root")
+                        .setRole("root")
+                        .build());
         done(Kind.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance());
-        String token = AuthenticateResponse.parseFrom(done(Kind.AUTHENTICATE, InternalAuthenticateRequest.newBuilder().setName("guest")
-                .setSimpleToken("guest").build()).body().asByteBuffer()).getToken();
+        String token = AuthenticateResponse.parseFrom(done(
+                                Kind.AUTHENTICATE,
+                                InternalAuthenticateRequest.newBuilder()
+                                        .setName("guest")
+                                        .setSimpleToken("guest")
+                                        .build())
+                        .body()
+                        .asByteBuffer())
+                .getToken();
         sim.run(member::isCaughtUp);
-        propose(Kind.PUT, PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("secret")).setLease(7).build(),
+        propose(
+                Kind.PUT,
+                PutRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("secret"))
+                        .setLease(7)
+                        .build(),
                 new Identity("root", member.published().auth().revision()));
         sim.run(() -> !member.isCaughtUp()); // it is committed and not applied
 
-        FakeExchange exchange = new FakeExchange("POST", "/v3/lease/timetolive", Metadata.of("Authorization", token),
+        FakeExchange exchange = new FakeExchange(
+                "POST",
+                "/v3/lease/timetolive",
+                Metadata.of("Authorization", token),
                 Bytes.utf8("{\"ID\":\"7\",\"keys\":true}"));
         gateway.handle(exchange, exchange.path());
         sim.run(exchange::ended);
 
-        assertThat(member.leases().find(7)).isNotNull().satisfies(lease -> assertThat(lease.keys()).hasSize(1));
+        assertThat(member.leases().find(7))
+                .isNotNull()
+                .satisfies(lease -> assertThat(lease.keys()).hasSize(1));
         assertThat(exchange.body.toUtf8()).contains("etcdserver: permission denied");
     }
 }

@@ -39,7 +39,8 @@ class LongReadsTest {
 
     private static final int LARGE_KEYS = 17;
     private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
-    private static final RangeRequest EVERYTHING = RangeRequest.newBuilder().setKey(ALL).setRangeEnd(ALL).build();
+    private static final RangeRequest EVERYTHING =
+            RangeRequest.newBuilder().setKey(ALL).setRangeEnd(ALL).build();
 
     private final SimMember sim = new SimMember(new Random(1), new SimTime());
     private final LocalMember member;
@@ -50,14 +51,18 @@ class LongReadsTest {
         SimDisk disk = new SimDisk(new Random(1));
         disk.createDirectories(Path.of("/d"));
         member = sim.start(disk, SimMember.setup(10_000));
-        Services services = new Services(member, new Identities(member, new TokenScheme.Simple(new SecureRandom()), false), 4 << 20, 20_000);
+        Services services = new Services(
+                member, new Identities(member, new TokenScheme.Simple(new SecureRandom()), false), 4 << 20, 20_000);
         methods.addAll(new KvService(services, aside::add).methods());
         methods.addAll(new MaintenanceService(services, aside::add).methods());
         for (int key = 0; key < LARGE_KEYS; key++) put("large" + key, new byte[1 << 20]);
     }
 
     private SlowClient begin(String method, Message request) {
-        RpcMethod called = methods.stream().filter(one -> one.method().equals(method)).findFirst().orElseThrow();
+        RpcMethod called = methods.stream()
+                .filter(one -> one.method().equals(method))
+                .findFirst()
+                .orElseThrow();
         return new SlowClient(called, Bytes.of(request.toByteArray()));
     }
 
@@ -67,7 +72,10 @@ class LongReadsTest {
     }
 
     private void put(String key, byte[] value) throws SimMember.Failed {
-        PutRequest put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).setValue(ByteString.copyFrom(value)).build();
+        PutRequest put = PutRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8(key))
+                .setValue(ByteString.copyFrom(value))
+                .build();
         assertThat(done(begin("Put", put)).status).isEqualTo(Status.OK);
     }
 
@@ -76,7 +84,9 @@ class LongReadsTest {
     }
 
     private static RequestOp write(String key) {
-        return RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key))).build();
+        return RequestOp.newBuilder()
+                .setRequestPut(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)))
+                .build();
     }
 
     @Test
@@ -93,9 +103,13 @@ class LongReadsTest {
 
         slow.take(Long.MAX_VALUE);
         RangeResponse response = RangeResponse.parseFrom(slow.taken.toByteArray());
-        assertThat(response.getKvsList()).hasSize(LARGE_KEYS).allMatch(pair -> pair.getValue().size() == 1 << 20);
+        assertThat(response.getKvsList())
+                .hasSize(LARGE_KEYS)
+                .allMatch(pair -> pair.getValue().size() == 1 << 20);
         slow.pass(TimeUnit.SECONDS.toNanos(1));
-        assertThat(slow.timers()).as("an answer that is through is looked after no more").isZero();
+        assertThat(slow.timers())
+                .as("an answer that is through is looked after no more")
+                .isZero();
     }
 
     @Test
@@ -104,15 +118,22 @@ class LongReadsTest {
         SlowClient slow = begin("Range", EVERYTHING);
         SlowClient stuck = begin("Range", EVERYTHING);
         put("large1", new byte[1]);
-        done(begin("Compact", CompactionRequest.newBuilder().setRevision(member.published().kv().revision()).build()));
+        done(begin(
+                "Compact",
+                CompactionRequest.newBuilder()
+                        .setRevision(member.published().kv().revision())
+                        .build()));
 
         slow.pass(LongAnswer.KEPT_NANOS_MAX);
         slow.take(Long.MAX_VALUE);
-        assertThat(RangeResponse.parseFrom(slow.taken.toByteArray()).getKvsCount()).isEqualTo(LARGE_KEYS);
+        assertThat(RangeResponse.parseFrom(slow.taken.toByteArray()).getKvsCount())
+                .isEqualTo(LARGE_KEYS);
 
         stuck.pass(LongAnswer.KEPT_NANOS_MAX + 1);
         assertThat(asked.acquire()).as("held by anybody").isFalse();
-        assertThatThrownBy(() -> stuck.take(1 << 20)).isInstanceOf(IllegalStateException.class).hasMessageContaining("too long");
+        assertThatThrownBy(() -> stuck.take(1 << 20))
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessageContaining("too long");
     }
 
     @Test
@@ -121,15 +142,21 @@ class LongReadsTest {
         for (int read = 0; read < 128; read++) reads.addSuccess(read(EVERYTHING));
         Status refused = Check.present(done(begin("Txn", reads.build())).status);
         assertThat(refused.code()).isEqualTo(Code.RESOURCE_EXHAUSTED);
-        assertThat(refused.message()).matches("grpc: trying to send message larger than max \\(22817\\d{5} vs\\. 2147483647\\)");
+        assertThat(refused.message())
+                .matches("grpc: trying to send message larger than max \\(22817\\d{5} vs\\. 2147483647\\)");
 
         int reaching = (int) ((Runtime.getRuntime().maxMemory() / 8 / LARGE_KEYS) >> 20) + 1;
         TxnRequest.Builder writes = TxnRequest.newBuilder().addSuccess(write("written"));
         for (int read = 0; read < reaching; read++) writes.addSuccess(read(EVERYTHING));
         assertThat(done(begin("Txn", writes.build())).status)
                 .isEqualTo(new Status(Code.RESOURCE_EXHAUSTED, "grpc: trying to send message larger than max"));
-        SlowClient written = done(begin("Range", RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("written")).build()));
-        assertThat(RangeResponse.parseFrom(written.taken.toByteArray()).getCount()).isEqualTo(1);
+        SlowClient written = done(begin(
+                "Range",
+                RangeRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("written"))
+                        .build()));
+        assertThat(RangeResponse.parseFrom(written.taken.toByteArray()).getCount())
+                .isEqualTo(1);
     }
 
     @Test
@@ -140,7 +167,9 @@ class LongReadsTest {
         RangeRequest keys = EVERYTHING.toBuilder().setKeysOnly(true).build();
         TxnRequest.Builder few = TxnRequest.newBuilder();
         for (int read = 0; read < 4; read++) few.addFailure(read(keys));
-        SlowClient atOnce = begin("Txn", few.addCompare(Compare.newBuilder().setKey(ALL).setVersion(1)).build());
+        SlowClient atOnce = begin(
+                "Txn",
+                few.addCompare(Compare.newBuilder().setKey(ALL).setVersion(1)).build());
         assertThat(atOnce.answered()).isTrue();
 
         TxnRequest many = few.addSuccess(read(keys)).addFailure(read(keys)).build();
@@ -153,7 +182,8 @@ class LongReadsTest {
 
         waiting.take(Long.MAX_VALUE);
         assertThat(TxnResponse.parseFrom(waiting.taken.toByteArray()).getResponsesList())
-                .hasSize(5).allMatch(one -> one.getResponseRange().getKvsCount() == LARGE_KEYS + 2_000);
+                .hasSize(5)
+                .allMatch(one -> one.getResponseRange().getKvsCount() == LARGE_KEYS + 2_000);
         assertThat(gone.answered()).isFalse();
     }
 
@@ -173,7 +203,12 @@ class LongReadsTest {
         assertThat(second.status).isEqualTo(Status.OK);
         assertThat(left.answered()).isFalse();
 
-        for (int waiting = 0; waiting <= 64; waiting++) assertThat(begin("HashKV", HashKVRequest.getDefaultInstance()).ended()).isFalse();
-        assertThat(begin("HashKV", HashKVRequest.getDefaultInstance()).status).extracting(Status::message).isEqualTo("etcdserver: too many requests");
+        for (int waiting = 0; waiting <= 64; waiting++) {
+            assertThat(begin("HashKV", HashKVRequest.getDefaultInstance()).ended())
+                    .isFalse();
+        }
+        assertThat(begin("HashKV", HashKVRequest.getDefaultInstance()).status)
+                .extracting(Status::message)
+                .isEqualTo("etcdserver: too many requests");
     }
 }

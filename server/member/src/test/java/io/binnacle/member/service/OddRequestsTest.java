@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Test;
 /** Requests nested as deeply as etcd takes them are answered as etcd does, also where a line in the log is due. */
 class OddRequestsTest {
 
-    private static final Range RANGE = Range.decode(new Put(Bytes.utf8("k"), Bytes.EMPTY, 0, false, false, false).encoded());
+    private static final Range RANGE =
+            Range.decode(new Put(Bytes.utf8("k"), Bytes.EMPTY, 0, false, false, false).encoded());
 
     private final SimMember sim = new SimMember(new Random(1), new SimTime());
     private final List<RpcMethod> methods;
@@ -33,8 +34,10 @@ class OddRequestsTest {
         SimDisk disk = new SimDisk(new Random(1));
         disk.createDirectories(Path.of("/d"));
         LocalMember member = sim.start(disk, SimMember.setup(10_000));
-        Services services = new Services(member, new Identities(member, new TokenScheme.Simple(new SecureRandom()), false), 4 << 20, 128);
-        member.slow().configure(-1, why -> RefusalStatus.of(why).message(), () -> new ResponseHeader(1, 1, 1, 1)); // every request is slow
+        Services services = new Services(
+                member, new Identities(member, new TokenScheme.Simple(new SecureRandom()), false), 4 << 20, 128);
+        // every request is slow
+        member.slow().configure(-1, why -> RefusalStatus.of(why).message(), () -> new ResponseHeader(1, 1, 1, 1));
         services.ends().limitNanos(-1);
         methods = new KvService(services, Runnable::run).methods();
     }
@@ -47,16 +50,21 @@ class OddRequestsTest {
 
     @Test
     void unknownGroupsAreNoObstacle() throws Exception {
-        assertThat(told("Range", DeepMessages.withGroups(RANGE.encoded(), 9_000))).isEmpty();
-        assertThat(told("Txn", DeepMessages.withGroups(new Txn(List.of(), List.of(RANGE), List.of()).encoded(), 9_000))).isEmpty();
+        assertThat(told("Range", DeepMessages.withGroups(RANGE.encoded(), 9_000)))
+                .isEmpty();
+        assertThat(told("Txn", DeepMessages.withGroups(new Txn(List.of(), List.of(RANGE), List.of()).encoded(), 9_000)))
+                .isEmpty();
         assertThat(told("Put", DeepMessages.withGroups(RANGE.encoded(), 9_000))).isEmpty();
-        assertThat(told("DeleteRange", DeepMessages.withGroups(RANGE.encoded(), 9_000))).isEmpty();
+        assertThat(told("DeleteRange", DeepMessages.withGroups(RANGE.encoded(), 9_000)))
+                .isEmpty();
     }
 
     @Test
     void transactionsNestAsDeeplyAsTheirOperationsAllow() throws Exception {
         assertThat(told("Txn", DeepMessages.transactions(128, Bytes.EMPTY))).isEmpty();
-        assertThat(told("Txn", DeepMessages.transactions(129, Bytes.EMPTY))).isEqualTo("etcdserver: too many operations in txn request");
-        assertThat(told("Txn", DeepMessages.transactions(4_900, Bytes.EMPTY))).isEqualTo("etcdserver: too many operations in txn request");
+        assertThat(told("Txn", DeepMessages.transactions(129, Bytes.EMPTY)))
+                .isEqualTo("etcdserver: too many operations in txn request");
+        assertThat(told("Txn", DeepMessages.transactions(4_900, Bytes.EMPTY)))
+                .isEqualTo("etcdserver: too many operations in txn request");
     }
 }

@@ -64,7 +64,8 @@ class PasswordQueueTest {
     @Test
     void aHostIsAnAddressOrAnIpv6Network() {
         assertThat(PasswordAsker.hostOf("10.0.0.7:40312")).isEqualTo("10.0.0.7");
-        assertThat(PasswordAsker.hostOf("[2001:db8:1:2:3::4]:5")).isEqualTo(PasswordAsker.hostOf("[2001:db8:1:2::]:6"))
+        assertThat(PasswordAsker.hostOf("[2001:db8:1:2:3::4]:5"))
+                .isEqualTo(PasswordAsker.hostOf("[2001:db8:1:2::]:6"))
                 .isNotEqualTo(PasswordAsker.hostOf("[2001:db8:1:3::]:6"));
         assertThat(PasswordAsker.hostOf("[fe80::1%eth0]:5")).isEqualTo(PasswordAsker.hostOf("[fe80::2]:6"));
         assertThat(PasswordAsker.hostOf("@")).as("a Unix socket").isEmpty();

@@ -59,7 +59,9 @@ class PasswordsTest {
         nanosOfCheck(costly, "Password", stored);
 
         assertThat(answers).containsExactly(true, true, true, true, true, true, false);
-        assertThat(Arrays.stream(next).min().orElseThrow()).as("256 times less work").isLessThan(first / 8);
+        assertThat(Arrays.stream(next).min().orElseThrow())
+                .as("256 times less work")
+                .isLessThan(first / 8);
     }
 
     private long nanosOfCheck(Passwords checked, String password, Bytes stored) {
@@ -146,8 +148,10 @@ class PasswordsTest {
         passwords.hash(asker, "x", hashes::add);
 
         for (Runnable work = threads.poll(); work != null; work = threads.poll()) {
-            assertThat(catchThrowable(work::run)).satisfiesAnyOf(
-                    error -> assertThat(error).isNull(), error -> assertThat(error).hasMessage("on purpose"));
+            assertThat(catchThrowable(work::run))
+                    .satisfiesAnyOf(
+                            error -> assertThat(error).isNull(),
+                            error -> assertThat(error).hasMessage("on purpose"));
         }
 
         assertThat(hashes).hasSize(1);
@@ -170,7 +174,8 @@ class PasswordsTest {
             unknown[i] = System.nanoTime() - begin;
         }
 
-        double ratio = (double) Arrays.stream(unknown).min().orElseThrow() / Arrays.stream(known).min().orElseThrow();
+        double ratio = (double) Arrays.stream(unknown).min().orElseThrow()
+                / Arrays.stream(known).min().orElseThrow();
         assertThat(ratio).isBetween(0.5, 2.0);
     }
 }

@@ -34,7 +34,9 @@ class RefusalStatusTest {
             if (OURS.contains(refusal)) continue;
             Status status = RefusalStatus.of(refusal);
             assertThat(codes).as(refusal.name()).containsKey(status.message());
-            assertThat(codes.getOrDefault(status.message(), List.of())).as(refusal.name()).contains(go(status.code()));
+            assertThat(codes.getOrDefault(status.message(), List.of()))
+                    .as(refusal.name())
+                    .contains(go(status.code()));
         }
         System.out.println("errors: " + Refusal.values().length + " refusals among " + rows + " rows");
     }

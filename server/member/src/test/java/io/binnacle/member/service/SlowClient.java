@@ -35,7 +35,7 @@ final class SlowClient extends TestCall {
 
     /** Takes so many more bytes, or all that are left. */
     void take(long bytes) {
-        for (long wanted = Math.min(bytes, left); wanted > 0;) {
+        for (long wanted = Math.min(bytes, left); wanted > 0; ) {
             Bytes piece = java.util.Objects.requireNonNull(body).next((int) Math.min(wanted, 1 << 16));
             taken.writeBytes(piece.toByteArray());
             wanted -= piece.length();

@@ -49,15 +49,33 @@ class StrangersTest {
         disk.createDirectories(Path.of("/d"));
         member = sim.start(disk, SimMember.setup(10_000, REQUEST_BYTES_MAX));
         SecureRandom secrets = new SecureRandom();
-        Services services = new Services(member, new Identities(member, new TokenScheme.Simple(secrets), false), REQUEST_BYTES_MAX, 128);
+        Services services = new Services(
+                member, new Identities(member, new TokenScheme.Simple(secrets), false), REQUEST_BYTES_MAX, 128);
         Passwords passwords = new Passwords(Runnable::run, secrets, 4, 1);
         methods.addAll(new KvService(services, Runnable::run).methods());
         methods.addAll(new AuthService(services, passwords, new Logins(services, passwords, Runnable::run)).methods());
-        auth(Metadata.EMPTY, "UserAdd", AuthUserAddRequest.newBuilder().setName("root").setPassword("r").build());
-        auth(Metadata.EMPTY, "UserGrantRole", AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root").build());
+        auth(
+                Metadata.EMPTY,
+                "UserAdd",
+                AuthUserAddRequest.newBuilder().setName("root").setPassword("r").build());
+        auth(
+                Metadata.EMPTY,
+                "UserGrantRole",
+                AuthUserGrantRoleRequest.newBuilder()
+                        .setUser("root")
+                        .setRole("root")
+                        .build());
         auth(Metadata.EMPTY, "AuthEnable", AuthEnableRequest.getDefaultInstance());
-        FakeCall login = auth(Metadata.EMPTY, "Authenticate", AuthenticateRequest.newBuilder().setName("root").setPassword("r").build());
-        root = Metadata.of("token", AuthenticateResponse.parseFrom(login.answer.toByteArray()).getToken());
+        FakeCall login = auth(
+                Metadata.EMPTY,
+                "Authenticate",
+                AuthenticateRequest.newBuilder()
+                        .setName("root")
+                        .setPassword("r")
+                        .build());
+        root = Metadata.of(
+                "token",
+                AuthenticateResponse.parseFrom(login.answer.toByteArray()).getToken());
     }
 
     private FakeCall call(Metadata as, String path, Bytes message) throws Exception {
@@ -87,14 +105,29 @@ class StrangersTest {
         long before = member.consensus().committed();
 
         assertThat(told(call(Metadata.EMPTY, PUT, put("k", 1).encoded()))).isEqualTo(NOBODY);
-        assertThat(told(call(Metadata.EMPTY, "/etcdserverpb.KV/DeleteRange", new DeleteRange(Bytes.utf8("k"), Bytes.EMPTY, false).encoded())))
+        assertThat(told(call(
+                        Metadata.EMPTY,
+                        "/etcdserverpb.KV/DeleteRange",
+                        new DeleteRange(Bytes.utf8("k"), Bytes.EMPTY, false).encoded())))
                 .isEqualTo(NOBODY);
         assertThat(told(call(Metadata.EMPTY, TXN, txn(put("k", 1)).encoded()))).isEqualTo(NOBODY);
-        assertThat(told(auth(Metadata.EMPTY, "RoleAdd", AuthRoleAddRequest.newBuilder().setName("r").build()))).isEqualTo(NOBODY);
-        assertThat(told(auth(Metadata.EMPTY, "UserAdd", AuthUserAddRequest.newBuilder().setName("u").setPassword("p").build())))
+        assertThat(told(auth(
+                        Metadata.EMPTY,
+                        "RoleAdd",
+                        AuthRoleAddRequest.newBuilder().setName("r").build())))
                 .isEqualTo(NOBODY);
-        assertThat(told(auth(Metadata.EMPTY, "UserGet", AuthUserGetRequest.getDefaultInstance()))).isEqualTo("etcdserver: user name not found");
-        assertThat(told(call(Metadata.of("token", "x.1"), PUT, put("k", 1).encoded()))).isEqualTo("etcdserver: invalid auth token");
+        assertThat(told(auth(
+                        Metadata.EMPTY,
+                        "UserAdd",
+                        AuthUserAddRequest.newBuilder()
+                                .setName("u")
+                                .setPassword("p")
+                                .build())))
+                .isEqualTo(NOBODY);
+        assertThat(told(auth(Metadata.EMPTY, "UserGet", AuthUserGetRequest.getDefaultInstance())))
+                .isEqualTo("etcdserver: user name not found");
+        assertThat(told(call(Metadata.of("token", "x.1"), PUT, put("k", 1).encoded())))
+                .isEqualTo("etcdserver: invalid auth token");
 
         assertThat(member.consensus().committed()).isEqualTo(before);
     }
@@ -102,14 +135,21 @@ class StrangersTest {
     @Test
     void whatIsWrongWithARequestIsToldFirst() throws Exception {
         assertThat(told(call(Metadata.EMPTY, PUT, put("", 1).encoded()))).isEqualTo("etcdserver: key is not provided");
-        assertThat(told(call(Metadata.EMPTY, TXN, txn(put("", 1)).encoded()))).isEqualTo("etcdserver: key is not provided");
-        assertThat(told(call(Metadata.EMPTY, "/etcdserverpb.KV/DeleteRange",
-                new DeleteRange(Bytes.of(new byte[REQUEST_BYTES_MAX]), Bytes.EMPTY, false).encoded()))).isEqualTo("etcdserver: request is too large");
+        assertThat(told(call(Metadata.EMPTY, TXN, txn(put("", 1)).encoded())))
+                .isEqualTo("etcdserver: key is not provided");
+        assertThat(told(call(
+                        Metadata.EMPTY,
+                        "/etcdserverpb.KV/DeleteRange",
+                        new DeleteRange(Bytes.of(new byte[REQUEST_BYTES_MAX]), Bytes.EMPTY, false).encoded())))
+                .isEqualTo("etcdserver: request is too large");
     }
 
     @Test
     void whatNeedsNoRightIsDone() throws Exception {
-        FakeCall done = call(Metadata.EMPTY, TXN, txn(new Txn(List.of(), List.of(), List.of())).encoded());
+        FakeCall done = call(
+                Metadata.EMPTY,
+                TXN,
+                txn(new Txn(List.of(), List.of(), List.of())).encoded());
 
         assertThat(told(done)).isEmpty();
         assertThat(done.answer.isEmpty()).isFalse();
@@ -117,14 +157,26 @@ class StrangersTest {
 
     @Test
     void aFullDatabaseIsToldToThemButRaisesNoAlarm() throws Exception {
-        assertThat(told(call(Metadata.EMPTY, PUT, put("k", REQUEST_BYTES_MAX).encoded()))).isEqualTo(NO_SPACE);
-        assertThat(told(call(Metadata.of("token", "x.1"), PUT, put("k", REQUEST_BYTES_MAX).encoded()))).isEqualTo(NO_SPACE);
+        assertThat(told(call(Metadata.EMPTY, PUT, put("k", REQUEST_BYTES_MAX).encoded())))
+                .isEqualTo(NO_SPACE);
+        assertThat(told(call(
+                        Metadata.of("token", "x.1"),
+                        PUT,
+                        put("k", REQUEST_BYTES_MAX).encoded())))
+                .isEqualTo(NO_SPACE);
         assertThat(member.alarms().active().noSpace()).isFalse();
 
         assertThat(told(call(root, PUT, put("k", REQUEST_BYTES_MAX).encoded()))).isEqualTo(NO_SPACE);
         assertThat(member.alarms().active().noSpace()).isTrue();
-        assertThat(told(call(Metadata.EMPTY, PUT, put("k", 1).encoded()))).as("the alarm comes before the login").isEqualTo(NO_SPACE);
-        assertThat(told(call(Metadata.EMPTY, TXN, txn(new DeleteRange(Bytes.utf8("k"), Bytes.EMPTY, false)).encoded()))).isEqualTo(NOBODY);
+        assertThat(told(call(Metadata.EMPTY, PUT, put("k", 1).encoded())))
+                .as("the alarm comes before the login")
+                .isEqualTo(NO_SPACE);
+        assertThat(told(call(
+                        Metadata.EMPTY,
+                        TXN,
+                        txn(new DeleteRange(Bytes.utf8("k"), Bytes.EMPTY, false))
+                                .encoded())))
+                .isEqualTo(NOBODY);
     }
 
     @Test

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 abstract class TestCall implements Call {
 
     /** How the call ended; null before. */
-    @Nullable Status status;
+    @Nullable
+    Status status;
 
     @Override
     public String path() {

@@ -22,7 +22,10 @@ import io.binnacle.mvcc.ResponseBody;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Transactions with a guard do and answer the same, and are refused by members that leave out what nobody there asked for. */
+/**
+ * Transactions with a guard do and answer the same, and are refused by members that leave out what nobody there asked
+ * for.
+ */
 class TxnGuardTest {
 
     private static final Bytes KEY = Bytes.utf8("k");
@@ -68,12 +71,16 @@ class TxnGuardTest {
         assertThat(TxnGuard.isNeeded(new SemVer(3, 6, 0), past)).isTrue();
         assertThat(TxnGuard.isNeeded(null, past)).isTrue();
         assertThat(TxnGuard.isNeeded(new SemVer(3, 7, 0), past)).isFalse();
-        assertThat(TxnGuard.isNeeded(new SemVer(3, 6, 0), new Txn(List.of(), List.of(read(0), put("3")), List.of()))).isFalse();
+        assertThat(TxnGuard.isNeeded(new SemVer(3, 6, 0), new Txn(List.of(), List.of(read(0), put("3")), List.of())))
+                .isFalse();
     }
 
     @Test
     void theAnswerIsThatOfTheRequest() throws Exception {
-        for (Txn request : new Txn[] {new Txn(List.of(), List.of(read(2), put("3")), List.of()), new Txn(List.of(), List.of(put("3")), List.of(read(2)))}) {
+        for (Txn request : new Txn[] {
+            new Txn(List.of(), List.of(read(2), put("3")), List.of()),
+            new Txn(List.of(), List.of(put("3")), List.of(read(2)))
+        }) {
             Outcome asked = answer(kv.txn(request, true));
             Outcome answered = answer(kv.txn(guarded(request), true));
 
@@ -89,7 +96,8 @@ class TxnGuardTest {
 
     /** Without the inner headers, which name revisions. */
     private static TxnResponse headless(Outcome outcome) throws InvalidProtocolBufferException {
-        TxnResponse.Builder response = TxnResponse.parseFrom(((Outcome.Done) outcome).body().asByteBuffer()).toBuilder();
+        TxnResponse.Builder response =
+                TxnResponse.parseFrom(((Outcome.Done) outcome).body().asByteBuffer()).toBuilder();
         for (ResponseOp.Builder each : response.getResponsesBuilderList()) {
             if (each.hasResponseRange()) each.getResponseRangeBuilder().clearHeader();
             if (each.hasResponsePut()) each.getResponsePutBuilder().clearHeader();
@@ -101,9 +109,12 @@ class TxnGuardTest {
     void membersThatLeaveOutItsReadsRefuseItToo() {
         Txn request = new Txn(List.of(), List.of(read(99), put("3")), List.of());
         Txn guarded = guarded(request);
-        List<Op> withoutReads = guarded.success().stream().filter(op -> !(op instanceof Range)).toList(); // as etcd before 3.7
+        // as etcd before 3.7
+        List<Op> withoutReads =
+                guarded.success().stream().filter(op -> !(op instanceof Range)).toList();
 
-        assertThat(kv.txn(new Txn(List.of(), withoutReads, List.of()), false)).isEqualTo(new io.binnacle.mvcc.Outcome.Refused(KvRefusal.FUTURE_REVISION));
+        assertThat(kv.txn(new Txn(List.of(), withoutReads, List.of()), false))
+                .isEqualTo(new io.binnacle.mvcc.Outcome.Refused(KvRefusal.FUTURE_REVISION));
         assertThat(kv.txn(guarded, true)).isEqualTo(new io.binnacle.mvcc.Outcome.Refused(KvRefusal.FUTURE_REVISION));
     }
 }

@@ -6,13 +6,17 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Who waits for something from the cluster: what is sent along, until when, and whether anybody still waits. Any thread. */
+/**
+ * Who waits for something from the cluster: what is sent along, until when, and whether anybody still waits. Any
+ * thread.
+ */
 final class Caller {
 
     /** No deadline. */
     static final long FOREVER = Long.MAX_VALUE;
     /** The fields that members read. */
     private static final String[] FIELDS = {"token", "authorization", "hasleader", "client-api-version"};
+
     private static final String LEADER = "hasleader";
 
     private final Map<String, String> metadata;

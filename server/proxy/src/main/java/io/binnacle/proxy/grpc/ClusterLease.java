@@ -22,11 +22,14 @@ record ClusterLease(Upstream upstream, long id, long revision) {
 
     /** Asks for one with this time to live. */
     static ClusterLease grant(Upstream upstream, long ttlSeconds) throws Refused, InterruptedException {
-        LeaseGrantRequest request = LeaseGrantRequest.newBuilder().setTTL(ttlSeconds).build();
-        Bytes reply = upstream.ask(SERVICE + "LeaseGrant", false, Bytes.of(request.toByteArray()), Caller.self(ASK_SECONDS_MAX));
+        LeaseGrantRequest request =
+                LeaseGrantRequest.newBuilder().setTTL(ttlSeconds).build();
+        Bytes reply = upstream.ask(
+                SERVICE + "LeaseGrant", false, Bytes.of(request.toByteArray()), Caller.self(ASK_SECONDS_MAX));
         try {
             LeaseGrantResponse granted = LeaseGrantResponse.parseFrom(reply.asByteBuffer());
-            return new ClusterLease(upstream, granted.getID(), granted.getHeader().getRevision());
+            return new ClusterLease(
+                    upstream, granted.getID(), granted.getHeader().getRevision());
         } catch (InvalidProtocolBufferException malformed) {
             throw Refused.malformed(malformed);
         }
@@ -36,7 +39,10 @@ record ClusterLease(Upstream upstream, long id, long revision) {
     long renew() throws Refused, InterruptedException {
         Onward call = upstream.open(SERVICE + "LeaseKeepAlive", Caller.self(ASK_SECONDS_MAX));
         try {
-            call.send(Bytes.of(LeaseKeepAliveRequest.newBuilder().setID(id).build().toByteArray()), false);
+            call.send(
+                    Bytes.of(
+                            LeaseKeepAliveRequest.newBuilder().setID(id).build().toByteArray()),
+                    false);
             Bytes reply = call.take();
             if (reply == null) throw new Refused(call.end().ok() ? Refused.UNANSWERED : call.end());
             return LeaseKeepAliveResponse.parseFrom(reply.asByteBuffer()).getTTL();
@@ -50,6 +56,7 @@ record ClusterLease(Upstream upstream, long id, long revision) {
     /** Ends it, and with it the keys that it is attached to. */
     void revoke() throws Refused, InterruptedException {
         LeaseRevokeRequest request = LeaseRevokeRequest.newBuilder().setID(id).build();
-        var _ = upstream.ask(SERVICE + "LeaseRevoke", false, Bytes.of(request.toByteArray()), Caller.self(REVOKE_SECONDS_MAX));
+        var _ = upstream.ask(
+                SERVICE + "LeaseRevoke", false, Bytes.of(request.toByteArray()), Caller.self(REVOKE_SECONDS_MAX));
     }
 }

@@ -34,8 +34,12 @@ final class EndpointSync implements Runnable {
                     Bytes reply = upstream.ask("/etcdserverpb.Cluster/MemberList", true, Bytes.EMPTY, self);
                     List<String> urls = MemberListResponse.parseFrom(reply.toByteArray()).getMembersList().stream()
                             .filter(member -> !member.getName().isEmpty() && !member.getIsLearner())
-                            .map(Member::getClientURLsList).flatMap(List::stream).toList();
-                    if (upstream.move(urls)) LOG.atInfo().addKeyValue("endpoints", urls).log("the members have changed");
+                            .map(Member::getClientURLsList)
+                            .flatMap(List::stream)
+                            .toList();
+                    if (upstream.move(urls)) {
+                        LOG.atInfo().addKeyValue("endpoints", urls).log("the members have changed");
+                    }
                 } catch (Refused | InvalidProtocolBufferException refused) {
                     LOG.atWarn().addKeyValue("error", refused.getMessage()).log("Auto sync endpoints failed.");
                 }

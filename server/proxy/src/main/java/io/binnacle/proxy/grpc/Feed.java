@@ -15,17 +15,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One watcher at a member, for one or many watchers of clients. Its thread reads what the member says and begins anew at another one
- * when the connection is lost. What others see of it is guarded by the group.
+ * One watcher at a member, for one or many watchers of clients. Its thread reads what the member says and begins anew
+ * at another one when the connection is lost. What others see of it is guarded by the group.
  */
 final class Feed implements Runnable {
 
     private static final String WATCH = "/etcdserverpb.Watch/Watch";
-    private static final Bytes PROGRESS =
-            Bytes.of(WatchRequest.newBuilder().setProgressRequest(WatchProgressRequest.getDefaultInstance()).build().toByteArray());
+    private static final Bytes PROGRESS = Bytes.of(WatchRequest.newBuilder()
+            .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+            .build()
+            .toByteArray());
     private static final Logger LOG = LoggerFactory.getLogger(Feed.class);
     /** Clients begin anew, from what they have heard. */
     private static final Status BROKEN = new Status(Code.UNAVAILABLE, "the proxy can't go on with this stream");
+
     private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
 
@@ -89,7 +92,10 @@ final class Feed implements Runnable {
         return repeated;
     }
 
-    /** Has the member say how far it is, once it has said everything up to there. Another thread asks, since that may block. */
+    /**
+     * Has the member say how far it is, once it has said everything up to there. Another thread asks, since that may
+     * block.
+     */
     void ask() {
         Onward call = present;
         if (call != null) Thread.ofVirtual().name("progress").start(() -> ask(call));
@@ -137,8 +143,14 @@ final class Feed implements Runnable {
 
     /** Whether no other member would do better. */
     private boolean isFinal(Status end) {
-        boolean away = end.ok() || end.code() == Code.INTERNAL || end.code() == Code.CANCELLED || end.code() == Code.UNAVAILABLE;
-        return !away || (end.code() == Code.UNAVAILABLE && caller.needsLeader() && end.message().equals("etcdserver: no leader"));
+        boolean away = end.ok()
+                || end.code() == Code.INTERNAL
+                || end.code() == Code.CANCELLED
+                || end.code() == Code.UNAVAILABLE;
+        return !away
+                || (end.code() == Code.UNAVAILABLE
+                        && caller.needsLeader()
+                        && end.message().equals("etcdserver: no leader"));
     }
 
     /** Reads from one member; how that ended, or null if nobody is left to read for. */
@@ -153,7 +165,8 @@ final class Feed implements Runnable {
         try {
             for (Bytes message = call.take(); message != null; message = call.take()) {
                 heard = true;
-                WatchResponse response = WatchResponse.parser().parseFrom(message.array(), message.offset(), message.length());
+                WatchResponse response =
+                        WatchResponse.parser().parseFrom(message.array(), message.offset(), message.length());
                 Bytes encoded = message;
                 if (!group.keys().isWhole()) {
                     response = group.keys().inner(response);
@@ -171,7 +184,9 @@ final class Feed implements Runnable {
 
     private Onward upstreamCall() throws Refused, InterruptedException {
         Onward call = group.upstream().open(WATCH, caller);
-        WatchRequest request = WatchRequest.newBuilder().setCreateRequest(group.range().toBuilder().setStartRevision(group.next(this))).build();
+        WatchRequest request = WatchRequest.newBuilder()
+                .setCreateRequest(group.range().toBuilder().setStartRevision(group.next(this)))
+                .build();
         call.send(Bytes.of(request.toByteArray()), false);
         return call;
     }

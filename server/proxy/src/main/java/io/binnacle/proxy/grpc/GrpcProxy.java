@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.concurrent.Semaphore;
 
 /**
- * The gRPC methods of the proxy: all of a member's. What is not said to be otherwise goes on as it came, to any member. Made by one thread;
- * the methods are safe for all loops.
+ * The gRPC methods of the proxy: all of a member's. What is not said to be otherwise goes on as it came, to any member.
+ * Made by one thread; the methods are safe for all loops.
  */
 public final class GrpcProxy implements AutoCloseable {
 
@@ -30,6 +30,7 @@ public final class GrpcProxy implements AutoCloseable {
     private static final int STREAMS_MAX = 1 << 14;
     /** The part of the heap that messages of single calls may take. */
     private static final int HEAP_PART = 2;
+
     private static final long HEALTH_SECONDS_MAX = 1;
 
     private final Upstream upstream;
@@ -48,7 +49,12 @@ public final class GrpcProxy implements AutoCloseable {
         this.settings = settings;
         this.keys = new Keyspace(Bytes.utf8(settings.namespace()));
         this.watches = new Watches(upstream, keys);
-        this.registration = new Registration(upstream, keys, settings.hostName(), settings.advertised(), settings.resolverPrefix(),
+        this.registration = new Registration(
+                upstream,
+                keys,
+                settings.hostName(),
+                settings.advertised(),
+                settings.resolverPrefix(),
                 settings.resolverSeconds());
         this.leasing = new LeasingKv(upstream, keys, Bytes.utf8(settings.leasingPrefix()));
     }
@@ -69,7 +75,10 @@ public final class GrpcProxy implements AutoCloseable {
                 for (MethodDescriptor method : service.getMethods()) {
                     String path = "/" + service.getFullName() + "/" + method.getName();
                     CallHandler handler = special.get(path);
-                    methods.add(new RpcMethod(service.getFullName(), method.getName(), kindOf(method),
+                    methods.add(new RpcMethod(
+                            service.getFullName(),
+                            method.getName(),
+                            kindOf(method),
                             handler != null ? handler : plain(method, path)));
                 }
             }
@@ -81,7 +90,9 @@ public final class GrpcProxy implements AutoCloseable {
     public static MethodDescriptor described(RpcMethod method) {
         for (FileDescriptor file : SERVICES) {
             for (ServiceDescriptor service : file.getServices()) {
-                if (service.getFullName().equals(method.service())) return Check.present(service.findMethodByName(method.method()));
+                if (service.getFullName().equals(method.service())) {
+                    return Check.present(service.findMethodByName(method.method()));
+                }
             }
         }
         throw new IllegalArgumentException(method.path());

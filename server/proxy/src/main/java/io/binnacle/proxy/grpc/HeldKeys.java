@@ -8,9 +8,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys that nobody but this proxy may write as long as it holds them, and what they are. Whoever asks the cluster takes note of an
- * entry before and hands it back with the answer; every change makes another entry, so an answer that something has overtaken is not
- * kept. Any thread.
+ * The keys that nobody but this proxy may write as long as it holds them, and what they are. Whoever asks the cluster
+ * takes note of an entry before and hands it back with the answer; every change makes another entry, so an answer that
+ * something has overtaken is not kept. Any thread.
  */
 final class HeldKeys {
 
@@ -18,6 +18,7 @@ final class HeldKeys {
     static final long BYTES_MAX = 64L << 20;
     /** How long a key that others want is left to them. */
     static final long REST_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     private static final int REPLY_BYTES_MAX = 1 << 20;
 
     /** Equal to itself alone. */
@@ -52,7 +53,8 @@ final class HeldKeys {
 
     private final LongSupplier clock;
     // Guarded by this.
-    private final Map<Bytes, Entry> entries = new LinkedHashMap<>(16, 0.75f, true); // the one that was read longest ago first
+    // the one that was read longest ago first
+    private final Map<Bytes, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
     private long bytes;
 
     /** Of the nanoseconds of {@code clock}, from 0 on. */
@@ -82,9 +84,14 @@ final class HeldKeys {
         return entry.isNew() || entry.writes > 0 ? null : entry;
     }
 
-    /** Keeps the answer, unless anything has happened since; {@code created} is the revision since which the key is held. */
+    /**
+     * Keeps the answer, unless anything has happened since; {@code created} is the revision since which the key is
+     * held.
+     */
     synchronized void keep(Bytes key, Entry asked, long created, Bytes reply) {
-        if (entries.get(key) == asked) put(key, new Entry(created, 0, reply.length() > REPLY_BYTES_MAX ? null : reply, 0));
+        if (entries.get(key) == asked) {
+            put(key, new Entry(created, 0, reply.length() > REPLY_BYTES_MAX ? null : reply, 0));
+        }
     }
 
     /** Begins with a write of one key; the revision since which it is held, 0 if it is not. */
@@ -98,10 +105,14 @@ final class HeldKeys {
     /** Ends a write that began with this revision. It must be certain that it will not be carried out any more. */
     synchronized void endWrite(Bytes key, long created) {
         Entry entry = entries.get(key);
-        if (entry != null && !entry.isNew() && entry.created == created) put(key, new Entry(created, entry.writes - 1, null, 0));
+        if (entry != null && !entry.isNew() && entry.created == created) {
+            put(key, new Entry(created, entry.writes - 1, null, 0));
+        }
     }
 
-    /** Holds a key no more, unless it is held since this revision or a later one, and does not ask for it for a while. */
+    /**
+     * Holds a key no more, unless it is held since this revision or a later one, and does not ask for it for a while.
+     */
     synchronized void rest(Bytes key, long revision) {
         Entry entry = entries.get(key);
         if (entry != null && entry.created < revision) put(key, new Entry(0, 0, null, clock.getAsLong() + REST_NANOS));

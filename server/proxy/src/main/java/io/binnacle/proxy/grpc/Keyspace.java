@@ -22,10 +22,15 @@ import io.binnacle.base.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The part of the cluster's keys that clients see as all there are: those with a prefix, which is put on and taken off. Pure functions. */
+/**
+ * The part of the cluster's keys that clients see as all there are: those with a prefix, which is put on and taken off.
+ * Pure functions.
+ */
 final class Keyspace {
 
-    /** The answer is parsed with 100 levels at most, two for each transaction and two for what is read in the innermost. */
+    /**
+     * The answer is parsed with 100 levels at most, two for each transaction and two for what is read in the innermost.
+     */
     private static final int TXN_NESTING_MAX = 48;
 
     private final Bytes prefix;
@@ -59,15 +64,42 @@ final class Keyspace {
     /** A request, or an operation of one, as members are sent it. */
     Op outer(Op op) {
         return switch (op) {
-            case Range(Bytes key, Bytes to, long limit, long revision, int order, int target, boolean serializable, boolean keysOnly,
-                    boolean countOnly, long minMod, long maxMod, long minCreate, long maxCreate) ->
-                new Range(outer(key), outerEnd(to), limit, revision, order, target, serializable, keysOnly, countOnly, minMod, maxMod,
-                        minCreate, maxCreate);
+            case Range(
+                    Bytes key,
+                    Bytes to,
+                    long limit,
+                    long revision,
+                    int order,
+                    int target,
+                    boolean serializable,
+                    boolean keysOnly,
+                    boolean countOnly,
+                    long minMod,
+                    long maxMod,
+                    long minCreate,
+                    long maxCreate) ->
+                new Range(
+                        outer(key),
+                        outerEnd(to),
+                        limit,
+                        revision,
+                        order,
+                        target,
+                        serializable,
+                        keysOnly,
+                        countOnly,
+                        minMod,
+                        maxMod,
+                        minCreate,
+                        maxCreate);
             case Put(Bytes key, Bytes value, long lease, boolean prevKv, boolean ignoreValue, boolean ignoreLease) ->
                 new Put(outer(key), value, lease, prevKv, ignoreValue, ignoreLease);
             case DeleteRange(Bytes key, Bytes to, boolean prevKv) -> new DeleteRange(outer(key), outerEnd(to), prevKv);
-            case Txn(var compares, var success, var failure) -> new Txn(compares.stream().map(this::outer).toList(),
-                    success.stream().map(this::outer).toList(), failure.stream().map(this::outer).toList());
+            case Txn(var compares, var success, var failure) ->
+                new Txn(
+                        compares.stream().map(this::outer).toList(),
+                        success.stream().map(this::outer).toList(),
+                        failure.stream().map(this::outer).toList());
             case Op.None none -> none;
         };
     }
@@ -79,8 +111,12 @@ final class Keyspace {
             if (depth > TXN_NESTING_MAX) return true;
             List<Txn> next = new ArrayList<>();
             for (Txn outer : level) {
-                for (Op op : outer.success()) if (op instanceof Txn inner) next.add(inner);
-                for (Op op : outer.failure()) if (op instanceof Txn inner) next.add(inner);
+                for (Op op : outer.success()) {
+                    if (op instanceof Txn inner) next.add(inner);
+                }
+                for (Op op : outer.failure()) {
+                    if (op instanceof Txn inner) next.add(inner);
+                }
             }
             level = next;
         }
@@ -88,13 +124,21 @@ final class Keyspace {
     }
 
     private Compare outer(Compare compare) {
-        return new Compare(compare.result(), compare.target(), outer(compare.key()), compare.operandField(), compare.number(),
-                compare.value(), outerEnd(compare.rangeEnd()));
+        return new Compare(
+                compare.result(),
+                compare.target(),
+                outer(compare.key()),
+                compare.operandField(),
+                compare.number(),
+                compare.value(),
+                outerEnd(compare.rangeEnd()));
     }
 
     WatchCreateRequest outer(WatchCreateRequest request) {
-        return request.toBuilder().setKey(string(outer(bytes(request.getKey()))))
-                .setRangeEnd(string(outerEnd(bytes(request.getRangeEnd())))).build();
+        return request.toBuilder()
+                .setKey(string(outer(bytes(request.getKey()))))
+                .setRangeEnd(string(outerEnd(bytes(request.getRangeEnd()))))
+                .build();
     }
 
     RangeResponse inner(RangeResponse response) {
@@ -104,7 +148,9 @@ final class Keyspace {
     }
 
     PutResponse inner(PutResponse response) {
-        return response.hasPrevKv() ? response.toBuilder().setPrevKv(inner(response.getPrevKv())).build() : response;
+        return response.hasPrevKv()
+                ? response.toBuilder().setPrevKv(inner(response.getPrevKv())).build()
+                : response;
     }
 
     DeleteRangeResponse inner(DeleteRangeResponse response) {
@@ -115,16 +161,24 @@ final class Keyspace {
 
     TxnResponse inner(TxnResponse response) {
         TxnResponse.Builder inner = response.toBuilder();
-        for (int at = 0; at < response.getResponsesCount(); at++) inner.setResponses(at, inner(response.getResponses(at)));
+        for (int at = 0; at < response.getResponsesCount(); at++) {
+            inner.setResponses(at, inner(response.getResponses(at)));
+        }
         return inner.build();
     }
 
     private ResponseOp inner(ResponseOp op) {
         return switch (op.getResponseCase()) {
-            case RESPONSE_RANGE -> op.toBuilder().setResponseRange(inner(op.getResponseRange())).build();
-            case RESPONSE_PUT -> op.toBuilder().setResponsePut(inner(op.getResponsePut())).build();
-            case RESPONSE_DELETE_RANGE -> op.toBuilder().setResponseDeleteRange(inner(op.getResponseDeleteRange())).build();
-            case RESPONSE_TXN -> op.toBuilder().setResponseTxn(inner(op.getResponseTxn())).build();
+            case RESPONSE_RANGE ->
+                op.toBuilder().setResponseRange(inner(op.getResponseRange())).build();
+            case RESPONSE_PUT ->
+                op.toBuilder().setResponsePut(inner(op.getResponsePut())).build();
+            case RESPONSE_DELETE_RANGE ->
+                op.toBuilder()
+                        .setResponseDeleteRange(inner(op.getResponseDeleteRange()))
+                        .build();
+            case RESPONSE_TXN ->
+                op.toBuilder().setResponseTxn(inner(op.getResponseTxn())).build();
             case RESPONSE_NOT_SET -> op;
         };
     }

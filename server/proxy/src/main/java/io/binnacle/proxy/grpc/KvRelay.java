@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Reads and writes of keys: with the cache in front of the cluster, and in a part of its keys if only that is to be seen. A request goes on
- * as the bytes that came unless its keys are others there. Any thread; blocks.
+ * Reads and writes of keys: with the cache in front of the cluster, and in a part of its keys if only that is to be
+ * seen. A request goes on as the bytes that came unless its keys are others there. Any thread; blocks.
  */
 final class KvRelay {
 
@@ -59,20 +59,29 @@ final class KvRelay {
         if (kept != null) return kept;
         long writes = cache.writes();
         Bytes outer = outer(request, read, read.key());
-        Bytes reply = leasing.read(read, caller, () -> inner(newest.reply(() -> upstream.ask(SERVICE + "Range", true, outer, caller)),
-                bytes -> keys.inner(RangeResponse.parseFrom(bytes))));
+        Bytes reply = leasing.read(
+                read,
+                caller,
+                () -> inner(
+                        newest.reply(() -> upstream.ask(SERVICE + "Range", true, outer, caller)),
+                        bytes -> keys.inner(RangeResponse.parseFrom(bytes))));
         if (shared) cache.put(read, reply, writes);
         return reply;
     }
 
     Bytes put(Bytes request, Caller caller) throws Refused, InterruptedException {
         Put put = decoded(request, Put::decode);
-        return write("Put", outer(request, put, put.key()), put, caller, bytes -> keys.inner(PutResponse.parseFrom(bytes)));
+        return write(
+                "Put", outer(request, put, put.key()), put, caller, bytes -> keys.inner(PutResponse.parseFrom(bytes)));
     }
 
     Bytes deleteRange(Bytes request, Caller caller) throws Refused, InterruptedException {
         DeleteRange deletion = decoded(request, DeleteRange::decode);
-        return write("DeleteRange", outer(request, deletion, deletion.key()), deletion, caller,
+        return write(
+                "DeleteRange",
+                outer(request, deletion, deletion.key()),
+                deletion,
+                caller,
                 bytes -> keys.inner(DeleteRangeResponse.parseFrom(bytes)));
     }
 
@@ -85,13 +94,16 @@ final class KvRelay {
         return write("Txn", outer, txn, caller, bytes -> keys.inner(TxnResponse.parseFrom(bytes)));
     }
 
-    private Bytes write(String method, Bytes outer, Op op, Caller caller, Inner inner) throws Refused, InterruptedException {
+    private Bytes write(String method, Bytes outer, Op op, Caller caller, Inner inner)
+            throws Refused, InterruptedException {
         Set<WrittenSpan> written = WrittenSpan.of(op);
         forget(written);
         try {
-            return leasing.write(op, written, caller, () -> inner(upstream.ask(SERVICE + method, false, outer, caller), inner));
+            return leasing.write(
+                    op, written, caller, () -> inner(upstream.ask(SERVICE + method, false, outer, caller), inner));
         } finally {
-            forget(written); // a read that overtook it may have been kept, and one that failed may have been carried out
+            // a read that overtook it may have been kept, and one that failed may have been carried out
+            forget(written);
         }
     }
 
@@ -104,7 +116,9 @@ final class KvRelay {
     }
 
     Bytes timeToLive(Bytes request, Caller caller) throws Refused, InterruptedException {
-        return inner(upstream.ask(TIME_TO_LIVE, true, request, caller), bytes -> keys.inner(LeaseTimeToLiveResponse.parseFrom(bytes)));
+        return inner(
+                upstream.ask(TIME_TO_LIVE, true, request, caller),
+                bytes -> keys.inner(LeaseTimeToLiveResponse.parseFrom(bytes)));
     }
 
     private void forget(Set<WrittenSpan> written) {
@@ -113,7 +127,8 @@ final class KvRelay {
 
     private Bytes outer(Bytes request, Op op, Bytes key) throws Refused {
         if (keys.isWhole()) return request;
-        if (key.isEmpty()) throw new Refused(Code.INVALID_ARGUMENT, "etcdserver: key is not provided"); // with the prefix it would be one
+        // with the prefix it would be one
+        if (key.isEmpty()) throw new Refused(Code.INVALID_ARGUMENT, "etcdserver: key is not provided");
         return keys.outer(op).encoded();
     }
 

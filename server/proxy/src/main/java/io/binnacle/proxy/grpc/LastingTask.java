@@ -5,8 +5,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a thread of the proxy does for as long as the proxy serves. After a failure that nobody expected it begins anew, and the log has the
- * reason: nobody else would notice that it is missing.
+ * What a thread of the proxy does for as long as the proxy serves. After a failure that nobody expected it begins anew,
+ * and the log has the reason: nobody else would notice that it is missing.
  *
  * @param name what the log calls it
  * @param pauseNanos the time before it begins anew
@@ -35,7 +35,10 @@ record LastingTask(String name, Runnable task, long pauseNanos) implements Runna
             task.run();
             return true;
         } catch (RuntimeException | Error unexpected) {
-            LOG.atError().addKeyValue("task", name).setCause(unexpected).log("a task of the proxy has failed and begins anew");
+            LOG.atError()
+                    .addKeyValue("task", name)
+                    .setCause(unexpected)
+                    .log("a task of the proxy has failed and begins anew");
             return false;
         }
     }

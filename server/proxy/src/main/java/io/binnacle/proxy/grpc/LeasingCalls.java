@@ -19,9 +19,10 @@ import io.binnacle.rpc.Code;
 import java.util.List;
 
 /**
- * What proxies say to each other through the cluster. Who holds a key has written a <em>mark</em>, which is a key of its own: a prefix and
- * the key, with a lease of the holder's. Who wants to write the key writes {@code REVOKE} into the mark and waits until it is gone. Marks
- * are those of etcd's client package {@code leasing}, so proxies of both kinds respect each other. Any thread; blocks.
+ * What proxies say to each other through the cluster. Who holds a key has written a <em>mark</em>, which is a key of
+ * its own: a prefix and the key, with a lease of the holder's. Who wants to write the key writes {@code REVOKE} into
+ * the mark and waits until it is gone. Marks are those of etcd's client package {@code leasing}, so proxies of both
+ * kinds respect each other. Any thread; blocks.
  */
 final class LeasingCalls {
 
@@ -95,13 +96,18 @@ final class LeasingCalls {
     }
 
     /**
-     * Waits until a mark has been taken away at this revision or a later one; ends early where only another look can tell.
+     * Waits until a mark has been taken away at this revision or a later one; ends early where only another look can
+     * tell.
      *
      * @throws Refused also if nobody waits any more
      */
     void awaitRemoval(Bytes mark, long revision, Caller caller) throws Refused, InterruptedException {
-        Onward call = watch(WatchCreateRequest.newBuilder().setKey(string(mark)).setStartRevision(revision)
-                .addFilters(WatchCreateRequest.FilterType.NOPUT), caller);
+        Onward call = watch(
+                WatchCreateRequest.newBuilder()
+                        .setKey(string(mark))
+                        .setStartRevision(revision)
+                        .addFilters(WatchCreateRequest.FilterType.NOPUT),
+                caller);
         try {
             for (Bytes message = call.take(); message != null; message = call.take()) {
                 WatchResponse response = heard(message);
@@ -116,13 +122,22 @@ final class LeasingCalls {
 
     /** Watches all marks from a revision on. */
     Onward watchMarks(long revision, Caller caller) throws Refused, InterruptedException {
-        return watch(WatchCreateRequest.newBuilder().setKey(string(prefix)).setRangeEnd(string(Range.prefixEnd(prefix)))
-                .setStartRevision(revision), caller);
+        return watch(
+                WatchCreateRequest.newBuilder()
+                        .setKey(string(prefix))
+                        .setRangeEnd(string(Range.prefixEnd(prefix)))
+                        .setStartRevision(revision),
+                caller);
     }
 
     private Onward watch(WatchCreateRequest.Builder request, Caller caller) throws Refused, InterruptedException {
         Onward call = upstream.open(WATCH, caller);
-        call.send(Bytes.of(WatchRequest.newBuilder().setCreateRequest(keys.outer(request.build())).build().toByteArray()), false);
+        call.send(
+                Bytes.of(WatchRequest.newBuilder()
+                        .setCreateRequest(keys.outer(request.build()))
+                        .build()
+                        .toByteArray()),
+                false);
         return call;
     }
 

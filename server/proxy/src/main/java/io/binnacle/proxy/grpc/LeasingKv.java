@@ -24,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Linearizable reads of single keys without the cluster. The proxy holds keys that are read through it: whoever writes through a proxy
- * has the holder give the key back before. All that write must do so through proxies with the same prefix. Any thread; blocks.
+ * Linearizable reads of single keys without the cluster. The proxy holds keys that are read through it: whoever writes
+ * through a proxy has the holder give the key back before. All that write must do so through proxies with the same
+ * prefix. Any thread; blocks.
  */
 final class LeasingKv implements Runnable {
 
@@ -35,6 +36,7 @@ final class LeasingKv implements Runnable {
     private static final long PAUSE_SECONDS = 1;
     /** Marks that one answer names; more are seen to in another round. */
     private static final long MARKS_MAX = 1_000;
+
     private static final int LEASE = 4;
     private static final int LEASE_OPERAND = 8;
 
@@ -103,22 +105,40 @@ final class LeasingKv implements Runnable {
 
     /** Whether a read is of a key as it is now, whole. */
     private static boolean isOfOneValue(Range read) {
-        return read.equals(new Range(read.key(), Bytes.EMPTY, read.limit(), 0, read.sortOrder(), read.sortTarget(), read.serializable(), false,
-                false, 0, 0, 0, 0));
+        return read.equals(new Range(
+                read.key(),
+                Bytes.EMPTY,
+                read.limit(),
+                0,
+                read.sortOrder(),
+                read.sortTarget(),
+                read.serializable(),
+                false,
+                false,
+                0,
+                0,
+                0,
+                0));
     }
 
     /** Reads a key and holds it from then on, if nobody else does and it goes with no lease. */
-    private Bytes acquire(LeasingSession now, Range read, HeldKeys.Entry asked, Caller caller) throws Refused, InterruptedException {
+    private Bytes acquire(LeasingSession now, Range read, HeldKeys.Entry asked, Caller caller)
+            throws Refused, InterruptedException {
         Bytes key = read.key();
         Bytes mark = calls.mark(key);
         boolean done = false;
         try {
             Compare free = LeasingCalls.created(mark, Bytes.EMPTY, LeasingCalls.EQUAL, 0);
             Compare lasting = new Compare(LeasingCalls.EQUAL, LEASE, key, LEASE_OPERAND, 0, Bytes.EMPTY, Bytes.EMPTY);
-            TxnResponse response = calls.ask(new Txn(List.of(free, lasting),
-                    List.of(read, new Put(mark, Bytes.EMPTY, now.leaseId(), false, false, false)), List.of(read, marks(mark, Bytes.EMPTY))), caller);
+            TxnResponse response = calls.ask(
+                    new Txn(
+                            List.of(free, lasting),
+                            List.of(read, new Put(mark, Bytes.EMPTY, now.leaseId(), false, false, false)),
+                            List.of(read, marks(mark, Bytes.EMPTY))),
+                    caller);
             RangeResponse found = response.getResponses(0).getResponseRange();
-            Bytes reply = Bytes.of(found.toBuilder().setHeader(response.getHeader()).build().toByteArray());
+            Bytes reply = Bytes.of(
+                    found.toBuilder().setHeader(response.getHeader()).build().toByteArray());
             if (response.getSucceeded()) {
                 now.held().keep(key, asked, response.getHeader().getRevision(), reply);
                 done = true;
@@ -140,27 +160,38 @@ final class LeasingKv implements Runnable {
 
     /** Gives back what is over the bounds. */
     private void trim(LeasingSession now, Caller caller) throws Refused, InterruptedException {
-        for (var eldest = now.held().surplus(); eldest != null; eldest = now.held().surplus()) {
-            if (!eldest.getValue().isNew()) calls.remove(calls.mark(eldest.getKey()), eldest.getValue().created(), caller);
+        for (var eldest = now.held().surplus();
+                eldest != null;
+                eldest = now.held().surplus()) {
+            if (!eldest.getValue().isNew()) {
+                calls.remove(calls.mark(eldest.getKey()), eldest.getValue().created(), caller);
+            }
         }
     }
 
     /** Carries out a request once nobody else holds what it writes; {@code plain} asks the cluster without that. */
-    Bytes write(Op request, Set<WrittenSpan> written, Caller caller, NewestRevision.Read plain) throws Refused, InterruptedException {
+    Bytes write(Op request, Set<WrittenSpan> written, Caller caller, NewestRevision.Read plain)
+            throws Refused, InterruptedException {
         if (!wanted || written.isEmpty()) return plain.reply();
         while (true) {
             LeasingSession now = session;
-            TxnResponse response = attempt(request, written, now == null ? new HeldKeys(System::nanoTime) : now.held(), caller);
+            TxnResponse response =
+                    attempt(request, written, now == null ? new HeldKeys(System::nanoTime) : now.held(), caller);
             if (response.getSucceeded()) return replyOf(response);
             List<KeyValue> others = new ArrayList<>();
             for (ResponseOp found : response.getResponsesList()) {
                 for (KeyValue mark : found.getResponseRange().getKvsList()) {
-                    if (now != null && mark.getLease() == now.leaseId()) now.release(calls.marked(mark), mark.getCreateRevision(), caller);
-                    else others.add(mark);
+                    if (now != null && mark.getLease() == now.leaseId()) {
+                        now.release(calls.marked(mark), mark.getCreateRevision(), caller);
+                    } else {
+                        others.add(mark);
+                    }
                 }
             }
             for (KeyValue mark : others) calls.revoke(key(mark), mark.getCreateRevision(), caller);
-            for (KeyValue mark : others) calls.awaitRemoval(key(mark), response.getHeader().getRevision() + 1, caller);
+            for (KeyValue mark : others) {
+                calls.awaitRemoval(key(mark), response.getHeader().getRevision() + 1, caller);
+            }
         }
     }
 
@@ -168,7 +199,9 @@ final class LeasingKv implements Runnable {
         return Bytes.of(mark.getKey().toByteArray());
     }
 
-    /** Tries a request on condition that its keys are held by nobody, or by this proxy; else the answer names the marks. */
+    /**
+     * Tries a request on condition that its keys are held by nobody, or by this proxy; else the answer names the marks.
+     */
     private TxnResponse attempt(Op request, Set<WrittenSpan> written, HeldKeys held, Caller caller)
             throws Refused, InterruptedException {
         Map<Bytes, Long> begun = new HashMap<>();
@@ -190,8 +223,11 @@ final class LeasingKv implements Runnable {
             return response;
         } finally {
             for (Map.Entry<Bytes, Long> each : begun.entrySet()) {
-                if (answered) held.endWrite(each.getKey(), each.getValue());
-                else held.rest(each.getKey(), Long.MAX_VALUE); // it may still be carried out
+                if (answered) {
+                    held.endWrite(each.getKey(), each.getValue());
+                } else {
+                    held.rest(each.getKey(), Long.MAX_VALUE); // it may still be carried out
+                }
             }
         }
     }
@@ -201,10 +237,14 @@ final class LeasingKv implements Runnable {
         ResponseHeader header = response.getHeader();
         ResponseOp op = response.getResponses(0);
         MessageLite reply = switch (op.getResponseCase()) {
-            case RESPONSE_PUT -> op.getResponsePut().toBuilder().setHeader(header).build();
-            case RESPONSE_DELETE_RANGE -> op.getResponseDeleteRange().toBuilder().setHeader(header).build();
-            case RESPONSE_TXN -> op.getResponseTxn().toBuilder().setHeader(header).build();
-            case RESPONSE_RANGE, RESPONSE_NOT_SET -> throw new IllegalStateException("a write was answered with " + op.getResponseCase());
+            case RESPONSE_PUT ->
+                op.getResponsePut().toBuilder().setHeader(header).build();
+            case RESPONSE_DELETE_RANGE ->
+                op.getResponseDeleteRange().toBuilder().setHeader(header).build();
+            case RESPONSE_TXN ->
+                op.getResponseTxn().toBuilder().setHeader(header).build();
+            case RESPONSE_RANGE, RESPONSE_NOT_SET ->
+                throw new IllegalStateException("a write was answered with " + op.getResponseCase());
         };
         return Bytes.of(reply.toByteArray());
     }

@@ -11,14 +11,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The time in which the proxy may hold keys: as long as a lease surely lives, whether the cluster can be reached or not. Its thread gives
- * back what others want.
+ * The time in which the proxy may hold keys: as long as a lease surely lives, whether the cluster can be reached or
+ * not. Its thread gives back what others want.
  */
 final class LeasingSession implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeasingSession.class);
     /** Clocks differ, so the last tenth of a lease's time does not count. */
     private static final long USABLE_MILLIS_A_SECOND = 900;
+
     private static final long ASK_SECONDS_MAX = 5;
     private static final long PAUSE_MILLIS = 100;
 
@@ -57,8 +58,11 @@ final class LeasingSession implements Runnable {
         long askedAt = System.nanoTime();
         try {
             long ttlSeconds = lease.renew();
-            if (ttlSeconds <= 0) end();
-            else until = askedAt + TimeUnit.MILLISECONDS.toNanos(USABLE_MILLIS_A_SECOND * ttlSeconds);
+            if (ttlSeconds <= 0) {
+                end();
+            } else {
+                until = askedAt + TimeUnit.MILLISECONDS.toNanos(USABLE_MILLIS_A_SECOND * ttlSeconds);
+            }
             return true;
         } catch (Refused refused) {
             LOG.atDebug().addKeyValue("error", refused.getMessage()).log("the lease of the held keys was not renewed");
@@ -76,7 +80,9 @@ final class LeasingSession implements Runnable {
         try {
             lease.revoke();
         } catch (Refused refused) {
-            LOG.atDebug().addKeyValue("error", refused.getMessage()).log("the marks of the held keys stay until their lease ends");
+            LOG.atDebug()
+                    .addKeyValue("error", refused.getMessage())
+                    .log("the marks of the held keys stay until their lease ends");
         }
     }
 
@@ -90,7 +96,11 @@ final class LeasingSession implements Runnable {
                     next = follow(next);
                 } catch (Refused refused) {
                     if (!Upstream.isAway(refused.status())) {
-                        if (!watching.gone()) LOG.atWarn().addKeyValue("error", refused.getMessage()).log("keys cannot be held");
+                        if (!watching.gone()) {
+                            LOG.atWarn()
+                                    .addKeyValue("error", refused.getMessage())
+                                    .log("keys cannot be held");
+                        }
                         return;
                     }
                 }
@@ -112,7 +122,8 @@ final class LeasingSession implements Runnable {
                 WatchResponse response = calls.heard(message);
                 if (response.getCanceled()) throw new Refused(Code.ABORTED, response.getCancelReason());
                 for (Event event : response.getEventsList()) {
-                    next = event.getKv().getModRevision(); // not the one after it: others of the same revision may follow
+                    // not the one after it: others of the same revision may follow
+                    next = event.getKv().getModRevision();
                     heard(event);
                 }
             }
@@ -125,8 +136,11 @@ final class LeasingSession implements Runnable {
 
     private void heard(Event event) throws InterruptedException {
         KeyValue mark = event.getKv();
-        if (event.getType() == Event.EventType.DELETE) held.rest(calls.marked(mark), mark.getModRevision());
-        else if (LeasingCalls.isRevoked(mark) && mark.getLease() == lease.id()) giveBack(mark);
+        if (event.getType() == Event.EventType.DELETE) {
+            held.rest(calls.marked(mark), mark.getModRevision());
+        } else if (LeasingCalls.isRevoked(mark) && mark.getLease() == lease.id()) {
+            giveBack(mark);
+        }
     }
 
     /** Others wait for this, so it is tried until it works. */
@@ -136,7 +150,9 @@ final class LeasingSession implements Runnable {
                 release(calls.marked(mark), mark.getCreateRevision(), Caller.self(ASK_SECONDS_MAX));
                 return;
             } catch (Refused refused) {
-                LOG.atDebug().addKeyValue("error", refused.getMessage()).log("a key that others want is not given back yet");
+                LOG.atDebug()
+                        .addKeyValue("error", refused.getMessage())
+                        .log("a key that others want is not given back yet");
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
             }
         }

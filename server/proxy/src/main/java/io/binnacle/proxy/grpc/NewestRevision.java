@@ -7,8 +7,8 @@ import io.binnacle.rpc.Code;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Remembers the highest revision that a reply named, and asks other members where one answers from further back, so that reads never go
- * back in time. Any thread; blocks.
+ * Remembers the highest revision that a reply named, and asks other members where one answers from further back, so
+ * that reads never go back in time. Any thread; blocks.
  */
 final class NewestRevision {
 
@@ -38,7 +38,9 @@ final class NewestRevision {
             newest.accumulateAndGet(revision, Math::max);
             if (revision >= before) return reply;
         }
-        throw new Refused(Code.UNAVAILABLE, "etcdclient: no cluster members have a revision higher than the previously received revision");
+        throw new Refused(
+                Code.UNAVAILABLE,
+                "etcdclient: no cluster members have a revision higher than the previously received revision");
     }
 
     private static long revisionOf(Bytes reply) throws Refused {

@@ -25,7 +25,9 @@ final class Onward {
      */
     void send(Bytes message, boolean last) throws Refused, InterruptedException {
         if (message.length() > sendBytesMax) {
-            throw new Refused(Code.RESOURCE_EXHAUSTED, "trying to send message larger than max (" + message.length() + " vs. " + sendBytesMax + ")");
+            throw new Refused(
+                    Code.RESOURCE_EXHAUSTED,
+                    "trying to send message larger than max (" + message.length() + " vs. " + sendBytesMax + ")");
         }
         boolean whole = message.offset() == 0 && message.length() == message.array().length;
         byte[] bytes = whole ? message.array() : message.toByteArray();
@@ -40,7 +42,8 @@ final class Onward {
     }
 
     /** Waits for the next message; null at the end. */
-    @Nullable Bytes take() throws InterruptedException {
+    @Nullable
+    Bytes take() throws InterruptedException {
         byte[] message = call.take();
         return message == null ? null : Bytes.of(message);
     }

@@ -12,5 +12,12 @@ package io.binnacle.proxy.grpc;
  * @param ordered whether reads must not go back in time
  * @param leasingPrefix of the keys by which proxies agree on who answers reads without the cluster; empty for nobody
  */
-public record ProxySettings(String namespace, String hostName, String advertised, String resolverPrefix, long resolverSeconds,
-        long syncNanos, boolean ordered, String leasingPrefix) {}
+public record ProxySettings(
+        String namespace,
+        String hostName,
+        String advertised,
+        String resolverPrefix,
+        long resolverSeconds,
+        long syncNanos,
+        boolean ordered,
+        String leasingPrefix) {}

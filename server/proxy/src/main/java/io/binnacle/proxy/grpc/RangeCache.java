@@ -16,8 +16,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replies to reads, kept for those who are content with an old one. What is written through the same proxy makes them void; what others
- * write is seen after {@link #AGE_NANOS_MAX} at the latest. Any thread.
+ * Replies to reads, kept for those who are content with an old one. What is written through the same proxy makes them
+ * void; what others write is seen after {@link #AGE_NANOS_MAX} at the latest. Any thread.
  */
 final class RangeCache {
 
@@ -32,7 +32,8 @@ final class RangeCache {
     private final LongAdder hits = new LongAdder();
     private final LongAdder misses = new LongAdder();
     // Guarded by this.
-    private final Map<Range, Entry> entries = new LinkedHashMap<>(16, 0.75f, true); // the one that was asked for longest ago first
+    // the one that was asked for longest ago first
+    private final Map<Range, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
     private final Map<Bytes, Set<Range>> points = new HashMap<>(); // reads of one key, by it
     private final Set<Range> spans = new HashSet<>(); // the others
     private long bytes;
@@ -44,8 +45,19 @@ final class RangeCache {
 
     /** The read with which others are compared: whether it may be answered by any member is not told apart. */
     private static Range named(Range read) {
-        return new Range(read.key(), read.rangeEnd(), read.limit(), read.revision(), read.sortOrder(), read.sortTarget(), true,
-                read.keysOnly(), read.countOnly(), read.minModRevision(), read.maxModRevision(), read.minCreateRevision(),
+        return new Range(
+                read.key(),
+                read.rangeEnd(),
+                read.limit(),
+                read.revision(),
+                read.sortOrder(),
+                read.sortTarget(),
+                true,
+                read.keysOnly(),
+                read.countOnly(),
+                read.minModRevision(),
+                read.maxModRevision(),
+                read.minCreateRevision(),
                 read.maxCreateRevision());
     }
 
@@ -73,8 +85,11 @@ final class RangeCache {
         remove(name);
         entries.put(name, new Entry(reply, clock.getAsLong()));
         bytes += reply.length();
-        if (name.rangeEnd().isEmpty()) points.computeIfAbsent(name.key(), key -> new HashSet<>()).add(name);
-        else spans.add(name);
+        if (name.rangeEnd().isEmpty()) {
+            points.computeIfAbsent(name.key(), key -> new HashSet<>()).add(name);
+        } else {
+            spans.add(name);
+        }
         while (entries.size() > ENTRIES_MAX || bytes > BYTES_MAX) {
             Iterator<Range> eldest = entries.keySet().iterator();
             remove(eldest.next());
@@ -95,7 +110,10 @@ final class RangeCache {
         if (same.isEmpty()) points.remove(name.key());
     }
 
-    /** These keys may have been written. {@code rangeEnd} is as in requests: empty for one key, a zero byte for all from the first on. */
+    /**
+     * These keys may have been written. {@code rangeEnd} is as in requests: empty for one key, a zero byte for all from
+     * the first on.
+     */
     synchronized void written(Bytes key, Bytes rangeEnd) {
         writes++;
         List<Range> stale = new ArrayList<>();
@@ -107,7 +125,8 @@ final class RangeCache {
             });
         }
         for (Range span : spans) {
-            boolean meets = isWithin(key, span.key(), span.rangeEnd()) || (!rangeEnd.isEmpty() && isWithin(span.key(), key, rangeEnd));
+            boolean meets = isWithin(key, span.key(), span.rangeEnd())
+                    || (!rangeEnd.isEmpty() && isWithin(span.key(), key, rangeEnd));
             if (meets) stale.add(span);
         }
         stale.forEach(this::remove);

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps this proxy in a list of proxies in the cluster, under a lease, and answers for the list of members with it. The entries are those of
- * etcd's own resolver, so proxies of both kinds see each other. Its thread blocks.
+ * Keeps this proxy in a list of proxies in the cluster, under a lease, and answers for the list of members with it. The
+ * entries are those of etcd's own resolver, so proxies of both kinds see each other. Its thread blocks.
  */
 final class Registration implements Runnable {
 
@@ -56,7 +56,8 @@ final class Registration implements Runnable {
     }
 
     private Bytes ask(String method, Op request) throws Refused, InterruptedException {
-        return upstream.ask("/etcdserverpb.KV/" + method, false, keys.outer(request).encoded(), Caller.self(ASK_SECONDS_MAX));
+        return upstream.ask(
+                "/etcdserverpb.KV/" + method, false, keys.outer(request).encoded(), Caller.self(ASK_SECONDS_MAX));
     }
 
     /** Registers, renews the lease, and registers anew when it is lost, until closed. */
@@ -66,10 +67,15 @@ final class Registration implements Runnable {
             while (!closed) {
                 try {
                     ClusterLease granted = register();
-                    while (!closed && granted.renew() > 0) TimeUnit.MILLISECONDS.sleep(Math.max(1, TimeUnit.SECONDS.toMillis(ttlSeconds) / RENEWALS));
+                    while (!closed && granted.renew() > 0) {
+                        TimeUnit.MILLISECONDS.sleep(Math.max(1, TimeUnit.SECONDS.toMillis(ttlSeconds) / RENEWALS));
+                    }
                     if (!closed) LOG.warn("session expired; possible network partition or server restart");
                 } catch (Refused refused) {
-                    LOG.atWarn().addKeyValue("addr", address).addKeyValue("error", refused.getMessage()).log("failed to register the proxy");
+                    LOG.atWarn()
+                            .addKeyValue("addr", address)
+                            .addKeyValue("error", refused.getMessage())
+                            .log("failed to register the proxy");
                 }
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
             }
@@ -81,12 +87,18 @@ final class Registration implements Runnable {
     private ClusterLease register() throws Refused, InterruptedException {
         ClusterLease granted = ClusterLease.grant(upstream, ttlSeconds);
         lease = granted;
-        String metadata = GoJson.quote(new StringBuilder("{\"name\":"), name).append('}').toString();
+        String metadata =
+                GoJson.quote(new StringBuilder("{\"name\":"), name).append('}').toString();
         StringBuilder value = new StringBuilder("{\"Op\":0,\"Addr\":");
-        GoJson.quote(GoJson.quote(value, address).append(",\"Metadata\":"), metadata).append('}');
-        Put entry = new Put(Bytes.utf8(prefix + "/" + address), Bytes.utf8(value.toString()), granted.id(), false, false, false);
+        GoJson.quote(GoJson.quote(value, address).append(",\"Metadata\":"), metadata)
+                .append('}');
+        Put entry = new Put(
+                Bytes.utf8(prefix + "/" + address), Bytes.utf8(value.toString()), granted.id(), false, false, false);
         var _ = ask("Put", entry);
-        LOG.atInfo().addKeyValue("addr", address).addKeyValue("lease-ttl", ttlSeconds).log("registered session with lease");
+        LOG.atInfo()
+                .addKeyValue("addr", address)
+                .addKeyValue("lease-ttl", ttlSeconds)
+                .log("registered session with lease");
         return granted;
     }
 
@@ -98,7 +110,9 @@ final class Registration implements Runnable {
         try {
             held.revoke();
         } catch (Refused refused) {
-            LOG.atWarn().addKeyValue("error", refused.getMessage()).log("the proxy stays registered until its lease ends");
+            LOG.atWarn()
+                    .addKeyValue("error", refused.getMessage())
+                    .log("the proxy stays registered until its lease ends");
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
@@ -113,12 +127,16 @@ final class Registration implements Runnable {
             Range list = new Range(from, end, 0, 0, 0, 0, true, false, false, 0, 0, 0, 0);
             try {
                 RangeResponse found = RangeResponse.parseFrom(ask("Range", list).asByteBuffer());
-                for (KeyValue entry : found.getKvsList()) add(members, entry.getValue().toStringUtf8());
+                for (KeyValue entry : found.getKvsList()) {
+                    add(members, entry.getValue().toStringUtf8());
+                }
             } catch (InvalidProtocolBufferException malformed) {
                 throw Refused.malformed(malformed);
             }
         }
-        if (members.getMembersCount() == 0) members.addMembers(Member.newBuilder().setName(name).addClientURLs(address));
+        if (members.getMembersCount() == 0) {
+            members.addMembers(Member.newBuilder().setName(name).addClientURLs(address));
+        }
         return Bytes.of(members.build().toByteArray());
     }
 
@@ -129,7 +147,9 @@ final class Registration implements Runnable {
             String url = entry.get("Addr").text();
             if (url.isEmpty()) return;
             Json metadata = entry.get("Metadata");
-            String who = metadata.kind() == Json.Kind.ABSENT ? "" : Json.parse(Bytes.utf8(metadata.text())).get("name").text();
+            String who = metadata.kind() == Json.Kind.ABSENT
+                    ? ""
+                    : Json.parse(Bytes.utf8(metadata.text())).get("name").text();
             members.addMembers(Member.newBuilder().setName(who).addClientURLs(url));
         } catch (BadJson other) {
             LOG.atDebug().addKeyValue("value", value).log("an entry that is no proxy's");

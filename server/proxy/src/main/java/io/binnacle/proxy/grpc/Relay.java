@@ -35,8 +35,11 @@ final class Relay implements CallHandler {
         return new CallReceiver() {
             @Override
             public void message(Bytes request) {
-                if (budget.take(request.length())) Thread.ofVirtual().name("relay").start(() -> answer(call, caller, request));
-                else call.finish(Refused.TOO_MANY);
+                if (budget.take(request.length())) {
+                    Thread.ofVirtual().name("relay").start(() -> answer(call, caller, request));
+                } else {
+                    call.finish(Refused.TOO_MANY);
+                }
             }
 
             @Override
@@ -50,9 +53,13 @@ final class Relay implements CallHandler {
         Runnable outcome = () -> call.finish(Refused.FAILED); // stays where something is thrown that nobody expects
         try {
             Bytes reply = answering.answer(request, caller);
-            if (reply.length() < LONG_BYTES) outcome = () -> call.reply(reply);
-            else if (budget.take(reply.length())) outcome = () -> send(call, reply);
-            else outcome = () -> call.finish(Refused.TOO_MANY);
+            if (reply.length() < LONG_BYTES) {
+                outcome = () -> call.reply(reply);
+            } else if (budget.take(reply.length())) {
+                outcome = () -> send(call, reply);
+            } else {
+                outcome = () -> call.finish(Refused.TOO_MANY);
+            }
         } catch (Refused refused) {
             outcome = () -> call.finish(refused.status());
         } catch (InterruptedException stopped) {

@@ -10,8 +10,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 
 /**
- * Passes a stream on as it is, message by message. The loop brings the client's messages, a virtual thread sends them to the member, another
- * brings back what the member says, as fast as the client takes it.
+ * Passes a stream on as it is, message by message. The loop brings the client's messages, a virtual thread sends them
+ * to the member, another brings back what the member says, as fast as the client takes it.
  */
 final class StreamRelay implements CallReceiver {
 
@@ -42,8 +42,11 @@ final class StreamRelay implements CallReceiver {
     static CallHandler of(Upstream upstream, Semaphore slots, boolean clientStreams) {
         return call -> {
             StreamRelay relay = new StreamRelay(upstream, slots, call, clientStreams);
-            if (slots.tryAcquire()) Thread.ofVirtual().name("relay-requests").start(relay::sendAll);
-            else relay.outbox.finish(Refused.TOO_MANY);
+            if (slots.tryAcquire()) {
+                Thread.ofVirtual().name("relay-requests").start(relay::sendAll);
+            } else {
+                relay.outbox.finish(Refused.TOO_MANY);
+            }
             if (clientStreams) call.request(1);
             return relay;
         };

@@ -17,6 +17,7 @@ public final class Upstream implements AutoCloseable {
     private static final long CONNECT_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
     /** How often it is looked whether the caller is still there while there is no connection. */
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
     private static final int ATTEMPTS_MAX = 5;
 
     private final Channel channel;
@@ -62,19 +63,22 @@ public final class Upstream implements AutoCloseable {
                 return onward;
             }
             if (System.nanoTime() - until >= 0) {
-                throw new Refused(bounded ? Code.DEADLINE_EXCEEDED : Code.UNAVAILABLE, channel.overdue().description());
+                throw new Refused(
+                        bounded ? Code.DEADLINE_EXCEEDED : Code.UNAVAILABLE,
+                        channel.overdue().description());
             }
         }
         throw new Refused(Code.CANCELLED, "context canceled");
     }
 
     /**
-     * Asks once, and again where that changes nothing: if no member has begun with the call, or one went away that was only to read.
+     * Asks once, and again where that changes nothing: if no member has begun with the call, or one went away that was
+     * only to read.
      *
      * @param readOnly whether carrying it out twice does no harm
      */
     Bytes ask(String path, boolean readOnly, Bytes request, Caller caller) throws Refused, InterruptedException {
-        for (int attempt = 1;; attempt++) {
+        for (int attempt = 1; ; attempt++) {
             Onward call = open(path, caller);
             call.send(request, true);
             Bytes reply = call.take();

@@ -14,8 +14,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The watchers of one range, which share one {@link Feed} as far as they can. Who comes from further back than that one is, or takes less
- * than is sent, has a feed of its own until it has caught up; then it joins the others. Guarded by itself; nothing waits in here.
+ * The watchers of one range, which share one {@link Feed} as far as they can. Who comes from further back than that one
+ * is, or takes less than is sent, has a feed of its own until it has caught up; then it joins the others. Guarded by
+ * itself; nothing waits in here.
  */
 final class WatchGroup {
 
@@ -34,7 +35,12 @@ final class WatchGroup {
      * @param range what members are asked for, but for the first revision
      * @param changed told when a feed has ended, without the group's monitor
      */
-    WatchGroup(Upstream upstream, Keyspace keys, WatchCreateRequest range, Map<String, String> metadata, Runnable changed) {
+    WatchGroup(
+            Upstream upstream,
+            Keyspace keys,
+            WatchCreateRequest range,
+            Map<String, String> metadata,
+            Runnable changed) {
         this.upstream = upstream;
         this.keys = keys;
         this.range = range;
@@ -67,11 +73,17 @@ final class WatchGroup {
         return new int[] {feeds.stream().mapToInt(feed -> feed.watchers.size()).sum(), feeds.size()};
     }
 
-    /** Serves another one. Who begins with what comes gets its place from a member, so that it sees nothing from before. */
+    /**
+     * Serves another one. Who begins with what comes gets its place from a member, so that it sees nothing from before.
+     */
     synchronized void add(Watcher watcher) {
         if (watcher.from() > 0 && main != null && main.serves(watcher.from())) {
             main.watchers.add(watcher);
-            watcher.confirm(Bytes.of(WatchResponse.newBuilder().setHeader(header).setCreated(true).build().toByteArray()));
+            watcher.confirm(Bytes.of(WatchResponse.newBuilder()
+                    .setHeader(header)
+                    .setCreated(true)
+                    .build()
+                    .toByteArray()));
         } else {
             begin(new Feed(this, watcher));
         }
@@ -142,7 +154,10 @@ final class WatchGroup {
         Bytes bytes = encoded;
         if (repeated > 0) {
             List<Event> events = response.getEventsList();
-            news = response.toBuilder().clearEvents().addAllEvents(events.subList(repeated, events.size())).build();
+            news = response.toBuilder()
+                    .clearEvents()
+                    .addAllEvents(events.subList(repeated, events.size()))
+                    .build();
             bytes = Bytes.of(news.toByteArray());
         }
         for (Watcher watcher : feed.watchers) watcher.events(news, bytes);
@@ -154,12 +169,18 @@ final class WatchGroup {
         drop(feed);
         for (Watcher watcher : watchers) {
             watcher.from(feed.next);
-            if (response.getCompactRevision() > 0 && watcher.from() >= response.getCompactRevision()) begin(new Feed(this, watcher));
-            else watcher.cancel(response, encoded);
+            if (response.getCompactRevision() > 0 && watcher.from() >= response.getCompactRevision()) {
+                begin(new Feed(this, watcher));
+            } else {
+                watcher.cancel(response, encoded);
+            }
         }
     }
 
-    /** Sees to it that there are as few feeds as can be and that no client waits for a slow one; false if this feed is not needed any more. */
+    /**
+     * Sees to it that there are as few feeds as can be and that no client waits for a slow one; false if this feed is
+     * not needed any more.
+     */
     private boolean settle(Feed feed) {
         if (!feeds.contains(feed)) return false;
         if (feed.midway) return true;

@@ -31,6 +31,7 @@ final class WatchStream implements CallReceiver, Watcher.Owner {
     private long lastId = -1;
     /** Watchers that have not said yet how far they are, after a request for all of them. */
     private final Set<Watcher> unheard = new HashSet<>();
+
     private @Nullable ResponseHeader slowest; // of those that have
 
     WatchStream(Watches watches, Call call) {
@@ -85,7 +86,9 @@ final class WatchStream implements CallReceiver, Watcher.Owner {
         call.loop().execute(() -> {
             if (!unheard.remove(watcher)) return;
             if (slowest == null || header.getRevision() < slowest.getRevision()) slowest = header;
-            if (unheard.isEmpty()) send(WatchResponse.newBuilder().setHeader(slowest).setWatchId(-1));
+            if (unheard.isEmpty()) {
+                send(WatchResponse.newBuilder().setHeader(slowest).setWatchId(-1));
+            }
         });
     }
 
@@ -97,13 +100,19 @@ final class WatchStream implements CallReceiver, Watcher.Owner {
     }
 
     private void refuse(String why) {
-        send(WatchResponse.newBuilder().setHeader(ResponseHeader.getDefaultInstance()).setWatchId(-1).setCreated(true).setCanceled(true)
+        send(WatchResponse.newBuilder()
+                .setHeader(ResponseHeader.getDefaultInstance())
+                .setWatchId(-1)
+                .setCreated(true)
+                .setCanceled(true)
                 .setCancelReason(why));
     }
 
     private void cancel(long id) {
         ResponseHeader header = remove(id);
-        if (header != null) send(WatchResponse.newBuilder().setHeader(header).setWatchId(id).setCanceled(true));
+        if (header != null) {
+            send(WatchResponse.newBuilder().setHeader(header).setWatchId(id).setCanceled(true));
+        }
     }
 
     /** The header for the answer; null if there is no such watcher any more. */

@@ -90,7 +90,9 @@ final class Watcher {
         for (Event event : response.getEventsList()) {
             if (event.getKv().getModRevision() >= from) rest.addEvents(event);
         }
-        if (rest.getEventsCount() > 0) outbox.send(labelled(Bytes.of(rest.build().toByteArray())));
+        if (rest.getEventsCount() > 0) {
+            outbox.send(labelled(Bytes.of(rest.build().toByteArray())));
+        }
     }
 
     /** Its stream wants to know how far it is. */
@@ -124,7 +126,10 @@ final class Watcher {
         owner.failed(status);
     }
 
-    /** The response with the watcher's number, which members leave out since it is 0 there. The header is the first field. */
+    /**
+     * The response with the watcher's number, which members leave out since it is 0 there. The header is the first
+     * field.
+     */
     private Bytes labelled(Bytes encoded) {
         if (id == 0) return encoded;
         try {

@@ -44,13 +44,18 @@ final class Watches implements CallHandler {
 
     /** Members always tell how far they are, so that another one can be asked to go on from there. */
     Kind kind(WatchCreateRequest request, Map<String, String> metadata) {
-        WatchCreateRequest range = request.toBuilder().clearWatchId().clearStartRevision().setProgressNotify(true).build();
+        WatchCreateRequest range = request.toBuilder()
+                .clearWatchId()
+                .clearStartRevision()
+                .setProgressNotify(true)
+                .build();
         return new Kind(keys.isWhole() ? range : keys.outer(range), metadata);
     }
 
     void add(Kind kind, Watcher watcher) {
         groups.compute(kind, (same, old) -> {
-            WatchGroup group = old != null ? old : new WatchGroup(upstream, keys, kind.range(), kind.metadata(), () -> tidy(kind));
+            WatchGroup group =
+                    old != null ? old : new WatchGroup(upstream, keys, kind.range(), kind.metadata(), () -> tidy(kind));
             group.add(watcher);
             return group;
         });

@@ -35,15 +35,23 @@ final class Endpoints {
     synchronized @Nullable Endpoint next() {
         List<Endpoint> weighted = new ArrayList<>();
         List<Endpoint> weightless = new ArrayList<>();
-        int best = all.stream().filter(each -> !inactive.contains(each)).mapToInt(Endpoint::priority).min().orElse(0);
+        int best = all.stream()
+                .filter(each -> !inactive.contains(each))
+                .mapToInt(Endpoint::priority)
+                .min()
+                .orElse(0);
         int sum = 0;
         for (Endpoint each : all) {
             if (inactive.contains(each) || each.priority() != best) continue;
             (each.weight() > 0 ? weighted : weightless).add(each);
             sum += each.weight();
         }
-        if (weighted.isEmpty()) return weightless.isEmpty() ? null : weightless.get(Math.floorMod(turn++, weightless.size()));
-        if (!weightless.isEmpty() && random.nextInt(WEIGHTLESS_ONE_IN) == 0) return weightless.get(Math.floorMod(turn++, weightless.size()));
+        if (weighted.isEmpty()) {
+            return weightless.isEmpty() ? null : weightless.get(Math.floorMod(turn++, weightless.size()));
+        }
+        if (!weightless.isEmpty() && random.nextInt(WEIGHTLESS_ONE_IN) == 0) {
+            return weightless.get(Math.floorMod(turn++, weightless.size()));
+        }
         int chosen = random.nextInt(sum);
         for (Endpoint each : weighted) {
             chosen -= each.weight();

@@ -46,19 +46,37 @@ public final class GatewayCommand {
 
     /** Runs a command line, whose first word is {@code gateway}, to its end; the exit code. */
     public int run(List<String> line) {
-        return SubCommands.run(new Command("gateway <subcommand>", "gateway related command").children(start()), line, out, err);
+        return SubCommands.run(
+                new Command("gateway <subcommand>", "gateway related command").children(start()), line, out, err);
     }
 
     private Command start() {
-        return new Command("start", "start the gateway").flags(
-                Flag.of(FlagType.STRING, "listen-addr", "127.0.0.1:23790", "listen address"),
-                Flag.of(FlagType.STRING, "discovery-srv", "", "DNS domain used to bootstrap initial cluster"),
-                Flag.of(FlagType.STRING, "discovery-srv-name", "", "service name to query when using DNS discovery"),
-                Flag.bool("insecure-discovery", "accept insecure SRV records"),
-                Flag.of(FlagType.STRING, "trusted-ca-file", "", "path to the client server TLS CA file for verifying the discovered endpoints "
-                        + "when discovery-srv is provided."),
-                Flag.of(FlagType.STRINGS, "endpoints", "127.0.0.1:2379", "comma separated etcd cluster endpoints"),
-                Flag.of(FlagType.DURATION, "retry-delay", "1m0s", "duration of delay before retrying failed endpoints"))
+        return new Command("start", "start the gateway")
+                .flags(
+                        Flag.of(FlagType.STRING, "listen-addr", "127.0.0.1:23790", "listen address"),
+                        Flag.of(FlagType.STRING, "discovery-srv", "", "DNS domain used to bootstrap initial cluster"),
+                        Flag.of(
+                                FlagType.STRING,
+                                "discovery-srv-name",
+                                "",
+                                "service name to query when using DNS discovery"),
+                        Flag.bool("insecure-discovery", "accept insecure SRV records"),
+                        Flag.of(
+                                FlagType.STRING,
+                                "trusted-ca-file",
+                                "",
+                                "path to the client server TLS CA file for verifying the discovered endpoints "
+                                        + "when discovery-srv is provided."),
+                        Flag.of(
+                                FlagType.STRINGS,
+                                "endpoints",
+                                "127.0.0.1:2379",
+                                "comma separated etcd cluster endpoints"),
+                        Flag.of(
+                                FlagType.DURATION,
+                                "retry-delay",
+                                "1m0s",
+                                "duration of delay before retrying failed endpoints"))
                 .runs(this::start);
     }
 
@@ -75,7 +93,11 @@ public final class GatewayCommand {
             socket.setReuseAddress(true);
             socket.bind(address);
             ready.run();
-            new TcpProxy(socket, new Endpoints(endpoints, new SplittableRandom()), call.flags().nanos("retry-delay")).run();
+            new TcpProxy(
+                            socket,
+                            new Endpoints(endpoints, new SplittableRandom()),
+                            call.flags().nanos("retry-delay"))
+                    .run();
         } catch (IOException failed) {
             String why = String.valueOf(failed.getMessage()).toLowerCase(Locale.ROOT);
             call.err().print("listen tcp " + listen + ": bind: " + why + "\n");
@@ -92,9 +114,16 @@ public final class GatewayCommand {
         String domain = call.flags().string("discovery-srv");
         if (!domain.isEmpty()) {
             try {
-                List<ClientRecord> named = NamedMembers.find(SrvResolver.ofSystem(), domain, call.flags().string("discovery-srv-name"),
+                List<ClientRecord> named = NamedMembers.find(
+                        SrvResolver.ofSystem(),
+                        domain,
+                        call.flags().string("discovery-srv-name"),
                         call.flags().bool("insecure-discovery"));
-                if (!named.isEmpty()) return named.stream().map(each -> Endpoint.of(each.record())).toList();
+                if (!named.isEmpty()) {
+                    return named.stream()
+                            .map(each -> Endpoint.of(each.record()))
+                            .toList();
+                }
             } catch (LookupFailure unknown) {
                 call.err().print(unknown.getMessage() + "\n");
                 throw CommandFailure.silent(1);
@@ -138,14 +167,17 @@ public final class GatewayCommand {
         if (colon < 0) throw failure(call, "failed to validate listen address: " + listen);
         String host = hostOf(listen, colon);
         try {
-            return new InetSocketAddress(host.isEmpty() ? InetAddress.getByName("0.0.0.0") : InetAddress.getByName(host), portOf(listen, colon));
+            return new InetSocketAddress(
+                    host.isEmpty() ? InetAddress.getByName("0.0.0.0") : InetAddress.getByName(host),
+                    portOf(listen, colon));
         } catch (UnknownHostException unknown) {
             throw failure(call, "failed to resolve listen host: " + host);
         }
     }
 
     /** A gateway that is its own endpoint would be a circle. */
-    private static void refuseItself(Invocation call, List<Endpoint> endpoints, String listen, InetSocketAddress own) throws CommandFailure {
+    private static void refuseItself(Invocation call, List<Endpoint> endpoints, String listen, InetSocketAddress own)
+            throws CommandFailure {
         for (Endpoint endpoint : endpoints) {
             List<InetAddress> addresses;
             try {
@@ -156,8 +188,10 @@ public final class GatewayCommand {
             if (endpoint.port() != own.getPort()) continue;
             for (InetAddress address : addresses) {
                 if (!address.equals(own.getAddress())) continue;
-                throw failure(call, "SRV or endpoint (" + endpoint.address() + "->" + address.getHostAddress() + ":" + endpoint.port()
-                        + ") should not resolve to the gateway listen addr (" + listen + ")");
+                throw failure(
+                        call,
+                        "SRV or endpoint (" + endpoint.address() + "->" + address.getHostAddress() + ":"
+                                + endpoint.port() + ") should not resolve to the gateway listen addr (" + listen + ")");
             }
         }
     }

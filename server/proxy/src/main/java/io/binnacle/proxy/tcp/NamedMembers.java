@@ -26,7 +26,8 @@ public final class NamedMembers {
      * @param insecure whether those are taken that are not named as secure, or do not answer
      * @throws LookupFailure if neither name is known
      */
-    public static List<ClientRecord> find(SrvRecords records, String domain, String suffix, boolean insecure) throws LookupFailure {
+    public static List<ClientRecord> find(SrvRecords records, String domain, String suffix, boolean insecure)
+            throws LookupFailure {
         List<ClientRecord> found = ClientRecord.find(records, domain, suffix);
         say("discovered cluster from SRV", domain, found);
         if (insecure) return found;
@@ -35,20 +36,29 @@ public final class NamedMembers {
         List<String> failures = new ArrayList<>();
         for (ClientRecord each : found) {
             String failure = flaw(each);
-            if (failure.isEmpty()) secure.add(each);
-            else failures.add(failure);
+            if (failure.isEmpty()) {
+                secure.add(each);
+            } else {
+                failures.add(failure);
+            }
         }
         if (failures.isEmpty()) {
             say("using validated discovered SRV endpoints", domain, secure);
         } else {
-            LOG.atWarn().addKeyValue("srv-server", domain).addKeyValue("endpoints", urls(secure))
-                    .addKeyValue("error", String.join(",", failures)).log("failed to validate discovered endpoints");
+            LOG.atWarn()
+                    .addKeyValue("srv-server", domain)
+                    .addKeyValue("endpoints", urls(secure))
+                    .addKeyValue("error", String.join(",", failures))
+                    .log("failed to validate discovered endpoints");
         }
         return secure;
     }
 
     private static void say(String what, String domain, List<ClientRecord> members) {
-        LOG.atInfo().addKeyValue("srv-server", domain).addKeyValue("endpoints", urls(members)).log(what);
+        LOG.atInfo()
+                .addKeyValue("srv-server", domain)
+                .addKeyValue("endpoints", urls(members))
+                .log(what);
     }
 
     private static List<String> urls(List<ClientRecord> members) {
@@ -59,7 +69,8 @@ public final class NamedMembers {
     private static String flaw(ClientRecord member) {
         if (!member.scheme().equals("https")) return "\"" + member.url() + "\" is insecure";
         try {
-            TcpDialer.dial(member.record().host(), member.record().port(), DIAL_MILLIS_MAX).close();
+            TcpDialer.dial(member.record().host(), member.record().port(), DIAL_MILLIS_MAX)
+                    .close();
             return "";
         } catch (IOException refused) {
             return "\"" + member.url() + "\" failed to dial (" + refused.getMessage() + ")";

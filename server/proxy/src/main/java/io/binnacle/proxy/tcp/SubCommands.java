@@ -26,12 +26,16 @@ public final class SubCommands {
      */
     public static int run(Command command, List<String> line, OutputStream out, PrintStream err) {
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
-        Console console = new Console(Map.of(), Path.of(""), InputStream.nullInputStream(), new Output(out), new Output(errors), false);
+        Console console = new Console(
+                Map.of(), Path.of(""), InputStream.nullInputStream(), new Output(out), new Output(errors), false);
         Command root = new Command("etcd", "etcd server").children(command);
         int exit = new Program(root, new ProgramStyle(true, false, "", List.of(), false), "").run(line, console);
         String told = errors.toString(StandardCharsets.UTF_8);
         err.print(told);
-        if (told.startsWith("Error: ")) err.print(told.lines().findFirst().orElse("").substring("Error: ".length())); // said twice
+        // said twice
+        if (told.startsWith("Error: ")) {
+            err.print(told.lines().findFirst().orElse("").substring("Error: ".length()));
+        }
         err.flush();
         return exit;
     }

@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Accepts connections and passes each on to an endpoint, byte by byte. Endpoints that refuse are left out until they answer again. */
+/**
+ * Accepts connections and passes each on to an endpoint, byte by byte. Endpoints that refuse are left out until they
+ * answer again.
+ */
 final class TcpProxy implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(TcpProxy.class);
@@ -32,7 +35,11 @@ final class TcpProxy implements AutoCloseable {
 
     /** Serves until it is closed or the socket fails. */
     void run() throws IOException {
-        LOG.atInfo().addKeyValue("endpoints", endpoints.all().stream().map(Endpoint::address).toList()).log("ready to proxy client requests");
+        LOG.atInfo()
+                .addKeyValue(
+                        "endpoints",
+                        endpoints.all().stream().map(Endpoint::address).toList())
+                .log("ready to proxy client requests");
         Thread.ofVirtual().name("retry").start(this::retry);
         while (true) { // ends with the socket
             Socket client = listener.accept();
@@ -69,13 +76,17 @@ final class TcpProxy implements AutoCloseable {
 
     /** A connection to the first endpoint in its order that takes one; null if none does. */
     private @Nullable Socket dial() {
-        for (Endpoint next = endpoints.next(); next != null; next = endpoints.next()) { // ends: whoever refuses is left out
+        // ends: whoever refuses is left out
+        for (Endpoint next = endpoints.next(); next != null; next = endpoints.next()) {
             try {
                 return connected(next);
             } catch (IOException refused) {
                 endpoints.deactivate(next);
-                LOG.atWarn().addKeyValue("address", next.address()).addKeyValue("interval", GoDuration.format(retryNanos))
-                        .addKeyValue("error", reason(next, refused)).log("deactivated endpoint");
+                LOG.atWarn()
+                        .addKeyValue("address", next.address())
+                        .addKeyValue("interval", GoDuration.format(retryNanos))
+                        .addKeyValue("error", reason(next, refused))
+                        .log("deactivated endpoint");
             }
         }
         return null;
@@ -129,7 +140,9 @@ final class TcpProxy implements AutoCloseable {
             endpoints.activate(endpoint);
             LOG.atInfo().addKeyValue("address", endpoint.address()).log("activated");
         } catch (IOException refused) {
-            LOG.atWarn().addKeyValue("address", endpoint.address()).addKeyValue("interval", GoDuration.format(retryNanos))
+            LOG.atWarn()
+                    .addKeyValue("address", endpoint.address())
+                    .addKeyValue("interval", GoDuration.format(retryNanos))
                     .addKeyValue("error", reason(endpoint, refused))
                     .log("failed to activate endpoint (stay inactive for another interval)");
         }

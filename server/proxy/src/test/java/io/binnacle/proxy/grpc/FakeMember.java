@@ -27,7 +27,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** A member that answers reads with its revision and watchers from a {@link History}, in pieces and at a pace of chance. */
+/**
+ * A member that answers reads with its revision and watchers from a {@link History}, in pieces and at a pace of chance.
+ */
 final class FakeMember implements AutoCloseable {
 
     private final History history;
@@ -40,12 +42,21 @@ final class FakeMember implements AutoCloseable {
         this.history = history;
         this.loops = RpcLoops.start(1, "member", Throwable::printStackTrace);
         SplittableRandom random = new SplittableRandom(seed);
-        this.server = RpcServer.builder(loops).methods(List.of(
-                new RpcMethod("etcdserverpb.KV", "Range", CallKind.UNARY, unary(this::range)),
-                new RpcMethod("etcdserverpb.KV", "Put", CallKind.UNARY, unary(call -> call.reply(Bytes.EMPTY))),
-                new RpcMethod("etcdserverpb.KV", "DeleteRange", CallKind.UNARY,
-                        unary(call -> call.finish(new Status(Code.PERMISSION_DENIED, "etcdserver: permission denied ü")))),
-                new RpcMethod("etcdserverpb.Watch", "Watch", CallKind.BIDI, call -> new Stream(call, random.split()))))
+        this.server = RpcServer.builder(loops)
+                .methods(List.of(
+                        new RpcMethod("etcdserverpb.KV", "Range", CallKind.UNARY, unary(this::range)),
+                        new RpcMethod("etcdserverpb.KV", "Put", CallKind.UNARY, unary(call -> call.reply(Bytes.EMPTY))),
+                        new RpcMethod(
+                                "etcdserverpb.KV",
+                                "DeleteRange",
+                                CallKind.UNARY,
+                                unary(call -> call.finish(
+                                        new Status(Code.PERMISSION_DENIED, "etcdserver: permission denied ü")))),
+                        new RpcMethod(
+                                "etcdserverpb.Watch",
+                                "Watch",
+                                CallKind.BIDI,
+                                call -> new Stream(call, random.split()))))
                 .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
         server.serve();
         history.listen(() -> streams.forEach(stream -> stream.call.loop().execute(stream::pump)));
@@ -99,7 +110,8 @@ final class FakeMember implements AutoCloseable {
 
     private void range(Call call) {
         reads.incrementAndGet();
-        call.reply(Bytes.of(RangeResponse.newBuilder().setHeader(header()).build().toByteArray()));
+        call.reply(
+                Bytes.of(RangeResponse.newBuilder().setHeader(header()).build().toByteArray()));
     }
 
     /** One watcher on a stream of its own, on the call's loop. */
@@ -120,12 +132,16 @@ final class FakeMember implements AutoCloseable {
             call.request(1);
             WatchCreateRequest create = request(message);
             if (create == null) {
-                if (next > history.revision()) send(WatchResponse.newBuilder().setHeader(header()).setWatchId(-1));
+                if (next > history.revision()) {
+                    send(WatchResponse.newBuilder().setHeader(header()).setWatchId(-1));
+                }
                 return; // one that is behind says nothing, as with members
             }
             long revision = history.revision();
             next = create.getStartRevision() == 0 ? revision + 1 : create.getStartRevision();
-            send(WatchResponse.newBuilder().setHeader(header().setRevision(revision)).setCreated(true));
+            send(WatchResponse.newBuilder()
+                    .setHeader(header().setRevision(revision))
+                    .setCreated(true));
             pump();
         }
 

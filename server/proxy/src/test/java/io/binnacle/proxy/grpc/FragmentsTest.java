@@ -38,35 +38,49 @@ class FragmentsTest {
     private final long seed = Long.getLong("test.seed", System.nanoTime());
     /** What has happened: up to four events a revision. */
     private final List<Event> history = new ArrayList<>();
+
     private int breaks;
 
     FragmentsTest() {
         random = new SplittableRandom(seed);
         for (long revision = 1; revision <= LAST; revision++) {
             for (int event = random.nextInt(4); event >= 0; event--) {
-                history.add(Event.newBuilder().setKv(KeyValue.newBuilder().setKey(ByteString.copyFromUtf8("k" + event)).setModRevision(revision)).build());
+                history.add(Event.newBuilder()
+                        .setKv(KeyValue.newBuilder()
+                                .setKey(ByteString.copyFromUtf8("k" + event))
+                                .setModRevision(revision))
+                        .build());
             }
         }
     }
 
     private static void send(io.binnacle.rpc.Call call, WatchResponse.Builder response) {
-        call.send(Bytes.of(response.setHeader(ResponseHeader.newBuilder().setRevision(LAST)).build().toByteArray()));
+        call.send(Bytes.of(response.setHeader(ResponseHeader.newBuilder().setRevision(LAST))
+                .build()
+                .toByteArray()));
     }
 
     private void watch(io.binnacle.rpc.Call call, long start) {
         send(call, WatchResponse.newBuilder().setCreated(true));
-        for (long revision = start; revision <= LAST;) {
+        for (long revision = start; revision <= LAST; ) {
             long from = revision;
             long to = Math.min(LAST, revision + random.nextInt(4));
-            List<Event> events = history.stream().filter(event -> event.getKv().getModRevision() >= from && event.getKv().getModRevision() <= to).toList();
-            for (int at = 0; at < events.size();) {
+            List<Event> events = history.stream()
+                    .filter(event -> event.getKv().getModRevision() >= from
+                            && event.getKv().getModRevision() <= to)
+                    .toList();
+            for (int at = 0; at < events.size(); ) {
                 if (random.nextInt(8) == 0) {
                     breaks++;
                     call.finish(new Status(Code.UNAVAILABLE, "the member goes away"));
                     return;
                 }
                 int end = Math.min(events.size(), at + 1 + random.nextInt(5));
-                send(call, WatchResponse.newBuilder().addAllEvents(events.subList(at, end)).setFragment(end < events.size()));
+                send(
+                        call,
+                        WatchResponse.newBuilder()
+                                .addAllEvents(events.subList(at, end))
+                                .setFragment(end < events.size()));
                 at = end;
             }
             revision = to + 1;
@@ -79,7 +93,11 @@ class FragmentsTest {
             @Override
             public void message(Bytes message) {
                 try {
-                    watch(call, WatchRequest.parseFrom(message.toByteArray()).getCreateRequest().getStartRevision());
+                    watch(
+                            call,
+                            WatchRequest.parseFrom(message.toByteArray())
+                                    .getCreateRequest()
+                                    .getStartRevision());
                 } catch (InvalidProtocolBufferException malformed) {
                     throw new AssertionError(malformed);
                 }
@@ -94,19 +112,30 @@ class FragmentsTest {
     void eachEventComesOnceAndNoRevisionInTwoResponsesWhereverTheMemberIsLost() throws Exception {
         RpcLoops loops = RpcLoops.start(1, "member", Throwable::printStackTrace);
         List<Event> seen = new ArrayList<>();
-        try (RpcServer server = RpcServer.builder(loops).methods(List.of(new RpcMethod("etcdserverpb.Watch", "Watch", CallKind.BIDI, this::member)))
+        try (RpcServer server = RpcServer.builder(loops)
+                .methods(List.of(new RpcMethod("etcdserverpb.Watch", "Watch", CallKind.BIDI, this::member)))
                 .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))) {
             server.serve();
-            try (ProxyUnderTest proxy = new ProxyUnderTest(new ProxySettings("", "host", "", "", 0, 0, false, ""), List.of("127.0.0.1:" + server.port()))) {
+            try (ProxyUnderTest proxy = new ProxyUnderTest(
+                    new ProxySettings("", "host", "", "", 0, 0, false, ""), List.of("127.0.0.1:" + server.port()))) {
                 Call call = proxy.client().start("/etcdserverpb.Watch/Watch", Map.of(), Call.FOREVER);
-                call.send(WatchRequest.newBuilder().setCreateRequest(WatchCreateRequest.newBuilder().setKey(ByteString.copyFromUtf8("k"))
-                        .setStartRevision(1).setFragment(true)).build().toByteArray(), false);
+                call.send(
+                        WatchRequest.newBuilder()
+                                .setCreateRequest(WatchCreateRequest.newBuilder()
+                                        .setKey(ByteString.copyFromUtf8("k"))
+                                        .setStartRevision(1)
+                                        .setFragment(true))
+                                .build()
+                                .toByteArray(),
+                        false);
                 boolean midway = false;
                 while (midway || seen.size() < history.size()) {
                     WatchResponse response = WatchResponse.parseFrom(call.take());
                     if (response.getEventsCount() == 0) continue;
                     if (!midway && !seen.isEmpty()) {
-                        assertThat(response.getEvents(0).getKv().getModRevision()).as("seed %d", seed).isGreaterThan(seen.getLast().getKv().getModRevision());
+                        assertThat(response.getEvents(0).getKv().getModRevision())
+                                .as("seed %d", seed)
+                                .isGreaterThan(seen.getLast().getKv().getModRevision());
                     }
                     seen.addAll(response.getEventsList());
                     midway = response.getFragment();

@@ -22,14 +22,21 @@ class GrpcProxyTest {
 
     private static final ByteString KEY = ByteString.copyFromUtf8("k");
 
-    private static Call call(ProxyUnderTest proxy, String method, byte[] request, Map<String, String> metadata) throws InterruptedException {
-        Call call = proxy.client().start("/etcdserverpb." + method, metadata, System.nanoTime() + TimeUnit.SECONDS.toNanos(20));
+    private static Call call(ProxyUnderTest proxy, String method, byte[] request, Map<String, String> metadata)
+            throws InterruptedException {
+        Call call = proxy.client()
+                .start("/etcdserverpb." + method, metadata, System.nanoTime() + TimeUnit.SECONDS.toNanos(20));
         call.send(request, true);
         return call;
     }
 
-    private static long read(ProxyUnderTest proxy, boolean serializable, Map<String, String> metadata) throws Exception {
-        byte[] request = RangeRequest.newBuilder().setKey(KEY).setSerializable(serializable).build().toByteArray();
+    private static long read(ProxyUnderTest proxy, boolean serializable, Map<String, String> metadata)
+            throws Exception {
+        byte[] request = RangeRequest.newBuilder()
+                .setKey(KEY)
+                .setSerializable(serializable)
+                .build()
+                .toByteArray();
         byte[] reply = call(proxy, "KV/Range", request, metadata).take();
         assertThat(reply).isNotNull();
         return RangeResponse.parseFrom(reply).getHeader().getRevision();
@@ -37,27 +44,44 @@ class GrpcProxyTest {
 
     @Test
     void refusalsKeepTheirCodeAndText() throws Exception {
-        try (FakeMember member = new FakeMember(new History(), 1); ProxyUnderTest proxy = new ProxyUnderTest(member)) {
-            Call refused = call(proxy, "KV/DeleteRange", DeleteRangeRequest.newBuilder().setKey(KEY).build().toByteArray(), Map.of());
+        try (FakeMember member = new FakeMember(new History(), 1);
+                ProxyUnderTest proxy = new ProxyUnderTest(member)) {
+            Call refused = call(
+                    proxy,
+                    "KV/DeleteRange",
+                    DeleteRangeRequest.newBuilder().setKey(KEY).build().toByteArray(),
+                    Map.of());
 
             assertThat(refused.take()).isNull();
-            assertThat(refused.status()).isEqualTo(new Status(Code.PERMISSION_DENIED, "etcdserver: permission denied ü"));
+            assertThat(refused.status())
+                    .isEqualTo(new Status(Code.PERMISSION_DENIED, "etcdserver: permission denied ü"));
         }
     }
 
     @Test
     void aSerializableReadIsAnsweredFromWhatIsKeptUntilSomethingIsWrittenThroughTheProxy() throws Exception {
         History history = new History();
-        try (FakeMember member = new FakeMember(history, 1); ProxyUnderTest proxy = new ProxyUnderTest(member)) {
+        try (FakeMember member = new FakeMember(history, 1);
+                ProxyUnderTest proxy = new ProxyUnderTest(member)) {
             long first = read(proxy, false, Map.of());
             history.put("k", KEY);
 
             assertThat(read(proxy, true, Map.of())).isEqualTo(first);
-            assertThat(read(proxy, true, Map.of("token", "t"))).as("a user's own read").isEqualTo(history.revision());
-            assertThat(read(proxy, true, Map.of())).as("which nobody else is given").isEqualTo(first);
+            assertThat(read(proxy, true, Map.of("token", "t")))
+                    .as("a user's own read")
+                    .isEqualTo(history.revision());
+            assertThat(read(proxy, true, Map.of()))
+                    .as("which nobody else is given")
+                    .isEqualTo(first);
             assertThat(member.reads()).isEqualTo(2);
 
-            assertThat(call(proxy, "KV/Put", PutRequest.newBuilder().setKey(KEY).build().toByteArray(), Map.of()).take()).isNotNull();
+            assertThat(call(
+                                    proxy,
+                                    "KV/Put",
+                                    PutRequest.newBuilder().setKey(KEY).build().toByteArray(),
+                                    Map.of())
+                            .take())
+                    .isNotNull();
             assertThat(read(proxy, true, Map.of())).isEqualTo(history.revision());
             assertThat(proxy.proxy().cacheHits()).isEqualTo(2);
         }
@@ -66,32 +90,46 @@ class GrpcProxyTest {
     @Test
     void anotherMemberAnswersForOneThatIsGone() throws Exception {
         History history = new History();
-        try (FakeMember gone = new FakeMember(history, 1); FakeMember left = new FakeMember(history, 2);
+        try (FakeMember gone = new FakeMember(history, 1);
+                FakeMember left = new FakeMember(history, 2);
                 ProxyUnderTest proxy = new ProxyUnderTest(gone, left)) {
             while (gone.reads() == 0 || left.reads() == 0) read(proxy, false, Map.of());
             gone.stop();
 
-            for (int at = 0; at < 10; at++) assertThat(read(proxy, false, Map.of())).isEqualTo(history.revision());
+            for (int at = 0; at < 10; at++) {
+                assertThat(read(proxy, false, Map.of())).isEqualTo(history.revision());
+            }
         }
     }
 
     @Test
     void aMessageThatMembersWouldNotBeSentIsRefused() throws Exception {
-        try (FakeMember member = new FakeMember(new History(), 1); ProxyUnderTest proxy = new ProxyUnderTest(member)) {
-            Call refused = call(proxy, "KV/Put", PutRequest.newBuilder().setKey(KEY).setValue(ByteString.copyFrom(new byte[1 << 20])).build()
-                    .toByteArray(), Map.of());
+        try (FakeMember member = new FakeMember(new History(), 1);
+                ProxyUnderTest proxy = new ProxyUnderTest(member)) {
+            Call refused = call(
+                    proxy,
+                    "KV/Put",
+                    PutRequest.newBuilder()
+                            .setKey(KEY)
+                            .setValue(ByteString.copyFrom(new byte[1 << 20]))
+                            .build()
+                            .toByteArray(),
+                    Map.of());
 
             assertThat(refused.take()).isNull();
-            assertThat(refused.status()).isEqualTo(
-                    new Status(Code.RESOURCE_EXHAUSTED, "trying to send message larger than max (1048583 vs. 1048576)"));
+            assertThat(refused.status())
+                    .isEqualTo(new Status(
+                            Code.RESOURCE_EXHAUSTED, "trying to send message larger than max (1048583 vs. 1048576)"));
         }
     }
 
     @Test
     void theProxyIsTheOnlyMemberWhereItIsAdvertised() throws Exception {
         ProxySettings settings = new ProxySettings("", "host", "10.0.0.1:23790", "", 0, 0, false, "");
-        try (FakeMember member = new FakeMember(new History(), 1); ProxyUnderTest proxy = new ProxyUnderTest(settings, member)) {
-            byte[] reply = call(proxy, "Cluster/MemberList", new byte[0], Map.of()).take();
+        try (FakeMember member = new FakeMember(new History(), 1);
+                ProxyUnderTest proxy = new ProxyUnderTest(settings, member)) {
+            byte[] reply =
+                    call(proxy, "Cluster/MemberList", new byte[0], Map.of()).take();
 
             assertThat(reply).isNotNull();
             MemberListResponse members = MemberListResponse.parseFrom(reply);

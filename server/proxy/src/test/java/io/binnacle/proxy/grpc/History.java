@@ -20,8 +20,12 @@ final class History {
         long revision;
         synchronized (this) {
             revision = FIRST + events.size();
-            events.add(Event.newBuilder().setKv(KeyValue.newBuilder().setKey(ByteString.copyFromUtf8(key)).setValue(value)
-                    .setModRevision(revision)).build());
+            events.add(Event.newBuilder()
+                    .setKv(KeyValue.newBuilder()
+                            .setKey(ByteString.copyFromUtf8(key))
+                            .setValue(value)
+                            .setModRevision(revision))
+                    .build());
         }
         listeners.forEach(Runnable::run);
         return revision;

@@ -28,25 +28,36 @@ class KeyspaceTest {
 
     @Test
     void anOpenEndBecomesTheEndOfThePrefix() {
-        assertThat(new Keyspace(Bytes.utf8("ns/")).outer(range(Bytes.utf8("a"), ALL))).isEqualTo(range(Bytes.utf8("ns/a"), Bytes.utf8("ns0")));
+        assertThat(new Keyspace(Bytes.utf8("ns/")).outer(range(Bytes.utf8("a"), ALL)))
+                .isEqualTo(range(Bytes.utf8("ns/a"), Bytes.utf8("ns0")));
         Bytes high = Bytes.of(new byte[] {'a', -1, -1});
-        assertThat(new Keyspace(high).outer(new DeleteRange(Bytes.EMPTY, ALL, true))).isEqualTo(new DeleteRange(high, Bytes.utf8("b"), true));
+        assertThat(new Keyspace(high).outer(new DeleteRange(Bytes.EMPTY, ALL, true)))
+                .isEqualTo(new DeleteRange(high, Bytes.utf8("b"), true));
         Bytes last = Bytes.of(new byte[] {-1});
-        assertThat(new Keyspace(last).outer(new DeleteRange(Bytes.EMPTY, ALL, true))).isEqualTo(new DeleteRange(last, ALL, true));
+        assertThat(new Keyspace(last).outer(new DeleteRange(Bytes.EMPTY, ALL, true)))
+                .isEqualTo(new DeleteRange(last, ALL, true));
     }
 
     @Test
     void transactionsAreChangedInAllTheirParts() {
         Keyspace keys = new Keyspace(Bytes.utf8("ns/"));
-        Txn inner = new Txn(List.of(), List.of(new Put(Bytes.utf8("a"), Bytes.utf8("v"), 9, true, false, true)), List.of());
-        Txn txn = new Txn(List.of(new Compare(1, 2, Bytes.utf8("a"), 6, 7, Bytes.EMPTY, Bytes.utf8("b"))), List.of(inner),
+        Txn inner =
+                new Txn(List.of(), List.of(new Put(Bytes.utf8("a"), Bytes.utf8("v"), 9, true, false, true)), List.of());
+        Txn txn = new Txn(
+                List.of(new Compare(1, 2, Bytes.utf8("a"), 6, 7, Bytes.EMPTY, Bytes.utf8("b"))),
+                List.of(inner),
                 List.of(range(Bytes.utf8("a"), Bytes.EMPTY)));
 
         Txn outer = Txn.decode(keys.outer(txn).encoded());
 
-        assertThat(outer).isEqualTo(new Txn(List.of(new Compare(1, 2, Bytes.utf8("ns/a"), 6, 7, Bytes.EMPTY, Bytes.utf8("ns/b"))),
-                List.of(new Txn(List.of(), List.of(new Put(Bytes.utf8("ns/a"), Bytes.utf8("v"), 9, true, false, true)), List.of())),
-                List.of(range(Bytes.utf8("ns/a"), Bytes.EMPTY))));
+        assertThat(outer)
+                .isEqualTo(new Txn(
+                        List.of(new Compare(1, 2, Bytes.utf8("ns/a"), 6, 7, Bytes.EMPTY, Bytes.utf8("ns/b"))),
+                        List.of(new Txn(
+                                List.of(),
+                                List.of(new Put(Bytes.utf8("ns/a"), Bytes.utf8("v"), 9, true, false, true)),
+                                List.of())),
+                        List.of(range(Bytes.utf8("ns/a"), Bytes.EMPTY))));
     }
 
     @Test
@@ -55,11 +66,14 @@ class KeyspaceTest {
         TxnResponse answer = nested("ns/k").getResponses(0).getResponseTxn();
         while (!Keyspace.isDeep(new Txn(List.of(), List.of(), List.of(deepest)))) {
             deepest = new Txn(List.of(), List.of(), List.of(deepest));
-            answer = TxnResponse.newBuilder().addResponses(ResponseOp.newBuilder().setResponseTxn(answer)).build();
+            answer = TxnResponse.newBuilder()
+                    .addResponses(ResponseOp.newBuilder().setResponseTxn(answer))
+                    .build();
         }
 
         assertThat(TxnResponse.parseFrom(answer.toByteArray())).isEqualTo(answer);
-        assertThat(Keyspace.isDeep(Txn.decode(DeepMessages.transactions(4_900, Bytes.EMPTY)))).isTrue();
+        assertThat(Keyspace.isDeep(Txn.decode(DeepMessages.transactions(4_900, Bytes.EMPTY))))
+                .isTrue();
     }
 
     @Test
@@ -70,8 +84,15 @@ class KeyspaceTest {
     }
 
     private static TxnResponse nested(String key) {
-        RangeResponse range = RangeResponse.newBuilder().setCount(1).addKvs(KeyValue.newBuilder().setKey(ByteString.copyFromUtf8(key))).build();
-        TxnResponse inner = TxnResponse.newBuilder().addResponses(ResponseOp.newBuilder().setResponseRange(range)).build();
-        return TxnResponse.newBuilder().addResponses(ResponseOp.newBuilder().setResponseTxn(inner)).build();
+        RangeResponse range = RangeResponse.newBuilder()
+                .setCount(1)
+                .addKvs(KeyValue.newBuilder().setKey(ByteString.copyFromUtf8(key)))
+                .build();
+        TxnResponse inner = TxnResponse.newBuilder()
+                .addResponses(ResponseOp.newBuilder().setResponseRange(range))
+                .build();
+        return TxnResponse.newBuilder()
+                .addResponses(ResponseOp.newBuilder().setResponseTxn(inner))
+                .build();
     }
 }

@@ -29,13 +29,24 @@ final class ProxyUnderTest implements AutoCloseable {
 
     ProxyUnderTest(ProxySettings settings, List<String> endpoints) throws IOException {
         proxy = new GrpcProxy(new Upstream(channel(endpoints), 1 << 20), settings);
-        server = RpcServer.builder(loops).methods(proxy.methods()).bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
+        server = RpcServer.builder(loops)
+                .methods(proxy.methods())
+                .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
         server.serve();
         channel = new Channel(channel(List.of("127.0.0.1:" + server.port())));
     }
 
     private static ChannelSettings channel(List<String> endpoints) {
-        return new ChannelSettings(endpoints.stream().map(Endpoint::of).toList(), null, false, "", "test", Integer.MAX_VALUE, 0, 1, false,
+        return new ChannelSettings(
+                endpoints.stream().map(Endpoint::of).toList(),
+                null,
+                false,
+                "",
+                "test",
+                Integer.MAX_VALUE,
+                0,
+                1,
+                false,
                 work -> Thread.ofVirtual().unstarted(work));
     }
 

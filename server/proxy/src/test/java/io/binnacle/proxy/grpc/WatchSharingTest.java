@@ -37,8 +37,14 @@ class WatchSharingTest {
         }
 
         static void create(Call call, String key, long from) throws InterruptedException {
-            call.send(WatchRequest.newBuilder().setCreateRequest(WatchCreateRequest.newBuilder().setKey(ByteString.copyFromUtf8(key))
-                    .setStartRevision(from)).build().toByteArray(), false);
+            call.send(
+                    WatchRequest.newBuilder()
+                            .setCreateRequest(WatchCreateRequest.newBuilder()
+                                    .setKey(ByteString.copyFromUtf8(key))
+                                    .setStartRevision(from))
+                            .build()
+                            .toByteArray(),
+                    false);
         }
 
         WatchResponse next() throws Exception {
@@ -51,7 +57,9 @@ class WatchSharingTest {
         List<Long> upTo(long last) throws Exception {
             List<Long> seen = new ArrayList<>();
             while (seen.isEmpty() || seen.getLast() < last) {
-                for (Event event : next().getEventsList()) seen.add(event.getKv().getModRevision());
+                for (Event event : next().getEventsList()) {
+                    seen.add(event.getKv().getModRevision());
+                }
             }
             return seen;
         }
@@ -77,7 +85,8 @@ class WatchSharingTest {
         SplittableRandom random = new SplittableRandom(seed);
         History history = new History();
         for (int at = 0; at < 50; at++) history.put("k", ByteString.EMPTY);
-        try (FakeMember one = new FakeMember(history, seed); FakeMember two = new FakeMember(history, seed + 1);
+        try (FakeMember one = new FakeMember(history, seed);
+                FakeMember two = new FakeMember(history, seed + 1);
                 ProxyUnderTest proxy = new ProxyUnderTest(one, two)) {
             List<Client> clients = new ArrayList<>();
             List<Long> from = new ArrayList<>();
@@ -96,7 +105,9 @@ class WatchSharingTest {
             while (history.revision() < last) history.put("k", ByteString.EMPTY);
 
             for (int at = 0; at < clients.size(); at++) {
-                assertThat(clients.get(at).upTo(last)).as("watcher %d, seed %d", at, seed).isEqualTo(revisions(from.get(at), last));
+                assertThat(clients.get(at).upTo(last))
+                        .as("watcher %d, seed %d", at, seed)
+                        .isEqualTo(revisions(from.get(at), last));
             }
             await(() -> one.streams() + two.streams() == 1);
             assertThat(proxy.proxy().sharedWatchers()).isEqualTo(clients.size() - 1);
@@ -107,7 +118,8 @@ class WatchSharingTest {
     void aClientThatReadsNothingHoldsUpNobodyAndMissesNothing() throws Exception {
         ByteString value = ByteString.copyFrom(new byte[64 << 10]);
         History history = new History();
-        try (FakeMember member = new FakeMember(history, 1); ProxyUnderTest proxy = new ProxyUnderTest(member)) {
+        try (FakeMember member = new FakeMember(history, 1);
+                ProxyUnderTest proxy = new ProxyUnderTest(member)) {
             Client slow = Client.watch(proxy.client(), History.FIRST, Map.of());
             Client quick = Client.watch(proxy.client(), History.FIRST, Map.of());
             long last = 0;
@@ -122,16 +134,20 @@ class WatchSharingTest {
     @Test
     void aClientThatWantsALeaderHearsWhenThereIsNoneAndOthersGoOn() throws Exception {
         History history = new History();
-        try (FakeMember member = new FakeMember(history, 1); ProxyUnderTest proxy = new ProxyUnderTest(member)) {
+        try (FakeMember member = new FakeMember(history, 1);
+                ProxyUnderTest proxy = new ProxyUnderTest(member)) {
             Client strict = Client.watch(proxy.client(), 0, Map.of("hasleader", "true"));
             Client patient = Client.watch(proxy.client(), 0, Map.of());
-            assertThat(strict.next().getCreated() && patient.next().getCreated()).isTrue();
+            assertThat(strict.next().getCreated() && patient.next().getCreated())
+                    .isTrue();
 
             member.refuseAll(new Status(Code.UNAVAILABLE, "etcdserver: no leader"));
 
             assertThat(strict.call.take()).isNull();
             io.binnacle.client.Status end = strict.call.status();
-            assertThat(end).isEqualTo(new io.binnacle.client.Status(io.binnacle.client.Code.UNAVAILABLE, "etcdserver: no leader"));
+            assertThat(end)
+                    .isEqualTo(new io.binnacle.client.Status(
+                            io.binnacle.client.Code.UNAVAILABLE, "etcdserver: no leader"));
             long written = history.put("k", ByteString.EMPTY);
             assertThat(patient.upTo(written)).containsExactly(written);
         }
@@ -140,7 +156,8 @@ class WatchSharingTest {
     @Test
     void aStreamThatAsksHowFarItIsHearsThatWhenAllItsWatchersHaveSeenEverything() throws Exception {
         History history = new History();
-        try (FakeMember member = new FakeMember(history, 1); ProxyUnderTest proxy = new ProxyUnderTest(member)) {
+        try (FakeMember member = new FakeMember(history, 1);
+                ProxyUnderTest proxy = new ProxyUnderTest(member)) {
             Client client = Client.watch(proxy.client(), 0, Map.of());
             Client.create(client.call, "other", 0);
             assertThat(client.next().getCreated()).isTrue();
@@ -150,7 +167,11 @@ class WatchSharingTest {
 
             WatchResponse answer = WatchResponse.getDefaultInstance();
             while (answer.getHeader().getRevision() < written || answer.getEventsCount() > 0) {
-                client.call.send(WatchRequest.newBuilder().setProgressRequest(WatchProgressRequest.getDefaultInstance()).build().toByteArray(),
+                client.call.send(
+                        WatchRequest.newBuilder()
+                                .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+                                .build()
+                                .toByteArray(),
                         false);
                 if (client.call.await(TimeUnit.MILLISECONDS.toNanos(100))) answer = client.next();
             }
@@ -161,7 +182,8 @@ class WatchSharingTest {
     @Test
     void watchersOfDifferentUsersShareNothing() throws Exception {
         History history = new History();
-        try (FakeMember member = new FakeMember(history, 1); ProxyUnderTest proxy = new ProxyUnderTest(member)) {
+        try (FakeMember member = new FakeMember(history, 1);
+                ProxyUnderTest proxy = new ProxyUnderTest(member)) {
             Client one = Client.watch(proxy.client(), 0, Map.of("token", "a"));
             Client two = Client.watch(proxy.client(), 0, Map.of("token", "b"));
             assertThat(one.next().getCreated() && two.next().getCreated()).isTrue();
@@ -179,14 +201,17 @@ class WatchSharingTest {
     void aStreamEndsSoThatItsClientBeginsAnewWhenItsFeedFailsUnexpectedly() throws Exception {
         History history = new History();
         ProxySettings settings = new ProxySettings("namespace/", "host", "", "", 0, 0, false, "");
-        try (FakeMember member = new FakeMember(history, 1); ProxyUnderTest proxy = new ProxyUnderTest(settings, member)) {
+        try (FakeMember member = new FakeMember(history, 1);
+                ProxyUnderTest proxy = new ProxyUnderTest(settings, member)) {
             Client client = Client.watch(proxy.client(), 0, Map.of());
             assertThat(client.next().getCreated()).isTrue();
 
             history.put("k", ByteString.EMPTY);
 
             assertThat(client.call.take()).isNull();
-            assertThat(client.call.status()).extracting(io.binnacle.client.Status::code).isEqualTo(io.binnacle.client.Code.UNAVAILABLE);
+            assertThat(client.call.status())
+                    .extracting(io.binnacle.client.Status::code)
+                    .isEqualTo(io.binnacle.client.Code.UNAVAILABLE);
             await(() -> member.streams() == 0);
         }
     }
@@ -195,9 +220,13 @@ class WatchSharingTest {
     void aLastingTaskThatFailsUnexpectedlyBeginsAnew() {
         int[] begun = {0};
 
-        new LastingTask("test", () -> {
-            if (++begun[0] < 3) throw new IllegalStateException("unexpected");
-        }, 1).run();
+        new LastingTask(
+                        "test",
+                        () -> {
+                            if (++begun[0] < 3) throw new IllegalStateException("unexpected");
+                        },
+                        1)
+                .run();
 
         assertThat(begun[0]).isEqualTo(3);
     }

@@ -37,11 +37,14 @@ class GatewayCommandTest {
             ByteArrayOutputStream err = new ByteArrayOutputStream();
 
             int exit = new GatewayCommand(out, new PrintStream(err, true, StandardCharsets.UTF_8), () -> {
-                throw new AssertionError("it begins to serve: " + line);
-            }).run(line);
+                        throw new AssertionError("it begins to serve: " + line);
+                    })
+                    .run(line);
 
             String log = row.get("stderr").asText();
-            assertThat(out.toString(StandardCharsets.UTF_8)).as("%s", line).isEqualTo(row.get("stdout").asText());
+            assertThat(out.toString(StandardCharsets.UTF_8))
+                    .as("%s", line)
+                    .isEqualTo(row.get("stdout").asText());
             assertThat(err.toString(StandardCharsets.UTF_8)).as("%s", line).isEqualTo(log.startsWith("{") ? "" : log);
             assertThat(exit).as("%s", line).isEqualTo(row.get("exit").asInt());
             compared++;
@@ -51,13 +54,18 @@ class GatewayCommandTest {
 
     @Test
     void ofAUrlOnlyHostAndPortCount() {
-        for (String url : new String[] {"http://[::1]:1/", "HTTP://[::1]:1/v3?a=b", "http://user:pw@[::1]:1", "tcp://[::1]:1"}) {
+        for (String url :
+                new String[] {"http://[::1]:1/", "HTTP://[::1]:1/v3?a=b", "http://user:pw@[::1]:1", "tcp://[::1]:1"}) {
             ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-            int exit = new GatewayCommand(out, System.err, () -> {}).run(List.of("gateway", "start", "--endpoints=" + url, "--listen-addr=[::1]:1"));
+            int exit = new GatewayCommand(out, System.err, () -> {})
+                    .run(List.of("gateway", "start", "--endpoints=" + url, "--listen-addr=[::1]:1"));
 
             assertThat(exit).isEqualTo(1);
-            assertThat(out.toString(StandardCharsets.UTF_8)).as(url).contains("([::1]:1->").contains("should not resolve to the gateway");
+            assertThat(out.toString(StandardCharsets.UTF_8))
+                    .as(url)
+                    .contains("([::1]:1->")
+                    .contains("should not resolve to the gateway");
         }
     }
 
@@ -112,8 +120,12 @@ class GatewayCommandTest {
         ServerSocket down = new ServerSocket(0, 1, LOCAL);
         Endpoint absent = at(down);
         down.close();
-        try (ServerSocket a = echo("a"); ServerSocket b = echo("b"); ServerSocket socket = new ServerSocket(0, 10, LOCAL);
-                TcpProxy proxy = new TcpProxy(socket, new Endpoints(List.of(absent, at(a), at(b)), new SplittableRandom(1)),
+        try (ServerSocket a = echo("a");
+                ServerSocket b = echo("b");
+                ServerSocket socket = new ServerSocket(0, 10, LOCAL);
+                TcpProxy proxy = new TcpProxy(
+                        socket,
+                        new Endpoints(List.of(absent, at(a), at(b)), new SplittableRandom(1)),
                         TimeUnit.MINUTES.toNanos(1))) {
             serve(proxy, socket);
             List<String> answers = new ArrayList<>();
@@ -130,7 +142,8 @@ class GatewayCommandTest {
             for (String line : Files.readAllLines(Path.of(table))) {
                 String[] fields = line.strip().split(" +", -1);
                 String[] timer = fields[5].split(":", -1);
-                boolean ours = fields[3].equals("01") && (fields[1] + " " + fields[2]).matches(".*:%04X\\b.*".formatted(port));
+                boolean ours =
+                        fields[3].equals("01") && (fields[1] + " " + fields[2]).matches(".*:%04X\\b.*".formatted(port));
                 if (ours && timer[0].equals("02") && Integer.parseInt(timer[1], 16) <= 1500) probed++;
             }
         }
@@ -139,8 +152,12 @@ class GatewayCommandTest {
 
     @Test
     void silentConnectionsAreProbedOnBothSides() throws Exception {
-        try (ServerSocket member = echo("a"); ServerSocket socket = new ServerSocket(0, 10, LOCAL);
-                TcpProxy proxy = new TcpProxy(socket, new Endpoints(List.of(at(member)), new SplittableRandom(1)), TimeUnit.MINUTES.toNanos(1))) {
+        try (ServerSocket member = echo("a");
+                ServerSocket socket = new ServerSocket(0, 10, LOCAL);
+                TcpProxy proxy = new TcpProxy(
+                        socket,
+                        new Endpoints(List.of(at(member)), new SplittableRandom(1)),
+                        TimeUnit.MINUTES.toNanos(1))) {
             serve(proxy, socket);
             try (Socket client = new Socket(LOCAL, socket.getLocalPort())) {
                 client.setSoTimeout(20_000);
@@ -164,7 +181,8 @@ class GatewayCommandTest {
                 assertThat(client.getInputStream().read()).as("nobody is there").isEqualTo(-1);
             }
             assertThat(endpoints.inactive()).hasSize(1);
-            try (ServerSocket again = new ServerSocket(endpoints.all().getFirst().port(), 10, LOCAL)) {
+            try (ServerSocket again =
+                    new ServerSocket(endpoints.all().getFirst().port(), 10, LOCAL)) {
                 again.setSoTimeout(20_000);
                 again.accept().close(); // the look whether it answers
                 long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
@@ -181,7 +199,9 @@ class GatewayCommandTest {
         Endpoint spare = new Endpoint("spare", 1, 2, 50);
         Endpoints endpoints = new Endpoints(List.of(spare, often, seldom), new SplittableRandom(7));
         Map<Endpoint, Integer> chosen = new HashMap<>();
-        for (int count = 0; count < 10_000; count++) chosen.merge(java.util.Objects.requireNonNull(endpoints.next()), 1, Integer::sum);
+        for (int count = 0; count < 10_000; count++) {
+            chosen.merge(java.util.Objects.requireNonNull(endpoints.next()), 1, Integer::sum);
+        }
 
         assertThat(chosen).doesNotContainKey(spare);
         assertThat(chosen.get(often)).isBetween(8_700, 9_300);
