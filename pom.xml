@@ -303,7 +303,7 @@
               <!-- Each module has a compiler of its own, which ends before the second JIT has paid: a third of the build's time. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
-              <arg>-J-Xmn256m</arg>
+              <arg>-J-Xms512m</arg>
             </compilerArgs>
           </configuration>
         </plugin>
