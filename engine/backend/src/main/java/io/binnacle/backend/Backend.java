@@ -6,76 +6,78 @@ import io.binnacle.io.Agent;
 import java.nio.file.Path;
 
 /**
- * The buckets of one member. Writes belong to entries of the log and become durable entry by entry, in order, together
+ * The buckets of one member. Writes are grouped by log entry and become durable in whole entries, in order, together
  * with the index of the last entry they cover.
  *
- * <p>The writing methods, {@link #view()}, {@link #checkpoint()} and {@link #replace} belong to the apply thread; the
- * agent {@link #committer()} runs on one thread of its own or shares one; the rest is safe for all threads. No method
- * here waits for the disk, except {@link #replace} and {@link #close()}.
+ * <p>The write methods, {@link #view()}, {@link #checkpoint()} and {@link #replace} are confined to the apply thread.
+ * The {@link #committer()} agent runs on a single thread, dedicated or shared. Everything else is thread-safe. Only
+ * {@link #replace} and {@link #close()} block on the disk.
  */
 public interface Backend extends AutoCloseable {
 
-    /** The longest key that a bucket takes. */
+    /** The maximum key length. */
     int KEY_BYTES_MAX = BoltWriter.KEY_BYTES_MAX;
 
     /**
-     * Sets a key of 1 to {@link #KEY_BYTES_MAX} bytes. Seen by the next {@link #view()}; durable some time after the
-     * next {@link #entryApplied}.
+     * Sets a key of 1 to {@link #KEY_BYTES_MAX} bytes. The write is visible in the next {@link #view()} and becomes
+     * durable some time after the next {@link #entryApplied}.
      */
     void put(Bucket bucket, Bytes key, Bytes value);
 
-    /** Removes a key; one that is absent is no error. */
+    /** Removes a key. A missing key is not an error. */
     void delete(Bucket bucket, Bytes key);
 
     /**
-     * Ends an entry: everything written since the last call belongs to entries up to {@code index}, and will be in the
-     * file either as a whole or not at all. Repeat the last index for writes that belong to no entry (compaction).
-     * Index 0 is for what is written before the first entry; neither it nor term 0 is stored.
+     * Marks the end of an entry. All writes since the last call belong to entries up to {@code index} and are committed
+     * atomically. Repeat the last index for writes that belong to no entry, such as compaction. Use index 0 for writes
+     * before the first entry; index 0 and term 0 are not stored.
      *
-     * @param index of the entry, never below that of the last call or that of the file
-     * @param term of the entry
+     * @param index the entry's index, never below that of the previous call or of the file
+     * @param term the entry's term
      */
     void entryApplied(long index, long term);
 
     /**
-     * Ends writes that belong to no entry, a compaction's for instance: they may be committed as if the last entry had
-     * made them. Index and term stay what they are. Apply thread only.
+     * Marks the end of writes that belong to no entry, such as compaction, so they can be committed as if the last
+     * entry had made them. The index and term are unchanged. Apply thread only.
      */
     void maintained();
 
-    /** The index given to the last {@link #entryApplied}, or that of the file at open. Apply thread only. */
+    /**
+     * The index passed to the last {@link #entryApplied}, or the file's index when it was opened. Apply thread only.
+     */
     long appliedIndex();
 
     /**
-     * All writes so far as one immutable value. Cheap: made once for each batch of entries. The caller holds it once
-     * and must {@link BackendView#release()} it when it has published the next one.
+     * Returns an immutable view of all writes so far. Cheap enough to create once per batch of entries. The caller
+     * holds one reference and must {@link BackendView#release()} it after publishing the next view.
      */
     BackendView view();
 
     /**
-     * Asks for the state as of the current entry, in the file. Nothing may have been written since the last {@link
-     * #entryApplied}. While {@value Checkpoint#OPEN_MAX} are open, another one fails at once.
+     * Requests a checkpoint of the file as of the current entry. There must be no writes since the last
+     * {@link #entryApplied}. If {@value Checkpoint#OPEN_MAX} are already open, the new one fails immediately.
      */
     Checkpoint checkpoint();
 
     /**
-     * Takes a received database over as the new state: {@code file} is renamed over the database, everything not yet
-     * committed is dropped, open checkpoints that were not ready end as {@link Checkpoint.State#FAILED}. Views of the
-     * old state stay readable until they are released. {@link #appliedIndex()} is the new file's consistent index
-     * afterwards. Waits for the disk; the committer must not be running at the same time on another thread's turn
-     * longer than its current commit.
+     * Installs a received database as the new state. {@code file} is renamed over the database, uncommitted writes are
+     * discarded, and open checkpoints that were not ready become {@link Checkpoint.State#FAILED}. Views of the old
+     * state stay readable until released. Afterwards, {@link #appliedIndex()} is the new file's consistent index.
+     * Blocks on the disk; a committer on another thread may finish its current commit but must not otherwise run
+     * concurrently.
      *
-     * @throws java.io.UncheckedIOException if the file cannot be renamed or opened: fatal to the member
+     * @throws java.io.UncheckedIOException if the file cannot be renamed or opened, which is fatal to the member
      */
     void replace(Path file);
 
     /**
-     * The same with a file that a backend has open already, be it under another name.
+     * Installs a received database that another backend already has open, possibly under a different name.
      *
-     * @param opened nothing was written to it and nobody else uses it; it ends here
-     * @param fileKey what tells its file from all others
-     * @return whether this one stands on what {@code opened} held; else {@code file} was another by then, and was
-     *     opened anew
+     * @param opened that backend, which must be unmodified and not used elsewhere; this call closes it
+     * @param fileKey the key that uniquely identifies its file
+     * @return true if this backend took over the file held by {@code opened}; false if {@code file} had become a
+     *     different file and was opened afresh
      */
     default boolean replace(Path file, Backend opened, Object fileKey) {
         opened.close();
@@ -84,15 +86,17 @@ public interface Backend extends AutoCloseable {
     }
 
     /**
-     * The agent that turns buffers into transactions of the file and syncs them. It throws once when the disk failed;
-     * nothing is committed after that.
+     * The agent that commits buffers to the file and syncs them. It throws once on a disk failure, and commits nothing
+     * after that.
      */
     Agent committer();
 
-    /** Whether more than half of the bytes that may be uncommitted are: new requests should wait. */
+    /** Whether uncommitted bytes exceed half of their limit, in which case new requests should wait. */
     boolean pressed();
 
-    /** Whether the bound of uncommitted bytes is reached: the apply thread takes no further entry until it is not. */
+    /**
+     * Whether uncommitted bytes have reached their limit. The apply thread takes no more entries while this is true.
+     */
     boolean full();
 
     /** Logical size of the file in bytes, as committed (what etcd calls size). */
@@ -101,7 +105,7 @@ public interface Backend extends AutoCloseable {
     /** Bytes of {@link #sizeBytes()} that hold live pages. */
     long sizeInUseBytes();
 
-    /** Bytes of the pages that hold what is committed, without those that are free already or soon. */
+    /** The bytes in pages that hold committed data, excluding free and pending pages. */
     long liveBytes();
 
     /** Bytes written and not yet committed: keys, values and a fixed cost for each. */
@@ -114,34 +118,34 @@ public interface Backend extends AutoCloseable {
     long consistentTerm();
 
     /**
-     * Changes with each commit, from which on new views stand on the newer state of the file. Whoever keeps a view
-     * takes a new one then: pages and buffers of the older state are held until the last view of it is released. Stays
-     * 0 where views do not stand on a file. Any thread.
+     * A value that changes with each commit, after which new views use the newer file state. Holders of a view should
+     * then refresh it, since the old state's pages and buffers are retained until its last view is released. Always 0
+     * if views are not backed by a file. Thread-safe.
      */
     default long fileStates() {
         return 0;
     }
 
-    /** How long commits took. */
+    /** Commit timings. */
     BackendCounts counts();
 
-    /** States of the file that somebody reads, the newest included. Any thread. */
+    /** The number of file states being read, including the newest. Thread-safe. */
     default int openStates() {
         return 1;
     }
 
-    /** Whether a defragmentation is under way. Any thread. */
+    /** Whether defragmentation is in progress. Thread-safe. */
     default boolean defragmenting() {
         return false;
     }
 
-    /** Says that the whole of the file has been read: single pages are what is read from now on. Apply thread. */
+    /** Signals that the whole file has been scanned and subsequent reads are random. Apply thread only. */
     default void restored() {}
 
-    /** Starts to give free space back while serving; the job under way if there is one. */
+    /** Starts reclaiming free space online, or returns the job already in progress. */
     DefragmentJob defragment();
 
-    /** Commits nothing more and closes the file when the last view is released. Safe to repeat. */
+    /** Stops committing, and closes the file when the last view is released. Idempotent. */
     @Override
     void close();
 }

@@ -4,20 +4,20 @@ import io.binnacle.io.Waker;
 import java.util.function.Consumer;
 
 /**
- * How a {@link BoltBackend} runs.
+ * Settings for a {@link BoltBackend}.
  *
- * @param uncommittedBytesMax bytes that may wait for the disk; {@link Backend#full()} from there on
- * @param sealBytes a buffer is handed to the committer at the end of the entry with which it reaches this size
- * @param sealWrites or with which it holds so many writes
- * @param sealNanos a buffer is handed over at the latest so long after its first write, between two entries
- * @param commitBytesMax buffers are merged into one transaction up to this size, so that one commit stays short
- * @param initialMapBytes the mapping that etcd would start with, which decides how the file grows
- * @param freelistSync whether commits store the list of free pages; etcd's default is not to
- * @param defragmentPages pages that one step of a defragmentation moves at most
+ * @param uncommittedBytesMax the limit on uncommitted bytes, at which {@link Backend#full()} becomes true
+ * @param sealBytes the size at which a buffer is handed to the committer, at the end of the current entry
+ * @param sealWrites the number of writes at which a buffer is likewise handed over
+ * @param sealNanos the maximum time from a buffer's first write until it is handed over, between entries
+ * @param commitBytesMax the size up to which buffers are merged into one transaction, to keep commits short
+ * @param initialMapBytes the initial mapping size etcd would use, which determines how the file grows
+ * @param freelistSync whether commits persist the freelist; by default etcd does not
+ * @param defragmentPages the maximum number of pages moved per defragmentation step
  * @param committerWaker wakes the thread of {@link Backend#committer()}
- * @param committed called on the committer's thread after each commit, with new file pages for readers: whoever
- *     publishes views should take a new one soon, even if no entry was applied, since an old one holds back pages
- * @param fatal told once, on the committer's thread, why nothing more will be committed
+ * @param committed called on the committer's thread after each commit makes new file pages available to readers. The
+ *     publisher of views should take a new one soon, even if no entry was applied, since an old view pins pages
+ * @param fatal called once, on the committer's thread, with the failure that stopped all commits
  */
 public record BackendConfig(
         long uncommittedBytesMax,
@@ -60,7 +60,7 @@ public record BackendConfig(
                 fatal);
     }
 
-    /** The same with other bounds of the buffers, in bytes. */
+    /** Returns a copy with these buffer limits, in bytes. */
     public BackendConfig withBytes(long uncommittedMax, long seal, long commitMax) {
         return new BackendConfig(
                 uncommittedMax,
@@ -76,7 +76,7 @@ public record BackendConfig(
                 fatal);
     }
 
-    /** The same with another time, in nanoseconds, after which a buffer is handed over. */
+    /** Returns a copy that hands a buffer over after this many nanoseconds. */
     public BackendConfig withSealNanos(long nanos) {
         return new BackendConfig(
                 uncommittedBytesMax,
@@ -92,7 +92,7 @@ public record BackendConfig(
                 fatal);
     }
 
-    /** The same with another number of writes after which a buffer is handed over. */
+    /** Returns a copy that hands a buffer over after this many writes. */
     public BackendConfig withSealWrites(long writes) {
         return new BackendConfig(
                 uncommittedBytesMax,
@@ -108,7 +108,7 @@ public record BackendConfig(
                 fatal);
     }
 
-    /** The same with another mapping to start with, and the list of free pages stored or not. */
+    /** Returns a copy with this initial mapping size and freelist persistence setting. */
     public BackendConfig withFile(long initialMap, boolean syncFreelist) {
         return new BackendConfig(
                 uncommittedBytesMax,
@@ -124,7 +124,7 @@ public record BackendConfig(
                 fatal);
     }
 
-    /** The same with other steps of defragmentation, in pages. */
+    /** Returns a copy with this defragmentation step size, in pages. */
     public BackendConfig withDefragmentPages(int pages) {
         return new BackendConfig(
                 uncommittedBytesMax,

@@ -3,16 +3,16 @@ package io.binnacle.backend;
 import io.binnacle.base.Histogram;
 
 /**
- * How long the committer's work took, in seconds. Safe for all threads.
+ * Timings of the committer's work, in seconds. Thread-safe.
  *
- * @param commits whole commits of buffers
- * @param fills the part of a commit that puts pairs into pages
- * @param writes the part of a commit that writes the pages and syncs them
- * @param defragmentations whole defragmentations, waits included
+ * @param commits complete buffer commits
+ * @param fills the commit phase that puts pairs into pages
+ * @param writes the commit phase that writes and syncs the pages
+ * @param defragmentations complete defragmentations, including waits
  */
 public record BackendCounts(Histogram commits, Histogram fills, Histogram writes, Histogram defragmentations) {
 
-    /** None yet. */
+    /** Creates empty histograms. */
     public static BackendCounts none() {
         return new BackendCounts(
                 Histogram.doubling(0.001, 14),

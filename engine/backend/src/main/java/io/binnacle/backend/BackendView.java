@@ -4,25 +4,25 @@ import io.binnacle.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All buckets as they were at one moment. Immutable; any number of threads may read it while each of them holds it.
+ * An immutable point-in-time view of all buckets. Any number of threads may read it, provided each holds a reference.
  * Reads take no locks and never wait for a commit.
  *
- * <p>The keys {@link MetaKeys#CONSISTENT_INDEX} and {@link MetaKeys#TERM} are written by the backend itself and lag
- * behind in a view; ask {@link Backend#consistentIndex()}.
+ * <p>The keys {@link MetaKeys#CONSISTENT_INDEX} and {@link MetaKeys#TERM} are written by the backend itself and are
+ * stale in a view; use {@link Backend#consistentIndex()} instead.
  *
- * <p>Every reading method throws {@link io.binnacle.bolt.BoltException} if the disk failed or a page is damaged, with
- * what is wrong and where in the message.
+ * <p>Every read method throws {@link io.binnacle.bolt.BoltException} on a disk failure or a corrupt page, with the
+ * problem and its location in the message.
  */
 public interface BackendView {
 
     /**
-     * Holds the view once more.
+     * Acquires another reference.
      *
-     * @return false if it was released for good; then the caller takes the newest view again
+     * @return false if the view has been fully released; the caller should retry with the newest view
      */
     boolean acquire();
 
-    /** Ends one hold. Without a hold nothing of the view may be used. */
+    /** Releases one reference. The view must not be used without holding one. */
     void release();
 
     /** The value of a key; null if there is none. */
@@ -30,28 +30,28 @@ public interface BackendView {
     Bytes get(Bucket bucket, Bytes key);
 
     /**
-     * Visits the pairs with {@code from <= key < to} in ascending order of keys, until the visitor has enough.
+     * Visits the pairs with {@code from <= key < to} in ascending key order, until the visitor returns false.
      *
      * @param to null for no upper bound
      */
     void scan(Bucket bucket, Bytes from, @Nullable Bytes to, ScanVisitor visitor);
 
     /**
-     * As {@link #scan}, but the visitor keeps no key and no value, since their memory is used again: for callers that
-     * read a whole bucket and need little of it.
+     * Like {@link #scan}, but the visitor must not retain keys or values, since their memory is reused. For callers
+     * that read a whole bucket but need little of it.
      */
     void pass(Bucket bucket, Bytes from, @Nullable Bytes to, ScanVisitor visitor);
 
     /**
-     * A reader of many values of bucket {@link Bucket#KEY} by revision. It keeps its place, so that neighbours cost
-     * less than a search. For one thread, while it holds the view.
+     * Returns a reader for looking up many values in {@link Bucket#KEY} by revision. It remembers its position, so
+     * nearby revisions cost less than a full search. Use it from one thread, while holding the view.
      */
     RevisionReader revisions();
 
-    /** Takes the pairs of a scan. */
+    /** Receives the pairs of a scan. */
     @FunctionalInterface
     interface ScanVisitor {
-        /** One pair, which the visitor of {@link #scan} may keep; true to go on. */
+        /** Accepts one pair, which a visitor passed to {@link #scan} may retain. Returns true to continue. */
         boolean accept(Bytes key, Bytes value);
     }
 

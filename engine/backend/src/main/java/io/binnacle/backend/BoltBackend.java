@@ -18,8 +18,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The backend over a bbolt file. Writes fill an active buffer; it is sealed between entries and goes to the committer;
- * a view is the captured active buffer, the sealed ones and the newest committed state of the file.
+ * A backend stored in a bbolt file. Writes go to an active buffer, which is sealed between entries and handed to the
+ * committer. A view consists of a capture of the active buffer, the sealed buffers and the file's latest committed
+ * state.
  */
 public final class BoltBackend implements Backend {
 
@@ -46,16 +47,16 @@ public final class BoltBackend implements Backend {
     }
 
     /**
-     * Opens a database, or makes an empty one with etcd's buckets; what it holds is durable then. Waits as long as
-     * another process holds its lock.
+     * Opens a database, or creates an empty one with etcd's buckets. Its contents are durable on return. Blocks while
+     * another process holds the file lock.
      *
-     * @param stillLocked called once when that took 10 s
-     * @throws BoltException if the file is not a database, is damaged where it is read at open, or the disk failed
-     * @throws IOException if a new file cannot be made
+     * @param stillLocked called once after waiting 10 s for the lock
+     * @throws BoltException if the file is not a database, a part read during open is corrupted, or the disk failed
+     * @throws IOException if a new file cannot be created
      */
     public static BoltBackend open(Disk disk, Path path, BackendConfig config, Clock clock, Runnable stillLocked)
             throws IOException, InterruptedException {
-        for (int polls = 1; ; polls++) { // without end, as etcd: whoever started us ends us
+        for (int polls = 1; ; polls++) { // unbounded, as in etcd: the supervisor can stop us
             try {
                 return new BoltBackend(disk, path, config, clock, new Generation(openFile(disk, path, config)));
             } catch (BoltException e) {
@@ -67,10 +68,11 @@ public final class BoltBackend implements Backend {
     }
 
     /**
-     * Opens a database that was received and need not be durable yet, to read it; {@link #replace(Path, Backend,
-     * Object)} takes it over.
+     * Opens a received database for reading; it need not be durable yet. {@link #replace(Path, Backend, Object)} takes
+     * ownership of it.
      *
-     * @throws BoltException if the file is not a database, is damaged where it is read at open, or another has it open
+     * @throws BoltException if the file is not a database, a part read during open is corrupted, or the file is already
+     *     open elsewhere
      */
     public static BoltBackend openReceived(Disk disk, Path path, BackendConfig config, Clock clock) {
         return new BoltBackend(disk, path, config, clock, new Generation(openWithBuckets(disk, path, config)));
@@ -90,15 +92,15 @@ public final class BoltBackend implements Backend {
     }
 
     /**
-     * Makes a database under another name and renames it when it is whole, so that none is ever found half made. The
-     * name is one that start-up removes. Its lock keeps a second process from doing the same.
+     * Creates the database under a temporary name and renames it once complete, so a partial database is never visible.
+     * Startup cleans up files with that name. The file lock keeps a second process from doing the same concurrently.
      */
     private static void create(Disk disk, Path path, BackendConfig config) throws IOException {
         Path scratch = path.resolveSibling(path.getFileName() + SCRATCH_SUFFIX);
         if (disk.exists(scratch)) removeScratch(disk, scratch);
         try (BoltFile _ = openWithBuckets(disk, scratch, config)) {
             if (disk.exists(path)) {
-                disk.delete(scratch); // the other process was faster
+                disk.delete(scratch); // another process won the race
                 return;
             }
             disk.rename(scratch, path);
@@ -107,13 +109,14 @@ public final class BoltBackend implements Backend {
     }
 
     /**
-     * Removes what a crash left; leaves it if another process is at work on it, which the open that follows will meet.
+     * Removes a scratch file left by a crash, unless another process has it locked, in which case the subsequent open
+     * hits that lock.
      */
     private static void removeScratch(Disk disk, Path scratch) throws IOException {
         try (DiskFile left = disk.open(scratch, Disk.Open.WRITE)) {
             if (left.tryLock(DiskFile.Lock.FLOCK_EXCLUSIVE)) disk.delete(scratch);
         } catch (NoSuchFileException e) {
-            return; // renamed by another process a moment ago
+            return; // just renamed by another process
         }
     }
 
@@ -200,7 +203,10 @@ public final class BoltBackend implements Backend {
         }
     }
 
-    /** Whether it stands on the generation that was opened before; not if its file is not the one that has the name. */
+    /**
+     * Switches to the given file. Returns whether the already opened generation was reused, which it is not if the path
+     * refers to a different file.
+     */
     private boolean standOn(Path file, @Nullable Generation opened, @Nullable Object fileKey) {
         boolean claimed = false;
         try {
@@ -209,8 +215,8 @@ public final class BoltBackend implements Backend {
             syncReceived(file);
             disk.rename(file, path);
             disk.syncDirectory(directory(path));
-            // Judged by the name it has from now on: until then another transfer of the same snapshot may have taken
-            // the old one.
+            // Check file identity after the rename: until then, another transfer of the same snapshot could replace the
+            // file under the old name.
             Generation kept = opened != null && disk.fileKey(path).equals(fileKey) ? opened.entered() : null;
             Generation next = kept == null ? new Generation(openFile(disk, path, config)) : kept;
             Generation old = committer.generation();
@@ -229,7 +235,10 @@ public final class BoltBackend implements Backend {
         }
     }
 
-    /** Whoever received it has synced it; once more costs nothing then, and a rename of lost bytes would cost all. */
+    /**
+     * The receiver has already synced the file, so a second sync is free, whereas renaming unsynced data could lose
+     * everything.
+     */
     private void syncReceived(Path file) throws IOException {
         try (DiskFile received = disk.open(file, Disk.Open.WRITE)) {
             received.sync();
@@ -330,7 +339,7 @@ public final class BoltBackend implements Backend {
             fileClosed.countDown();
         });
         try {
-            // A commit that takes longer, on a disk that hangs, closes the file when it ends.
+            // If a commit takes longer (on a hung disk), it closes the file when it finishes.
             var _ = fileClosed.await(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

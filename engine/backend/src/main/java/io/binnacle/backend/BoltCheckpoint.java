@@ -8,11 +8,14 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** A checkpoint of the real backend: waits in the buffer it ends, then holds the pin of that buffer's commit. */
+/**
+ * A checkpoint of the real backend. It is queued on the buffer it terminates, then pins the file state produced by that
+ * buffer's commit.
+ */
 final class BoltCheckpoint extends HoldingCheckpoint<FilePin> {
     private final AtomicInteger open;
 
-    /** Counts itself in {@code open} until it is closed. */
+    /** The checkpoint is counted in {@code open} until it is closed. */
     BoltCheckpoint(long index, long term, AtomicInteger open) {
         super(index, term);
         this.open = open;

@@ -11,13 +11,13 @@ import java.util.stream.Stream;
 public enum Bucket {
     /** Revision key to encoded {@code mvccpb.KeyValue}. */
     KEY("key"),
-    /** Consistent index, term, configuration of the cluster, progress of compaction, storage version. */
+    /** Consistent index, term, cluster configuration, compaction progress and storage version. */
     META("meta"),
     /** Lease id to encoded lease. */
     LEASE("lease"),
-    /** Encoded alarms to nothing. */
+    /** Encoded alarms as keys, with empty values. */
     ALARM("alarm"),
-    /** Version of the cluster and a downgrade under way. */
+    /** Cluster version and any downgrade in progress. */
     CLUSTER("cluster"),
     /** Member id to its JSON. */
     MEMBERS("members"),
@@ -29,16 +29,16 @@ public enum Bucket {
     AUTH_USERS("authUsers"),
     /** Role name to encoded role. */
     AUTH_ROLES("authRoles"),
-    /** For tests; made in the file by the first write to it. */
+    /** For tests; created in the file on first write. */
     TEST("test");
 
-    /** How many there are. */
+    /** The number of buckets. */
     static final int COUNT = values().length;
 
     private static final List<Bucket> BY_NAME =
             Stream.of(values()).sorted(Comparator.comparing(Bucket::bucketName)).toList();
 
-    @SuppressWarnings("ImmutableEnumChecker") // Bytes is immutable, but room base has no annotation to say so
+    @SuppressWarnings("ImmutableEnumChecker") // Bytes is immutable, but module base has no annotation for that
     private final Bytes bucketName;
 
     Bucket(String bucketName) {
@@ -50,13 +50,13 @@ public enum Bucket {
         return bucketName;
     }
 
-    /** A place in arrays with one element a bucket; below {@link #COUNT}. */
-    @SuppressWarnings("EnumOrdinal") // the arrays live in memory only, so the order of declaration is no format
+    /** This bucket's index in per-bucket arrays; less than {@link #COUNT}. */
+    @SuppressWarnings("EnumOrdinal") // the arrays are in-memory only, so ordinals are never persisted
     int slot() {
         return ordinal();
     }
 
-    /** All buckets in the order of their names in the file, which is the order in which hashes walk them. */
+    /** All buckets sorted by their name in the file, which is the order used for hashing. */
     public static List<Bucket> byName() {
         return BY_NAME;
     }

@@ -14,16 +14,16 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hand-over between the apply thread, which fills the active buffer, and the committer, which takes sealed ones.
- * Its monitor is held for a few assignments, never during I/O; so neither waits for the other's work.
+ * The handoff between the apply thread, which fills the active buffer, and the committer, which takes sealed buffers.
+ * The monitor is held only for a few assignments and never during I/O, so neither thread waits for the other's work.
  *
- * <p>The active buffer changes hands only between entries: while {@code entryOpen}, it is the apply thread's alone, and
- * nobody may seal it.
+ * <p>The active buffer is handed over only between entries: while {@code entryOpen} is set, the apply thread owns it
+ * exclusively and it must not be sealed.
  */
 final class BufferQueue {
     private final BackendConfig config;
     private final AtomicInteger openCheckpoints = new AtomicInteger();
-    /** Written by the apply thread alone, as {@link #committedBytes} is by the committer. */
+    /** Written only by the apply thread; {@link #committedBytes} is written only by the committer. */
     private final AtomicLong writtenBytes = new AtomicLong();
 
     private final AtomicLong committedBytes = new AtomicLong();
@@ -32,29 +32,29 @@ final class BufferQueue {
     private boolean entryOpen;
     /** Whether the committer knows the active buffer's deadline, or has been woken to ask for it. */
     private boolean deadlineKnown;
-    /** Oldest first; those in work stay here until the file shows them. */
+    /** Oldest first. Buffers being committed stay here until their writes are visible in the file. */
     private final Deque<WriteBuffer> sealed = new ArrayDeque<>();
-    /** What views stand on; holds one hold of it. */
+    /** The file state that views are based on. The queue holds one reference to it. */
     private FilePin pin;
-    /** How often {@link #pin} was replaced; written under the monitor. */
+    /** The number of times {@link #pin} has been replaced; written under the monitor. */
     private volatile long fileStates;
-    /** Whether somebody works on the file. */
+    /** Whether a thread has claimed the file. */
     private boolean busy;
-    /** Nothing is taken any more: the disk failed or the backend was closed. */
+    /** No more work is accepted: the disk failed or the backend was closed. */
     private boolean ended;
-    /** Nobody gets the file any more. */
+    /** The file can no longer be claimed. */
     private boolean closed;
-    /** What is to be done with the file when whoever works on it now is through. */
+    /** The action to run on the file once the current claim is released. */
     private @Nullable Runnable last;
 
-    /** Takes over one hold of the pin. */
+    /** Takes ownership of one reference to the pin. */
     BufferQueue(BackendConfig config, FilePin pin) {
         this.config = config;
         this.pin = pin;
         this.active = new WriteBuffer(pin.index(), pin.term());
     }
 
-    // The apply thread.
+    // Called by the apply thread.
 
     /** Writes to the active buffer. */
     void write(Bucket bucket, Bytes key, Bytes value, Clock clock) {
@@ -84,7 +84,7 @@ final class BufferQueue {
     }
 
     void maintained(long nowNanos) {
-        entryApplied(active.lastIndex(), active.lastTerm(), nowNanos); // read by the thread that alone writes them
+        entryApplied(active.lastIndex(), active.lastTerm(), nowNanos); // this thread is their only writer
     }
 
     synchronized long appliedIndex() {
@@ -123,11 +123,12 @@ final class BufferQueue {
         return checkpoint;
     }
 
-    // The committer.
+    // Called by the committer.
 
     /**
-     * The oldest buffers, for one transaction: up to the bound of its size, or to a checkpoint. Whoever gets some must
-     * end with {@link #committed} or {@link #idle()}. None if somebody else works on the file.
+     * Takes the oldest buffers for one transaction, up to the size limit or the next checkpoint. If any are returned,
+     * the caller must finish with {@link #committed} or {@link #idle()}. Returns an empty list if another thread has
+     * claimed the file.
      */
     synchronized List<WriteBuffer> take(long nowNanos, boolean all) {
         if (ended || busy) return List.of();
@@ -144,7 +145,10 @@ final class BufferQueue {
         return batch;
     }
 
-    /** The oldest buffers are in the file: takes over one hold of its new state, and gives the hold of the old back. */
+    /**
+     * Records that the oldest buffers are committed. Takes ownership of one reference to the new file state and
+     * releases the old one.
+     */
     void committed(List<WriteBuffer> batch, FilePin newest) {
         FilePin old;
         synchronized (this) {
@@ -160,14 +164,14 @@ final class BufferQueue {
         old.release();
     }
 
-    /** Claims the file for other work than buffers; false if there is no going on. */
+    /** Claims the file for work other than committing buffers; returns false if the file is unavailable. */
     synchronized boolean claim() {
         if (ended || busy) return false;
         busy = true;
         return true;
     }
 
-    /** Ends a claim or the work on a batch. */
+    /** Releases the file after a claim or a batch. */
     void idle() {
         Runnable closing;
         synchronized (this) {
@@ -180,8 +184,8 @@ final class BufferQueue {
     }
 
     /**
-     * When a buffer must be sealed, on the monotonic clock; never while an entry is under way, whose end wakes the
-     * committer.
+     * The monotonic time by which the active buffer must be sealed. There is no deadline while an entry is in progress;
+     * the end of the entry wakes the committer.
      */
     synchronized long nextDeadlineNanos() {
         if (entryOpen) deadlineKnown = false;
@@ -189,16 +193,18 @@ final class BufferQueue {
         return active.dirtySinceNanos() + config.sealNanos();
     }
 
-    // Whoever ends or replaces.
+    // Called when closing or replacing the backend.
 
-    /** Waits until nobody works on the file, and claims it; bounded by one commit. */
+    /** Waits until the file is idle and claims it. Waits for at most one commit. */
     synchronized void claimWaiting() throws InterruptedException {
         while (busy && !closed) wait();
         if (closed) throw new IllegalStateException("the backend is closed");
         busy = true;
     }
 
-    /** Gives the file to nobody any more and has it closed: at once, or by who works on it now when that is done. */
+    /**
+     * Rejects further claims and closes the file, either immediately or on the claiming thread once its work is done.
+     */
     void close(Runnable closing) {
         synchronized (this) {
             closed = true;
@@ -212,7 +218,7 @@ final class BufferQueue {
         closing.run();
     }
 
-    /** Drops all that is not committed and stands on another file from now on, whose pin it takes a hold of over. */
+    /** Drops all uncommitted writes and switches to another file, taking ownership of one reference to its pin. */
     void restart(FilePin newest) {
         dropBuffers(newest.index(), newest.term());
         FilePin old;
@@ -223,7 +229,7 @@ final class BufferQueue {
         old.release();
     }
 
-    /** Takes no more; open checkpoints that wait will never be ready. */
+    /** Stops accepting work and fails all pending checkpoints. */
     void end() {
         synchronized (this) {
             if (ended) return;
@@ -233,7 +239,7 @@ final class BufferQueue {
         failCheckpoints();
     }
 
-    /** The newest committed state, not held for the caller. */
+    /** The latest committed state. No reference is acquired for the caller. */
     synchronized FilePin pin() {
         return pin;
     }
@@ -253,7 +259,7 @@ final class BufferQueue {
         synchronized (this) {
             for (WriteBuffer buffer : sealed) waiting.addAll(buffer.checkpoints());
         }
-        waiting.forEach(BoltCheckpoint::fail); // outside of the monitor: their actions may call back
+        waiting.forEach(BoltCheckpoint::fail); // outside the monitor: their actions may call back
     }
 
     /** Bytes written and not committed. */
@@ -265,25 +271,25 @@ final class BufferQueue {
         return !active.isEmpty() && nowNanos - active.dirtySinceNanos() >= config.sealNanos();
     }
 
-    /** Under the monitor. */
+    /** Call with the monitor held. */
     private synchronized void stand(FilePin newest) {
         pin = newest;
         fileStates = fileStates + 1;
     }
 
-    /** How often the file state that views stand on has changed. */
+    /** The number of times the file state underlying views has changed. */
     long fileStates() {
         return fileStates;
     }
 
-    /** Under the monitor and between entries. */
+    /** Call with the monitor held, and only between entries. */
     private void seal() {
-        var _ = active.capture(); // so that it never changes again
+        var _ = active.capture(); // freezes the buffer
         sealed.add(active);
         begin(active.lastIndex(), active.lastTerm());
     }
 
-    /** Under the monitor. */
+    /** Call with the monitor held. */
     private void begin(long index, long term) {
         active = new WriteBuffer(index, term);
         deadlineKnown = false;

@@ -7,23 +7,26 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file exactly as of one entry: what it covers is that entry and all before it, and nothing of a later one. It
- * costs one commit, and holds its pages until it is closed. Safe for all threads.
+ * The file exactly as of one entry: it includes that entry and all earlier ones, and nothing later. Costs one commit
+ * and pins its pages until closed. Thread-safe.
  */
 public interface Checkpoint extends AutoCloseable {
 
-    /** How many checkpoints of a backend may be open at a time; one more fails at once. */
+    /** The maximum number of open checkpoints per backend; any further one fails immediately. */
     int OPEN_MAX = 64;
 
-    /** How far it is. */
+    /** The lifecycle states of a checkpoint. */
     enum State {
         /** Not yet committed. */
         WAITING,
         /** Committed and readable. */
         READY,
-        /** Will never be: the disk failed, the backend was closed or replaced before, or too many are open. */
+        /**
+         * Will never be ready: the disk failed, the backend was closed or replaced first, or too many checkpoints are
+         * open.
+         */
         FAILED,
-        /** Given back. */
+        /** Released. */
         CLOSED
     }
 
@@ -33,37 +36,38 @@ public interface Checkpoint extends AutoCloseable {
     /** Term of the entry. */
     long term();
 
-    /** How far it is. */
+    /** The current state. */
     State state();
 
     /**
-     * Runs the action once when the state is no longer {@link State#WAITING}: at once on the calling thread, or later
-     * on the committer's. It must not throw and must not block.
+     * Runs the action once, when the state leaves {@link State#WAITING}: either immediately on the calling thread or
+     * later on the committer thread. The action must not throw or block.
      */
     void onSettled(Runnable action);
 
-    /** When ready: the length of the database image in bytes. */
+    /** The length of the database image in bytes. The checkpoint must be ready. */
     long lengthBytes();
 
     /**
-     * When ready: copies a piece of the database image from {@code offset} on, until the target is full or the image
-     * ends.
+     * Copies the database image starting at {@code offset} until the target is full or the image ends. The checkpoint
+     * must be ready.
      *
-     * @return bytes copied
+     * @return the number of bytes copied
      */
     int copyTo(long offset, ByteBuffer target) throws IOException;
 
-    /** When ready: the names of all buckets in the file, in their order. */
+    /** The names of all buckets in the file, in order. The checkpoint must be ready. */
     List<Bytes> bucketNames();
 
     /**
-     * When ready: visits the pairs of a bucket by its name from a key on; for hashes, which go by what is in the file.
+     * Visits the pairs of the named bucket, starting at a key. Used for hashes, which cover whatever the file contains.
+     * The checkpoint must be ready.
      *
      * @param to null for no upper bound
      */
     void scan(Bytes bucketName, Bytes from, @Nullable Bytes to, BackendView.ScanVisitor visitor);
 
-    /** Gives the pages back. Safe to repeat, and before it is ready: the commit still takes place. */
+    /** Releases the pages. Idempotent. May be called before the checkpoint is ready; the commit still happens. */
     @Override
     void close();
 }

@@ -9,12 +9,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns sealed buffers into transactions of the file, one or several buffers each, always with the index and term of
- * the last entry they cover; between them it takes the steps of a defragmentation. The only one who writes to the file.
+ * Commits sealed buffers to the file, one or more per transaction. Each transaction records the index and term of the
+ * last entry it covers. Runs defragmentation steps between commits. This is the file's only writer.
  */
 final class Committer implements Agent {
 
-    private static final double KEY_FILL_PERCENT = 0.9; // keys come in ascending order; etcd's choice too
+    private static final double KEY_FILL_PERCENT = 0.9; // keys arrive in ascending order; as in etcd
 
     private final BackendConfig config;
     private final Clock clock;
@@ -49,10 +49,10 @@ final class Committer implements Agent {
         return Math.min(forJob, queue.nextDeadlineNanos());
     }
 
-    /** Commits every whole entry that is left. */
+    /** Commits all remaining complete entries. */
     @Override
     public void onClose() {
-        while (!failed && commit(true) > 0) { // ends: nobody writes any more
+        while (!failed && commit(true) > 0) { // terminates: there are no more writers
         }
     }
 
@@ -60,21 +60,21 @@ final class Committer implements Agent {
         return counts;
     }
 
-    /** The file that is written to. */
+    /** The file currently being written. */
     Generation generation() {
         return generation;
     }
 
-    /** Another file from now on; for whoever has claimed it from the queue. */
+    /** Switches to another file. The caller must have claimed the file from the queue. */
     void generation(Generation next) {
         generation = next;
         endDefragmentation(DefragmentJob.State.FAILED);
     }
 
-    /** The job under way, or a new one. */
+    /** Returns the running job, or starts a new one. */
     Defragmentation defragment() {
         Defragmentation fresh = new Defragmentation(config, clock, counts);
-        while (true) { // ends: a lost race means that there is a job to return
+        while (true) { // terminates: losing the race means there is a job to return
             Defragmentation now = defragmentation.get();
             if (now != null && now.state() == DefragmentJob.State.RUNNING) return now;
             if (defragmentation.compareAndSet(now, fresh)) {
@@ -180,7 +180,7 @@ final class Committer implements Agent {
     private void fail(Throwable cause) {
         if (failed) return;
         failed = true;
-        config.fatal().accept(cause); // first of all, so that nobody reports a refused write as the cause
+        config.fatal().accept(cause); // first, so that a rejected write is not reported as the cause
         queue.end();
         endDefragmentation(DefragmentJob.State.FAILED);
     }

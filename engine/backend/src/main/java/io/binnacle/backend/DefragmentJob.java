@@ -1,24 +1,24 @@
 package io.binnacle.backend;
 
 /**
- * One online defragmentation: live pages move towards the front of the file in small write transactions between
- * ordinary commits, then the end of the file is cut. Reads and applies go on. Safe for all threads.
+ * An online defragmentation. Live pages are moved towards the front of the file in small write transactions between
+ * ordinary commits, then the file is truncated. Reads and applies continue meanwhile. Thread-safe.
  */
 public interface DefragmentJob {
 
-    /** How far it is. */
+    /** The lifecycle states of a job. */
     enum State {
         /** Pages are being moved. */
         RUNNING,
-        /** The file is as small as it gets. */
+        /** The file cannot shrink any further. */
         DONE,
-        /** Stopped by {@link #cancel()}; what was gained so far stays. */
+        /** Stopped by {@link #cancel()}; progress made so far is kept. */
         CANCELLED,
         /** The disk failed, or the backend was closed or replaced. */
         FAILED
     }
 
-    /** How far it is. */
+    /** The current state. */
     State state();
 
     /** Logical size of the file in bytes when the job began. */
@@ -30,12 +30,14 @@ public interface DefragmentJob {
     /** Pages moved so far. */
     long pagesMoved();
 
-    /** Estimated part that is done, 0 to 1. */
+    /** Estimated fraction completed, from 0 to 1. */
     double progress();
 
     /** Asks the committer to stop the job after its current step. */
     void cancel();
 
-    /** Runs the action once when the state is no longer {@link State#RUNNING}, at once or on the committer's thread. */
+    /**
+     * Runs the action once, when the state leaves {@link State#RUNNING}: either immediately or on the committer thread.
+     */
     void onSettled(Runnable action);
 }

@@ -9,26 +9,26 @@ import io.binnacle.io.Clock;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A defragmentation step by step, each one an ordinary write transaction of bounded size. A page that an older view
- * still holds cannot be filled again; while there are such views it waits for them, up to a bound. Steps belong to the
- * committer; the rest is for all threads.
+ * An incremental defragmentation in which each step is an ordinary write transaction of bounded size. Pages pinned by
+ * older views cannot be reused, so the job waits a limited time for such views to be released. Steps run on the
+ * committer; everything else is thread-safe.
  */
 final class Defragmentation implements DefragmentJob {
 
-    private static final double PACK_FILL_PERCENT = 0.9; // what etcd's own copying defragmentation uses
+    private static final double PACK_FILL_PERCENT = 0.9; // as in etcd's copying defragmentation
     private static final int LEAVES_PER_LOOK = 64;
     private static final int LOOKS_PER_STEP = 16;
     private static final long GROWTH_BYTES = 1 << 20;
-    /** What one step gives back to the file system. */
+    /** The maximum number of bytes returned to the file system per step. */
     private static final long CUT_BYTES_MAX = 8 << 20;
     /**
-     * What one transaction frees is free two later, since views stand on the newest: so some steps show no gain at
-     * once.
+     * Views pin the latest transaction, so freed pages become reusable only two transactions later and some steps show
+     * no immediate gain.
      */
     private static final int IDLE_STEPS = 8;
 
     private static final long RETRY_NANOS = 50_000_000L;
-    /** How long it waits for older views without moving a page. */
+    /** How long to wait for older views while no page can be moved. */
     private static final long STALL_NANOS = 10_000_000_000L;
 
     private final BackendConfig config;
@@ -110,12 +110,12 @@ final class Defragmentation implements DefragmentJob {
         action.add(next);
     }
 
-    /** Bytes that were given back to the file system. */
+    /** Bytes returned to the file system. */
     long bytesCut() {
         return bytesCut;
     }
 
-    /** When it wants its next turn, on the monotonic clock. */
+    /** The monotonic time at which the next step is due. */
     long nextStepNanos() {
         return cancelled ? Long.MIN_VALUE : nextStepNanos;
     }
@@ -128,7 +128,7 @@ final class Defragmentation implements DefragmentJob {
     }
 
     /**
-     * One step, by whoever has claimed the file.
+     * Runs one step. The caller must have claimed the file.
      *
      * @return whether a transaction was committed
      */
@@ -152,7 +152,7 @@ final class Defragmentation implements DefragmentJob {
         return committed;
     }
 
-    /** Merges half-empty leaves, bucket by bucket; looks at a bounded number of pages. */
+    /** Merges half-empty leaves, bucket by bucket, examining a bounded number of pages. */
     private boolean pack(Generation generation, long now) {
         if (mustWait(generation, now)) return false;
         BoltWriter writer = generation.file().begin();
@@ -179,7 +179,7 @@ final class Defragmentation implements DefragmentJob {
         return committed;
     }
 
-    /** Whether older views hold back so many pages that the file has grown instead. */
+    /** Whether older views pin enough pages to have made the file grow instead of shrink. */
     private boolean mustWait(Generation generation, long now) {
         boolean grown = generation.file().sizeBytes() > bytesBefore + bytesBefore / 32 + GROWTH_BYTES;
         if (!grown || !generation.hasOlderPins() || now - movedAtNanos >= STALL_NANOS) {
@@ -191,7 +191,7 @@ final class Defragmentation implements DefragmentJob {
         return true;
     }
 
-    /** Moves some pages towards the front; ends when several steps in a row made the file no shorter. */
+    /** Moves some pages towards the front. The phase ends after several consecutive steps fail to shrink the file. */
     private boolean move(Generation generation, long now) {
         BoltFile file = generation.file();
         if (file.sizeBytes() < shortest) {
@@ -223,13 +223,16 @@ final class Defragmentation implements DefragmentJob {
         return committed || touch(file);
     }
 
-    /** Writes once more, so that both meta pages have the new end. */
+    /** Commits once more so that both meta pages record the new end of the file. */
     private boolean settle(BoltFile file) {
         phase = Phase.CUT;
         return touch(file);
     }
 
-    /** A transaction that changes nothing; with none stored yet there is no counter to write again, and no need to. */
+    /**
+     * Commits a no-op transaction by rewriting the consistent index. If no index is stored yet, no transaction is
+     * needed.
+     */
     private static boolean touch(BoltFile file) {
         Bytes meta = Bucket.META.bucketName();
         BoltWriter writer = file.begin();
@@ -247,7 +250,7 @@ final class Defragmentation implements DefragmentJob {
         return committed;
     }
 
-    /** Gives what lies behind the end back to the file system, as far as no older view reaches there. */
+    /** Returns the space past the logical end to the file system, except for any that an older view still uses. */
     private boolean cut(BoltFile file) {
         long cut = file.shrink(CUT_BYTES_MAX);
         long all = bytesCut + cut; // the committer is the only writer

@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A committed state of the file, shared by all views between two commits and held by a count. Its buckets are looked up
- * once, when it is made. Safe for all threads.
+ * A reference-counted, committed state of the file, shared by all views between two commits. Buckets are looked up
+ * once, at construction. Thread-safe.
  */
 final class FilePin {
     private final Generation generation;
@@ -16,7 +16,7 @@ final class FilePin {
     private final @Nullable BoltBucket[] buckets;
     private final long index;
     private final long term;
-    /** Never rises again from 0. */
+    /** Never incremented once it reaches 0. */
     private final AtomicInteger holds = new AtomicInteger(1);
 
     private FilePin(Generation generation, BoltSnapshot snapshot) {
@@ -29,7 +29,7 @@ final class FilePin {
         this.term = meta == null ? 0 : MetaKeys.number(meta.get(MetaKeys.TERM));
     }
 
-    /** The newest state of a generation in which the caller has made room for this user. */
+    /** Pins the latest state of a generation. The caller must already have counted this pin as one of its users. */
     static FilePin newest(Generation generation) {
         return new FilePin(generation, generation.file().snapshot());
     }
@@ -56,7 +56,7 @@ final class FilePin {
         return snapshot;
     }
 
-    /** Null if the file has none of that name. */
+    /** Returns null if the file has no such bucket. */
     @Nullable
     BoltBucket bucket(Bucket bucket) {
         return buckets[bucket.slot()];

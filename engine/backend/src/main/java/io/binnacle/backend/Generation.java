@@ -4,8 +4,8 @@ import io.binnacle.bolt.BoltFile;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * One open database file. A received snapshot replaces it as a whole; the old one stays open, with its mapping and its
- * lock, until the backend and the last pin have left it. Safe for all threads.
+ * An open database file. A received snapshot replaces it entirely; the old file stays open, mapped and locked until the
+ * backend and the last pin have released it. Thread-safe.
  */
 final class Generation {
     private final BoltFile file;
@@ -15,28 +15,30 @@ final class Generation {
         this.file = file;
     }
 
-    /** The file; its writing side belongs to the committer. */
+    /** The file. Only the committer may write to it. */
     BoltFile file() {
         return file;
     }
 
-    /** Pins the newest committed state; for whoever keeps the generation from ending. */
+    /** Pins the latest committed state. The caller must be keeping this generation open. */
     FilePin pin() {
         users.getAndIncrement();
         return FilePin.newest(this);
     }
 
-    /** States of this file that are pinned. */
+    /** The number of pinned states of this file. */
     int pins() {
         return Math.max(0, users.get() - 1); // the backend itself is the other user
     }
 
-    /** Whether anybody reads a state older than the newest: the backend and its newest pin are two users. */
+    /**
+     * Whether a state older than the latest is still being read. The backend and its latest pin account for two users.
+     */
     boolean hasOlderPins() {
         return users.get() > 2;
     }
 
-    /** The same, for one more backend, which is to leave it. */
+    /** Registers another backend as a user and returns this generation. That backend must release it. */
     Generation entered() {
         users.getAndIncrement();
         return this;

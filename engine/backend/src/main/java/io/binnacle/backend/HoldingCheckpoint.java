@@ -4,8 +4,8 @@ import io.binnacle.base.Check;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A checkpoint's course, whatever it holds once it is ready: it waits, is ready or has failed, and is closed, of which
- * each happens at most once. Safe for all threads.
+ * The checkpoint lifecycle, independent of the resource held: waiting, then ready or failed, then closed. Each
+ * transition happens at most once. Thread-safe.
  */
 abstract class HoldingCheckpoint<H> implements Checkpoint {
     private final long index;
@@ -19,13 +19,13 @@ abstract class HoldingCheckpoint<H> implements Checkpoint {
         this.term = term;
     }
 
-    /** Takes hold of what the checkpoint will hold. */
+    /** Acquires the resource that the checkpoint will hold. */
     abstract void hold(H what);
 
-    /** It is closed; {@code what} was held, null if nothing was. */
+    /** Called on close; {@code what} is the held resource, or null if there was none. */
     abstract void closed(@Nullable H what);
 
-    /** Holds this and is ready; if it was closed before, nothing happens. */
+    /** Acquires the resource and marks the checkpoint ready. Does nothing if it is already closed. */
     final void ready(H what) {
         synchronized (this) {
             if (state != State.WAITING) return;
@@ -36,7 +36,7 @@ abstract class HoldingCheckpoint<H> implements Checkpoint {
         action.settle();
     }
 
-    /** There will be nothing to hold. */
+    /** Marks the checkpoint as failed. */
     final void fail() {
         synchronized (this) {
             if (state != State.WAITING) return;
@@ -45,7 +45,7 @@ abstract class HoldingCheckpoint<H> implements Checkpoint {
         action.settle();
     }
 
-    /** What it holds; only while it is ready. */
+    /** The held resource; available only while the checkpoint is ready. */
     final synchronized H held() {
         H now = held;
         if (now == null) throw new Check.BrokenInvariant("a checkpoint is read that is " + state);

@@ -14,7 +14,7 @@ final class LayeredView implements BackendView {
     private final WriteBuffer.Layer[] layers;
     private final FilePin pin;
 
-    /** Takes over one hold of the pin, and the array. */
+    /** Takes ownership of the array and of one reference to the pin. */
     LayeredView(WriteBuffer.Layer[] layers, FilePin pin) {
         this.layers = layers;
         this.pin = pin;
@@ -71,7 +71,7 @@ final class LayeredView implements BackendView {
         Check.that(pin.isHeld(), "a view is read that nobody holds");
     }
 
-    /** Looks in the buffers, then at the cursor's place and the next, and searches only then. */
+    /** Checks the buffers, then the cursor's current and next positions, and only then seeks. */
     private final class Revisions implements RevisionReader {
         private final @Nullable BoltCursor cursor;
         private boolean placed;

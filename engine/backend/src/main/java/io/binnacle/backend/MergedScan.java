@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One scan over several layers: of equal keys the first source's wins. For one thread, used once. */
+/** A merged scan over several layers; for equal keys, the first source wins. Single-use and not thread-safe. */
 final class MergedScan {
 
     /** A source and its current pair. */
@@ -21,7 +21,7 @@ final class MergedScan {
 
     private final List<Head> heads = new ArrayList<>();
 
-    /** Takes sources of descending precedence that stand before their first pair. */
+    /** The sources must be in descending order of precedence, each positioned before its first pair. */
     MergedScan(List<PairSource> sources) {
         for (PairSource source : sources) {
             if (source.advance()) heads.add(new Head(source));
@@ -42,7 +42,7 @@ final class MergedScan {
             for (int at = heads.size() - 1; at >= 0; at--) {
                 if (heads.get(at) != winner && heads.get(at).key.equals(key)) advance(at);
             }
-            advance(heads.indexOf(winner)); // the last, since its key may not outlive that
+            advance(heads.indexOf(winner)); // last, since advancing may invalidate its key
         }
         if (!heads.isEmpty()) heads.getFirst().source.rest(to, visitor);
     }

@@ -12,12 +12,12 @@ public final class MetaKeys {
     /** Term of that entry, u64 big-endian; absent while 0. */
     public static final Bytes TERM = Bytes.utf8("term");
 
-    /** The version of the schema as text; here because hashes leave it out. */
+    /** The schema version as text. Defined here because hashes exclude it. */
     public static final Bytes STORAGE_VERSION = Bytes.utf8("storageVersion");
 
     private MetaKeys() {}
 
-    /** The eight bytes of a number, most significant first. */
+    /** Encodes a number as eight big-endian bytes. */
     public static Bytes number(long value) {
         byte[] bytes = new byte[8];
         for (int at = 0; at < 8; at++) bytes[at] = (byte) (value >>> (56 - 8 * at));
@@ -25,9 +25,10 @@ public final class MetaKeys {
     }
 
     /**
-     * The number in eight bytes, most significant first; 0 where there is none.
+     * Decodes eight big-endian bytes; returns 0 for null.
      *
-     * @throws IllegalStateException if there are not exactly eight bytes: the file is not etcd's, or damaged
+     * @throws IllegalStateException if the length is not eight bytes, meaning the file is corrupted or not an etcd
+     *     database
      */
     public static long number(@Nullable Bytes bytes) {
         if (bytes == null) return 0;

@@ -11,15 +11,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The naive twin of the real backend: sorted maps, copied as a whole for each view, and a list of writes not yet
- * durable. It has no file; {@link #crash()} is what a power loss would leave. For tests of what stands on a backend,
- * and to compare the real one with. All methods are safe for all threads, since all take the one lock.
+ * A naive reference model of the real backend: sorted maps, fully copied for each view, plus a list of writes that are
+ * not yet durable. There is no file; {@link #crash()} returns the state that would survive a power loss. Used to test
+ * code built on a backend and to check the real backend against. Thread-safe: all methods take the same lock.
  */
 public final class ModelBackend implements Backend {
 
     private final BackendCounts counts = BackendCounts.none();
 
-    /** What a buffered write costs beside its key and value, so that bounds are comparable with the real backend. */
+    /**
+     * Overhead per buffered write in addition to key and value, so that limits are comparable with the real backend.
+     */
     static final int WRITE_COST_BYTES = WriteBuffer.WRITE_COST_BYTES;
 
     private static final long NOMINAL_PAGE_BYTES = 4096;
@@ -47,12 +49,12 @@ public final class ModelBackend implements Backend {
     private boolean entryOpen; // written since the last entry ended
     private boolean closed;
 
-    /** An empty store that admits 64 MiB of uncommitted bytes. */
+    /** Creates an empty store that allows 64 MiB of uncommitted data. */
     public ModelBackend() {
         this(64L << 20);
     }
 
-    /** An empty store with a bound of uncommitted bytes. */
+    /** Creates an empty store with the given limit on uncommitted bytes. */
     public ModelBackend(long uncommittedBytesMax) {
         this(uncommittedBytesMax, new ModelContents());
     }
@@ -65,12 +67,12 @@ public final class ModelBackend implements Backend {
         this.appliedTerm = durable.consistentTerm();
     }
 
-    /** A store as it would be found after a power loss now: what was committed, nothing else. */
+    /** Returns the store as it would be after a power loss at this point: committed data only. */
     public synchronized ModelBackend crash() {
         return new ModelBackend(uncommittedBytesMax, durable.copy());
     }
 
-    /** Makes what {@code source} has committed available to {@link #replace} under a path. */
+    /** Makes the committed contents of {@code source} available to {@link #replace} under the given path. */
     public synchronized void file(Path path, ModelBackend source) {
         files.put(path, source.crash().durable);
     }
@@ -187,7 +189,10 @@ public final class ModelBackend implements Backend {
         return entries;
     }
 
-    /** Whether the next thing is a checkpoint that was reached, or belongs to a whole entry that may be committed. */
+    /**
+     * Whether the next pending item is a checkpoint that has been reached, or part of a complete entry that may be
+     * committed.
+     */
     private boolean isReady(boolean anotherEntry) {
         Pending next = pending.peek();
         if (next == null) return false;
@@ -208,7 +213,7 @@ public final class ModelBackend implements Backend {
         return uncommittedBytes >= uncommittedBytesMax;
     }
 
-    /** What the pairs alone would take in whole pages. */
+    /** The size of the pairs alone, in whole pages. */
     @Override
     public synchronized long sizeBytes() {
         return (4 + durable.bytes() / NOMINAL_PAGE_BYTES) * NOMINAL_PAGE_BYTES;
@@ -239,7 +244,7 @@ public final class ModelBackend implements Backend {
         return durable.consistentTerm();
     }
 
-    /** There is nothing to give back: the job is done when it is returned. */
+    /** There is no space to reclaim, so a defragmentation job is already done when it is returned. */
     @Override
     public BackendCounts counts() {
         return counts;

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A checkpoint of the model: a copy of what is durable. It has no image, since the model has no file. */
+/** A checkpoint of the model: a copy of its durable state. There is no image, since the model has no file. */
 final class ModelCheckpoint extends HoldingCheckpoint<ModelContents> {
 
     ModelCheckpoint(long index, long term) {
@@ -14,12 +14,12 @@ final class ModelCheckpoint extends HoldingCheckpoint<ModelContents> {
 
     @Override
     void hold(ModelContents durable) {
-        // a copy needs no hold
+        // a copy does not need to be pinned
     }
 
     @Override
     void closed(@Nullable ModelContents durable) {
-        // nor an end
+        // nothing to release
     }
 
     @Override

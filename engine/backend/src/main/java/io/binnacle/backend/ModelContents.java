@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The sorted maps of the model, one for each bucket that exists. Guarded by whoever owns them. */
+/** The model's sorted maps, one per existing bucket. The owner is responsible for synchronization. */
 final class ModelContents {
     private final Map<Bucket, TreeMap<Bytes, Bytes>> buckets = new EnumMap<>(Bucket.class);
 

@@ -5,7 +5,10 @@ import io.binnacle.base.Check;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** A view of the model: a copy of its own. Strict about holds, so that tests find a reader without one. */
+/**
+ * A view of the model, backed by a private copy. Checks reference counts strictly, so that tests catch a reader that
+ * has not acquired it.
+ */
 final class ModelView implements BackendView {
     private final ModelContents contents;
     private final AtomicInteger holds = new AtomicInteger(1);

@@ -5,28 +5,31 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An ordered map of buffered writes that can be captured at any time for a few words: a B+tree whose nodes are copied
- * the first time they change after a capture. Nothing is ever taken out; a deletion is a value of its own, {@link
- * #TOMBSTONE}. One thread writes; captured roots are immutable and for all threads once published.
+ * An ordered map of buffered writes that can be captured at any time at the cost of a few words. It is a B+tree whose
+ * nodes are copied on their first change after a capture. Entries are never removed; a deletion is stored as
+ * {@link #TOMBSTONE}. There is a single writer; captured roots are immutable and thread-safe once published.
  */
 final class OverlayMap {
 
-    /** Stands for "removed"; recognised by identity. */
+    /** Marks a deleted key; compared by identity. */
     static final Bytes TOMBSTONE = Bytes.of(new byte[] {'-'}, 0, 1);
 
-    /** Whether a value stands for "removed". */
-    @SuppressWarnings("ReferenceEquality") // a stored value may have the same byte
+    /** Whether a value is the deletion marker. */
+    @SuppressWarnings("ReferenceEquality") // a stored value may have the same content
     static boolean isTombstone(Bytes value) {
         return value == TOMBSTONE;
     }
 
-    /** Entries a node. */
+    /** Entries per node. */
     static final int WIDTH = 32;
 
-    /** A node: leaves hold values in their slots, branches hold children under the smallest key they had when made. */
+    /**
+     * A tree node. Leaf slots hold values; branch slots hold children, each keyed by its smallest key at the time it
+     * was created.
+     */
     static final class Node {
         final boolean leaf;
-        /** The capture period in which the node was made: in a later one it is copied before it changes. */
+        /** The capture period in which the node was created. In later periods it is copied before being modified. */
         final int period;
 
         int count;
@@ -80,7 +83,7 @@ final class OverlayMap {
             count++;
         }
 
-        /** Moves the entries from an index on to a new node. */
+        /** Moves the entries starting at the given index to a new node. */
         Node splitAt(int index) {
             Node right = new Node(leaf, period);
             right.count = count - index;
@@ -109,20 +112,20 @@ final class OverlayMap {
         root = top;
     }
 
-    /** Everything so far, never to change; null while there is nothing. */
+    /** Returns an immutable snapshot of the current contents, or null if the map is empty. */
     @Nullable
     Node capture() {
         period++;
         return root;
     }
 
-    /** What is stored for a key now. */
+    /** The current value for a key. */
     @Nullable
     Bytes get(Bytes key) {
         return find(root, key);
     }
 
-    /** What is stored for a key in a captured tree: a value, {@link #TOMBSTONE}, or null for nothing. */
+    /** Looks up a key in a captured tree. Returns its value, {@link #TOMBSTONE}, or null if absent. */
     static @Nullable Bytes find(@Nullable Node captured, Bytes key) {
         Node node = captured;
         if (node == null) return null;
@@ -131,7 +134,7 @@ final class OverlayMap {
         return at >= 0 && node.keys[at].equals(key) ? node.value(at) : null;
     }
 
-    /** Puts into a node of this period; the new right neighbour if it had to be split. */
+    /** Inserts into a node of the current period. Returns the new right sibling if the node was split. */
     private @Nullable Node put(Node node, Bytes key, Bytes value) {
         int at = node.floor(key);
         if (node.leaf) {
@@ -149,7 +152,7 @@ final class OverlayMap {
         return right == null ? null : insert(node, at + 1, right.keys[0], right);
     }
 
-    /** Splits a full node first: in half, or at its end where keys come in ascending order. */
+    /** Splits a full node before inserting: in half, or at the end if keys arrive in ascending order. */
     private static @Nullable Node insert(Node node, int index, Bytes key, Object slot) {
         if (node.count < WIDTH) {
             node.insert(index, key, slot);

@@ -4,21 +4,23 @@ import io.binnacle.base.Bytes;
 import io.binnacle.bolt.BoltCursor;
 import org.jspecify.annotations.Nullable;
 
-/** Pairs in ascending order of keys, from one layer of a view. Stands before its first pair when made. */
+/**
+ * Iterates over the pairs of one layer of a view in ascending key order. Initially positioned before the first pair.
+ */
 sealed interface PairSource {
 
-    /** Goes to the next pair; false if there is none. */
+    /** Advances to the next pair; returns false if there are no more. */
     boolean advance();
 
-    /** The key here. */
+    /** The current key. */
     Bytes key();
 
-    /** The value here, or {@link OverlayMap#TOMBSTONE}. */
+    /** The current value, or {@link OverlayMap#TOMBSTONE}. */
     Bytes value();
 
     /**
-     * Visits the pair here and those behind it with keys below {@code to}, if that is not null, until the visitor has
-     * enough.
+     * Visits the current and following pairs with keys below {@code to} (unbounded if null), until the visitor stops
+     * the scan.
      */
     default void rest(@Nullable Bytes to, BackendView.ScanVisitor visitor) {
         do {
@@ -29,7 +31,7 @@ sealed interface PairSource {
         } while (advance());
     }
 
-    /** The pairs of a captured overlay from a key on. */
+    /** The pairs of a captured overlay, starting at a key. */
     final class OfOverlay implements PairSource {
         private static final int DEPTH_MAX = 16; // 16^16 entries would not fit in memory
 
@@ -87,7 +89,7 @@ sealed interface PairSource {
         }
     }
 
-    /** The pairs of a captured run of revisions from a place on. */
+    /** The pairs of a captured revision run, starting at a given position. */
     final class OfRun implements PairSource {
         private final RevisionRun.Captured run;
         private int at;
@@ -113,7 +115,7 @@ sealed interface PairSource {
         }
     }
 
-    /** The pairs of a bucket of the file from a key on. */
+    /** The pairs of a bucket in the file, starting at a key. */
     final class OfFile implements PairSource {
         private final BoltCursor cursor;
         private final Bytes from;

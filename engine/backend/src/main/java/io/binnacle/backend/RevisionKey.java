@@ -3,8 +3,8 @@ package io.binnacle.backend;
 import io.binnacle.base.Bytes;
 
 /**
- * The shape of the keys of bucket {@link Bucket#KEY}, which grow with every write:
- * {@code u64be main | '_' | u64be sub}, and a final {@code 't'} on a tombstone.
+ * The key format of bucket {@link Bucket#KEY}: {@code u64be main | '_' | u64be sub}, plus a trailing {@code 't'} for a
+ * tombstone. Keys increase with every write.
  */
 public final class RevisionKey {
 
@@ -33,7 +33,7 @@ public final class RevisionKey {
         return Bytes.of(key);
     }
 
-    /** Whether the bytes have the shape of a revision key, of a put or of a tombstone. */
+    /** Whether the bytes are a well-formed revision key, for either a put or a tombstone. */
     public static boolean is(Bytes key) {
         int length = key.length();
         return (length == BYTES || (length == TOMBSTONE_BYTES && key.at(BYTES) == TOMBSTONE_MARK))
@@ -50,7 +50,7 @@ public final class RevisionKey {
         return key.longAt(9);
     }
 
-    /** Whether a revision key is that of a tombstone. */
+    /** Whether a revision key marks a tombstone. */
     public static boolean isTombstone(Bytes key) {
         return key.length() == TOMBSTONE_BYTES;
     }

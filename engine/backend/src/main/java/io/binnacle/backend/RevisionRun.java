@@ -5,9 +5,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Revisions with ascending keys, packed: two numbers and a reference each, in chunks that are only ever appended to. A
- * captured run is the list of chunks and a count; slots past the count may be written later, and its readers never look
- * there. One thread appends; captured runs are for all threads once published.
+ * Revisions in ascending key order, packed as two numbers and a reference each in append-only chunks. A captured run is
+ * the chunk list plus a count; slots past the count may be written later, but its readers never access them. One thread
+ * appends; captured runs are thread-safe once published.
  */
 final class RevisionRun {
 
@@ -17,7 +17,7 @@ final class RevisionRun {
 
     private static final class Chunk {
         final long[] mains = new long[CHUNK];
-        /** Sub number times two, plus one for a tombstone: ordered as the keys are. */
+        /** Twice the sub number, plus one for a tombstone, which sorts in key order. */
         final long[] marks = new long[CHUNK];
 
         final @Nullable Bytes[] values = new @Nullable Bytes[CHUNK];
@@ -28,7 +28,7 @@ final class RevisionRun {
     private long lastMain = -1;
     private long lastMark;
 
-    /** Whether the key has the shape of a revision and comes after all that are here. */
+    /** Whether the key is a well-formed revision key that sorts after every key in the run. */
     boolean accepts(Bytes key) {
         if (!RevisionKey.is(key)) return false;
         long main = RevisionKey.main(key);
@@ -37,7 +37,7 @@ final class RevisionRun {
         return main > lastMain || (main == lastMain && mark(key, sub) > lastMark);
     }
 
-    /** Appends a pair whose key is accepted. */
+    /** Appends a pair. The key must be one that the run accepts. */
     void append(Bytes key, Bytes value) {
         int chunk = count >> CHUNK_BITS;
         if (chunk == chunks.length) chunks = Arrays.copyOf(chunks, chunk * 2);
@@ -52,7 +52,7 @@ final class RevisionRun {
         count++;
     }
 
-    /** Everything so far, never to change. */
+    /** Returns an immutable snapshot of the current contents. */
     Captured capture() {
         return new Captured(chunks, count);
     }
@@ -89,7 +89,7 @@ final class RevisionRun {
             return value;
         }
 
-        /** The value of a key, null if it is not here. */
+        /** The value for a key, or null if absent. */
         @Nullable
         Bytes find(Bytes key) {
             if (count == 0 || !RevisionKey.is(key)) return null;
@@ -98,7 +98,7 @@ final class RevisionRun {
             return sub < 0 || sub > SUB_MAX ? null : find(main, mark(key, sub));
         }
 
-        /** The value of a revision that is not a tombstone, null if it is not here. */
+        /** The value of a non-tombstone revision, or null if absent. */
         @Nullable
         Bytes findPut(long main, long sub) {
             return count == 0 || sub < 0 || sub > SUB_MAX ? null : find(main, sub << 1);
@@ -116,7 +116,7 @@ final class RevisionRun {
             return chunk.mains[slot] == main && chunk.marks[slot] == mark ? chunk.values[slot] : null;
         }
 
-        /** Index of the first key that is at least the given one, which may have any shape. */
+        /** Index of the first key greater than or equal to the given key, which need not be a revision key. */
         int lowerBound(Bytes key) {
             int low = 0;
             int high = count;

@@ -4,16 +4,16 @@ import io.binnacle.base.Check;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Actions that run when something settles, each at once if it has settled before it came. */
+/** Callbacks that run when an outcome is settled. A callback added afterwards runs immediately. */
 final class SettleAction {
 
-    /** Callers who may wait for one thing: more of them are a mistake of theirs. */
+    /** The maximum number of waiters on one outcome; exceeding it is a caller bug. */
     private static final int ACTIONS_MAX = 100_000;
 
     private final List<Runnable> actions = new ArrayList<>(1);
     private boolean settled;
 
-    /** Takes an action; runs it here if the outcome is known already. */
+    /** Registers an action, or runs it on this thread if the outcome is already known. */
     void add(Runnable next) {
         synchronized (this) {
             if (!settled) {
@@ -25,7 +25,7 @@ final class SettleAction {
         next.run();
     }
 
-    /** The outcome is known and visible to all threads; a second call does nothing. */
+    /** Signals that the outcome is known and visible to all threads. Idempotent. */
     void settle() {
         List<Runnable> due;
         synchronized (this) {

@@ -4,15 +4,15 @@ import io.binnacle.bolt.BoltException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells what a request provokes, which ends that request alone, from a database that is damaged or that the disk
- * refuses to read: every request after it would fail on the same page, so the member ends and leaves its clients to the
- * others.
+ * Distinguishes errors caused by a request, which fail only that request, from a corrupted or unreadable database. In
+ * the latter case every later request would fail on the same page, so the member stops and lets the other members serve
+ * its clients.
  */
 public final class StoreDamage {
 
     private StoreDamage() {}
 
-    /** The damage behind something that was thrown; null if it is about something else. */
+    /** Returns the database damage that caused the exception, or null if it has another cause. */
     public static @Nullable BoltException in(Throwable thrown) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
             if (cause instanceof BoltException damage && damage.kind() != BoltException.Kind.CLOSED) return damage;
@@ -20,7 +20,7 @@ public final class StoreDamage {
         return null;
     }
 
-    /** Whether the store itself threw this, so that no other reader would fare better. */
+    /** Whether the store itself threw this exception, in which case any other reader would fail too. */
     public static boolean isFromStore(RuntimeException thrown) {
         return thrown instanceof BoltException;
     }

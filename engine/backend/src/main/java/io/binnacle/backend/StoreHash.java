@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * The CRC-32C over a whole store: for each bucket by name its name, then key and value of each pair in order. Works in
- * bounded steps on a ready checkpoint; for one thread.
+ * The CRC-32C of an entire store. For each bucket in name order, hashes the name and then each key and value in order.
+ * Runs in bounded steps on a ready checkpoint. Not thread-safe.
  */
 public final class StoreHash {
 
@@ -25,12 +25,12 @@ public final class StoreHash {
         this.names = source.bucketNames();
     }
 
-    /** The hash of the Maintenance service: leaves out what differs between members that agree. */
+    /** The hash used by the Maintenance service. Excludes data that may differ between consistent members. */
     public static StoreHash ofMember(Checkpoint source) {
         return new StoreHash(source, true);
     }
 
-    /** The hash that {@code snapshot status} prints: leaves out nothing. */
+    /** The hash printed by {@code snapshot status}. Covers everything. */
     public static StoreHash ofSnapshot(Checkpoint source) {
         return new StoreHash(source, false);
     }

@@ -7,12 +7,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The writes of some whole entries, not yet in the file. New revisions go to the run, everything else to the overlay of
- * its bucket, which wins over the run. The apply thread writes until the buffer is sealed; then it never changes.
+ * The writes of a number of complete entries that are not yet in the file. New revisions go to the run; everything else
+ * goes to its bucket's overlay, which takes precedence over the run. Written by the apply thread until sealed, and
+ * immutable afterwards.
  */
 final class WriteBuffer {
 
-    /** What a buffered write costs beside its key and value: slots, two object headers, its share of nodes. */
+    /**
+     * Overhead per buffered write in addition to key and value: slots, two object headers and a share of the tree
+     * nodes.
+     */
     static final int WRITE_COST_BYTES = 64;
 
     private static final int BUCKETS = Bucket.COUNT;
@@ -27,13 +31,13 @@ final class WriteBuffer {
     private long lastTerm;
     private long dirtySinceNanos;
 
-    /** A buffer after the given entry. */
+    /** Creates a buffer that starts after the given entry. */
     WriteBuffer(long lastIndex, long lastTerm) {
         this.lastIndex = lastIndex;
         this.lastTerm = lastTerm;
     }
 
-    /** Sets a key, or removes it with {@link OverlayMap#TOMBSTONE}. The bytes it costs. */
+    /** Sets a key, or deletes it if the value is {@link OverlayMap#TOMBSTONE}. Returns the cost in bytes. */
     long write(Bucket bucket, Bytes key, Bytes value) {
         Check.that(!key.isEmpty(), "an empty key cannot be stored");
         OverlayMap overlay = overlays[bucket.slot()];
@@ -57,13 +61,13 @@ final class WriteBuffer {
         return cost;
     }
 
-    /** An entry ended with what was written so far. */
+    /** Marks the end of an entry's writes. */
     void entryEnded(long index, long term) {
         lastIndex = index;
         lastTerm = term;
     }
 
-    /** Everything so far as a layer of a view; the same object while nothing was written. */
+    /** Captures the current contents as a view layer. Returns the same object until the next write. */
     Layer capture() {
         Layer layer = captured;
         if (layer == null) {
@@ -106,7 +110,7 @@ final class WriteBuffer {
         dirtySinceNanos = now;
     }
 
-    /** To be settled when this buffer is in the file, before any later one is. */
+    /** The checkpoints to settle once this buffer is committed, before any later buffer is. */
     List<BoltCheckpoint> checkpoints() {
         return checkpoints;
     }
@@ -121,14 +125,14 @@ final class WriteBuffer {
             this.roots = roots;
         }
 
-        /** A value, {@link OverlayMap#TOMBSTONE}, or null if this layer knows nothing of the key. */
+        /** Returns the value, {@link OverlayMap#TOMBSTONE}, or null if this layer has no entry for the key. */
         @Nullable
         Bytes find(Bucket bucket, Bytes key) {
             Bytes overlaid = OverlayMap.find(roots[bucket.slot()], key);
             return overlaid != null || bucket != Bucket.KEY ? overlaid : run.find(key);
         }
 
-        /** The same for a revision of bucket {@link Bucket#KEY} that is not a tombstone. */
+        /** The same lookup for a non-tombstone revision in bucket {@link Bucket#KEY}. */
         @Nullable
         Bytes findRevision(long main, long sub) {
             OverlayMap.Node root = roots[Bucket.KEY.slot()];
@@ -136,7 +140,7 @@ final class WriteBuffer {
             return overlaid != null ? overlaid : run.findPut(main, sub);
         }
 
-        /** Adds the sources of a bucket, the one that wins first. */
+        /** Adds the sources for a bucket, highest precedence first. */
         void sources(Bucket bucket, Bytes from, List<PairSource> into) {
             OverlayMap.Node root = roots[bucket.slot()];
             if (root != null) into.add(new PairSource.OfOverlay(root, from));

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 
-/** A disk on which, while it is told so, no {@code fdatasync} of a file ends. */
+/** A disk that can be made to block every {@code fdatasync} of a file until it is unblocked. */
 final class BlockedSyncDisk implements Disk {
     private final Disk disk;
     private final Semaphore syncs = new Semaphore(1);
@@ -25,7 +25,7 @@ final class BlockedSyncDisk implements Disk {
         begun.drainPermits();
     }
 
-    /** Waits until some sync hangs. */
+    /** Waits until a sync is blocked. */
     void awaitSync() throws InterruptedException {
         begun.acquire();
     }

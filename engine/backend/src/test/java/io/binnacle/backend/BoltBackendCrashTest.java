@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Stops the disk at every write, sync and change of length in turn, and opens what is left. */
+/** Crashes the disk at each write, sync and resize in turn, then reopens the database. */
 class BoltBackendCrashTest {
     private static final int ENTRIES = 45;
     private static final int HISTORIES = Integer.getInteger("test.count", 1);
@@ -26,7 +26,7 @@ class BoltBackendCrashTest {
     private final List<Throwable> fatal = new ArrayList<>();
     private final ManualClock clock = new ManualClock();
 
-    /** One life of a store up to its end or the fault. */
+    /** One run of a store, until it completes or hits the fault. */
     private final class Life {
         final SimDisk disk;
         final Random random;
@@ -43,7 +43,7 @@ class BoltBackendCrashTest {
             disk.syncDirectory(Path.of("/"));
         }
 
-        /** Runs the history of a seed; the fault befalls the mutation of that number. */
+        /** Runs the history for a seed, injecting the fault at the given mutation number. */
         void run(long seed, long faultAt, DiskFault fault) throws Exception {
             disk.faults(operation -> operation.kind().mutates() && ++mutations == faultAt ? fault : null);
             states.add(model.view());
@@ -77,7 +77,7 @@ class BoltBackendCrashTest {
             checkpoint.close();
         }
 
-        /** What is left opens, is sound, and is exactly the state of the entry it names. */
+        /** Asserts that the surviving file opens, is intact, and matches exactly the state at its consistent index. */
         void assertWhatIsLeft(String story) throws Exception {
             try (BoltBackend left = BoltBackend.open(disk, DATABASE, config(), clock, () -> {})) {
                 assertThat(left.consistentIndex()).as(story).isBetween(durableIndex, (long) states.size() - 1);

@@ -286,7 +286,7 @@ class BoltBackendTest {
         put(71, "after");
         backend.committer().onClose();
         backend.close();
-        backend = open("db"); // nobody holds its lock any more
+        backend = open("db"); // the lock has been released
         assertThat(backend.consistentIndex()).isEqualTo(71);
         assertThat(backend.view().get(Bucket.AUTH, Bytes.utf8("k"))).isEqualTo(Bytes.utf8("received"));
         assertThat(backend.view().get(Bucket.KEY, RevisionKey.put(72, 0))).isEqualTo(Bytes.utf8("after"));

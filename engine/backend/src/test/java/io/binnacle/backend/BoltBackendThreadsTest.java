@@ -40,7 +40,7 @@ class BoltBackendThreadsTest {
         return BoltBackend.open(disk, Stores.database(directory), config, new SystemClock(), () -> {});
     }
 
-    /** Starts a thread that works until told to stop; its future holds how often it did something. */
+    /** Starts a thread that runs until stopped. Its future yields the number of iterations that did work. */
     private void start(IntSupplier work) {
         CompletableFuture<Long> done = new CompletableFuture<>();
         threads.add(done);
@@ -55,7 +55,7 @@ class BoltBackendThreadsTest {
                     }
                 }
                 done.complete(turns);
-            } catch (RuntimeException | AssertionError e) { // handed to the test's thread
+            } catch (RuntimeException | AssertionError e) { // passed to the test thread
                 done.completeExceptionally(e);
             }
         });
@@ -78,7 +78,7 @@ class BoltBackendThreadsTest {
         }
     }
 
-    /** Entry n puts revision n+1 and counts n in a small bucket, and deletes revision n-100. */
+    /** Entry n puts revision n+1, sets a counter in a small bucket to n, and deletes revision n-100. */
     private static void apply(Backend backend, long entry) {
         backend.put(Bucket.KEY, RevisionKey.put(entry + 1, 0), Bytes.utf8("value of " + entry));
         backend.put(Bucket.LEASE, Bytes.utf8("count"), MetaKeys.number(entry));
@@ -86,7 +86,7 @@ class BoltBackendThreadsTest {
         backend.entryApplied(entry, 1);
     }
 
-    /** Checks that a view is the state after exactly one entry. */
+    /** Checks that a view reflects the state at an exact entry boundary. */
     private static void assertConsistent(BackendView view, Random random) {
         long count = MetaKeys.number(view.get(Bucket.LEASE, Bytes.utf8("count")));
         long[] next = {Math.max(2, count - 99)};
@@ -151,7 +151,7 @@ class BoltBackendThreadsTest {
         apply(backend, 1);
         disk.awaitSync();
 
-        Thread.currentThread().interrupt(); // does not wait
+        Thread.currentThread().interrupt(); // so that close does not wait
         backend.close();
         assertThat(Thread.interrupted()).isTrue();
         disk.unblock();
@@ -173,7 +173,7 @@ class BoltBackendThreadsTest {
             long entry = 1;
             Random random = new Random(1);
             long slowest = 0;
-            while (!backend.full()) { // the bound is reached by writes alone, or this never ends
+            while (!backend.full()) { // writes alone must reach the limit, or this loops forever
                 long before = System.nanoTime();
                 apply(backend, ++entry);
                 BackendView view = backend.view();

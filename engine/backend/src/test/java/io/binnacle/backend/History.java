@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * A random history of entries, given to any number of backends alike: growing revisions, deletions of old ones, and
- * changes all over the small buckets.
+ * A random history of entries, applied identically to any number of backends: new revisions, deletions of old ones, and
+ * scattered changes to the small buckets.
  */
 final class History {
     private static final List<Bucket> SMALL =
@@ -24,7 +24,7 @@ final class History {
         return index;
     }
 
-    /** Goes on from an index, as after a restart. */
+    /** Resumes from an index, as after a restart. */
     void resumeAt(long consistentIndex, long lastMain) {
         index = consistentIndex;
         main = lastMain;

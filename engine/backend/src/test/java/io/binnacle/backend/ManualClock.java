@@ -2,7 +2,7 @@ package io.binnacle.backend;
 
 import io.binnacle.io.Clock;
 
-/** A clock that stands until it is moved. For all threads. */
+/** A clock that only advances manually. Thread-safe. */
 final class ManualClock implements Clock {
     private volatile long nanos = 1;
 
@@ -20,7 +20,7 @@ final class ManualClock implements Clock {
         nanos = next;
     }
 
-    /** Only one thread may move it. */
+    /** Only one thread may advance the clock. */
     void advanceMillis(long millis) {
         set(nanos + millis * 1_000_000);
     }

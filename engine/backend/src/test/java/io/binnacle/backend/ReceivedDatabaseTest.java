@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** A received database is taken over while other things happen to it and to the one that it replaces. */
+/** Tests installing a received database while other operations affect it and the database it replaces. */
 class ReceivedDatabaseTest {
 
     private static final Path DATABASE = Path.of("/d/db");

@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/** What the tests of whole stores share. */
+/** Shared helpers for whole-store tests. */
 final class Stores {
 
     private Stores() {}
 
-    /** The seed of a random test: given with {@code -Dtest.seed=}, or drawn; always printed. */
+    /** The seed for a randomized test: taken from {@code -Dtest.seed=} or chosen at random. Always printed. */
     static long seed(String test) {
         String given = System.getProperty("test.seed", "");
         long seed = given.isEmpty() ? new Random().nextLong() : Long.parseLong(given);
@@ -23,7 +23,7 @@ final class Stores {
         return seed;
     }
 
-    /** Everything in a view but the two counters that the backend keeps for itself. */
+    /** The contents of a view, excluding the backend's two internal counters. */
     static List<Map.Entry<Bytes, Bytes>> contents(BackendView view, Bucket bucket, Bytes from, @Nullable Bytes to) {
         List<Map.Entry<Bytes, Bytes>> pairs = new ArrayList<>();
         view.scan(bucket, from, to, (key, value) -> {
@@ -71,7 +71,7 @@ final class Stores {
         }
     }
 
-    /** A readable copy of what a checkpoint holds. */
+    /** A readable copy of a checkpoint's contents. */
     static List<Map.Entry<Bytes, Bytes>> contents(Checkpoint checkpoint, Bucket bucket) {
         List<Map.Entry<Bytes, Bytes>> pairs = new ArrayList<>();
         checkpoint.scan(bucket.bucketName(), Bytes.EMPTY, null, (key, value) -> pairs.add(Map.entry(key, value)));

@@ -4,7 +4,7 @@ import io.binnacle.base.Bytes;
 import java.lang.foreign.MemorySegment;
 import org.jspecify.annotations.Nullable;
 
-/** The keys of one bucket in one snapshot; to be used only while that is pinned. Immutable, safe for all threads. */
+/** One bucket in one snapshot; valid only while the snapshot is pinned. Immutable and thread-safe. */
 public final class BoltBucket {
 
     private final Pages pages;
@@ -29,7 +29,9 @@ public final class BoltBucket {
         return index < 0 || page.isBucket(index) ? null : page.value(index);
     }
 
-    /** The value of a key in place, null if it is absent or a nested bucket; valid while the snapshot is pinned. */
+    /**
+     * The value of a key, without copying; null if it is absent or a nested bucket. Valid while the snapshot is pinned.
+     */
     public @Nullable MemorySegment getSegment(Bytes key) {
         MemorySegment wanted = MemorySegment.ofArray(key.array());
         Page page = leafFor(wanted, key.offset(), key.length());
@@ -39,22 +41,22 @@ public final class BoltBucket {
                 : page.memory.asSlice(page.valueAt(index), page.valueLength(index));
     }
 
-    /** A cursor before the first key; for one thread. */
+    /** Returns a single-threaded cursor positioned before the first key. */
     public BoltCursor cursor() {
         return new BoltCursor(this, BoltCursor.Copies.SINGLE);
     }
 
     /**
-     * A cursor before the first key, for one thread that reads most keys and values on its way. They share arrays with
-     * their neighbours: who keeps a few of many copies them.
+     * Returns a single-threaded cursor positioned before the first key, for reading most keys and values. Neighbouring
+     * keys and values share an array, so callers that retain only a few should copy them.
      */
     public BoltCursor scan() {
         return new BoltCursor(this, BoltCursor.Copies.PAGE);
     }
 
     /**
-     * As {@link #scan}, but a key or value holds good only until the cursor moves: for callers that read much and keep
-     * little.
+     * Like {@link #scan}, but keys and values are valid only until the cursor moves. For callers that read a lot and
+     * retain little.
      */
     public BoltCursor pass() {
         return new BoltCursor(this, BoltCursor.Copies.PASSING);
@@ -65,7 +67,7 @@ public final class BoltBucket {
         return keyCount(rootPage(), 0);
     }
 
-    /** Whether the keys lie inside the bucket's own value in its parent. */
+    /** Whether the keys are stored inline, in the bucket's value in its parent. */
     boolean isInline() {
         return inline != null;
     }

@@ -7,12 +7,12 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A place among the keys of a bucket. For one thread, while the snapshot is pinned. Each moving method tells whether
- * there is a key at the new place; key and value may only be asked for then.
+ * A position among a bucket's keys. Not thread-safe, and valid only while the snapshot is pinned. Each move returns
+ * whether there is a key at the new position; the key and value may be read only if there is.
  */
 public final class BoltCursor {
 
-    /** No sound tree is deeper: two children a branch would already make 2^48 pages. */
+    /** No valid tree is deeper: even two children per branch would give 2^48 pages. */
     static final int DEPTH_MAX = 48;
 
     private final BoltBucket bucket;
@@ -25,15 +25,15 @@ public final class BoltCursor {
     private int index;
     private final Copies copies;
     private @Nullable Page imaged;
-    private @Nullable LeafImage image; // of that page, if it has one
+    private @Nullable LeafImage image; // that page's image, if any
 
-    /** What the keys and values are parts of. */
+    /** How returned keys and values are backed. */
     enum Copies {
-        /** Each of memory of its own. */
+        /** Each has its own array. */
         SINGLE,
-        /** Those of a page of one array. */
+        /** One shared array per page. */
         PAGE,
-        /** Those of a page of one array, which the next page uses again. */
+        /** One shared array, reused for each page. */
         PASSING
     }
 
@@ -42,21 +42,21 @@ public final class BoltCursor {
         this.copies = copies;
     }
 
-    /** Goes to the first key. */
+    /** Moves to the first key. */
     public boolean first() {
         depth = 0;
         descend(bucket.rootPage(), true);
         return settle(true);
     }
 
-    /** Goes to the last key. */
+    /** Moves to the last key. */
     public boolean last() {
         depth = 0;
         descend(bucket.rootPage(), false);
         return settle(false);
     }
 
-    /** Goes to the first key that is at least the given one. */
+    /** Moves to the first key greater than or equal to the given one. */
     public boolean seek(Bytes key) {
         depth = 0;
         MemorySegment wanted = MemorySegment.ofArray(key.array());
@@ -72,14 +72,14 @@ public final class BoltCursor {
         return settle(true);
     }
 
-    /** Goes to the next key. */
+    /** Moves to the next key. */
     public boolean next() {
         if (leaf == null) return false;
         index++;
         return settle(true);
     }
 
-    /** Goes to the key before. */
+    /** Moves to the previous key. */
     public boolean prev() {
         if (leaf == null) return false;
         index--;
@@ -109,10 +109,10 @@ public final class BoltCursor {
     }
 
     /**
-     * Visits the key here and those behind it with their values, page by page: for callers that read many.
+     * Visits the current and following key-value pairs, page by page. Intended for bulk reads.
      *
-     * @param to where to end, not included; null for the bucket's end
-     * @param visitor answers whether to go on
+     * @param to the exclusive end key, or null for the end of the bucket
+     * @param visitor returns whether to continue
      */
     public void rest(@Nullable Bytes to, BiPredicate<Bytes, Bytes> visitor) {
         do {
@@ -126,24 +126,24 @@ public final class BoltCursor {
         } while (settle(true));
     }
 
-    /** The key in place, valid while the snapshot is pinned. */
+    /** The key, without copying; valid while the snapshot is pinned. */
     public MemorySegment keySegment() {
         Page page = here();
         return page.memory.asSlice(page.keyAt(index), page.keyLength(index));
     }
 
-    /** The value in place, valid while the snapshot is pinned. */
+    /** The value, without copying; valid while the snapshot is pinned. */
     public MemorySegment valueSegment() {
         Page page = here();
         return page.memory.asSlice(page.valueAt(index), page.valueLength(index));
     }
 
-    /** Bytes of the value. */
+    /** The length of the value, in bytes. */
     public int valueLength() {
         return here().valueLength(index);
     }
 
-    /** The order of the key here and another one: negative if this is less. Copies nothing. */
+    /** Compares the current key with another, without copying; negative if the current key is smaller. */
     public int compareKey(Bytes other) {
         Page page = here();
         return Page.compare(
@@ -170,7 +170,7 @@ public final class BoltCursor {
         return page;
     }
 
-    /** Goes on over leaf ends, and over empty leaves, until there is a key or no page. */
+    /** Moves past leaf boundaries and empty leaves until it finds a key or runs out of pages. */
     private boolean settle(boolean forward) {
         Page page = leaf;
         while (page != null && (index < 0 || index >= page.count)) page = neighbour(forward);

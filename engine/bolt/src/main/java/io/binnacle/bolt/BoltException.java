@@ -3,29 +3,29 @@ package io.binnacle.bolt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bolt file that cannot be opened, read or written. Unchecked, because nobody below the agent that owns the file
- * can go on: whoever gets one stops, or gives up opening.
+ * Thrown when a bolt file cannot be opened, read or written. Unchecked, because no code below the agent that owns the
+ * file can recover: the caller either stops or abandons the open.
  */
 public final class BoltException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** What went wrong. */
+    /** The kind of failure. */
     public enum Kind {
         /**
          * Neither meta page starts with bbolt's magic, or the file is too short to hold them: {@code invalid database}.
          */
         INVALID_DATABASE("invalid database"),
-        /** The meta pages have another format version: {@code version mismatch}. */
+        /** The meta pages have a different format version: {@code version mismatch}. */
         VERSION_MISMATCH("version mismatch"),
         /** The meta pages are damaged: {@code checksum error}. */
         CHECKSUM_ERROR("checksum error"),
-        /** A page breaks the format; the message names it. */
+        /** A page violates the format; the message identifies the page. */
         CORRUPT_PAGE("corrupt page"),
-        /** The file ends before the last page that its meta counts. */
+        /** The file is shorter than its meta page says. */
         TRUNCATED("truncated"),
-        /** Another process holds the file. */
+        /** Another process has locked the file. */
         LOCKED("locked"),
-        /** The disk failed. After a failed commit the file refuses everything with this. */
+        /** The disk failed. After a failed commit, every operation fails with this kind. */
         DISK_FAILED("disk failed"),
         /** The file was closed. */
         CLOSED("closed");
@@ -36,7 +36,7 @@ public final class BoltException extends RuntimeException {
             this.text = text;
         }
 
-        /** The name in messages; for the first three bbolt's own. */
+        /** The text used in messages; the first three match bbolt's. */
         public String text() {
             return text;
         }
@@ -61,7 +61,7 @@ public final class BoltException extends RuntimeException {
         return new BoltException(Kind.DISK_FAILED, doing + ": " + cause.getMessage(), cause);
     }
 
-    /** What went wrong. */
+    /** The kind of failure. */
     public Kind kind() {
         return kind;
     }

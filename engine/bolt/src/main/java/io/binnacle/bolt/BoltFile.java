@@ -22,11 +22,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An open bbolt file. {@link #snapshot()} and the figures are for all threads; {@link #begin()}, the writer it gives,
- * {@link #shrink} and {@link #close()} are for one thread at a time.
+ * An open bbolt file. {@link #snapshot()} and the statistics are thread-safe; {@link #begin()}, the writer it returns,
+ * {@link #shrink} and {@link #close()} must be used by one thread at a time.
  *
- * <p>Any failure inside a commit is final: the memory of this object and the file may no longer agree, and the kernel
- * may have dropped what a sync was to save. From then on everything is refused with the cause.
+ * <p>Any failure during a commit is unrecoverable: the in-memory state may no longer match the file, and the kernel may
+ * have dropped data that was being synced. All later operations fail with the original cause.
  */
 public final class BoltFile implements AutoCloseable {
 
@@ -38,20 +38,20 @@ public final class BoltFile implements AutoCloseable {
     private final FileGrowth growth;
     private @Nullable PageSink sink;
     private final AtomicBoolean writing = new AtomicBoolean();
-    /** Replaced states that may still be pinned, oldest first; the writer's. */
+    /** Superseded snapshots that may still be pinned, oldest first. Owned by the writer. */
     private final List<BoltSnapshot> older = new ArrayList<>();
-    /** Snapshots not yet ended; at 0 the closed file's resources go. */
+    /** The number of live snapshots. A closed file's resources are released when it reaches 0. */
     private final AtomicInteger snapshots = new AtomicInteger(1);
 
     private volatile BoltSnapshot newest;
     private volatile long fileBytes;
     private volatile long freePages;
-    /** Free ones, and those that only older snapshots reach. */
+    /** Free pages, plus pages reachable only from older snapshots. */
     private volatile long deadPages;
 
     private volatile @Nullable BoltException failure;
     private volatile boolean closed;
-    /** Whether the newest meta page is on the disk for certain; the writer's. */
+    /** Whether the newest meta page is known to be durable. Owned by the writer. */
     private boolean confirmed;
 
     private BoltFile(BoltOptions options, DiskFile file, PageSource source, FileOpening.Found found) {
@@ -66,9 +66,10 @@ public final class BoltFile implements AutoCloseable {
     }
 
     /**
-     * Opens a file, or makes it.
+     * Opens or creates a file.
      *
-     * @throws BoltException if it is not a bbolt file, damaged where it is read at open, locked, or the disk failed
+     * @throws BoltException if it is not a bbolt file, is corrupt in a part read on open, or is locked, or if the disk
+     *     failed
      */
     public static BoltFile open(Disk disk, Path path, BoltOptions options) {
         DiskFile file = null;
@@ -98,10 +99,10 @@ public final class BoltFile implements AutoCloseable {
     }
 
     /**
-     * Makes the state that was found at opening durable, which it is not where a process ended in a commit: then only
-     * the cache may have its meta page, and the disk one whose pages count as free by now. A sync alone does not help,
-     * since one that has failed leaves the page clean. The first commit does this too; whoever lets go of a log because
-     * of what the file holds must not wait for that.
+     * Makes the state found on open durable. If a process died mid-commit, its meta page may exist only in the page
+     * cache, while the one on disk refers to pages that are already considered free. A sync alone is not enough, since
+     * a failed sync leaves the page marked clean. The first commit also does this, but a caller that discards log
+     * entries based on the file's contents must not wait for that.
      */
     public void confirm() {
         checkUsable();
@@ -118,7 +119,7 @@ public final class BoltFile implements AutoCloseable {
     /** Pins the newest committed state. */
     public BoltSnapshot snapshot() {
         checkUsable();
-        while (true) { // ends: a snapshot only ends after a newer one was published
+        while (true) { // terminates: a snapshot is released only after a newer one is published
             BoltSnapshot now = newest;
             if (now.acquire()) return now;
             checkUsable();
@@ -128,7 +129,7 @@ public final class BoltFile implements AutoCloseable {
     /**
      * Starts the write transaction.
      *
-     * @throws IllegalStateException if one is open, or the file was opened for reading only
+     * @throws IllegalStateException if one is already open or the file is read-only
      */
     public BoltWriter begin() {
         checkUsable();
@@ -151,12 +152,12 @@ public final class BoltFile implements AutoCloseable {
         return sizeBytes() - freePages * pages.pageSize;
     }
 
-    /** {@link #sizeBytes()} without the pages that the last commit does not reach, be they free already or soon. */
+    /** {@link #sizeBytes()} minus the pages unreachable from the last commit, whether free or pending. */
     public long liveBytes() {
         return sizeBytes() - deadPages * pages.pageSize;
     }
 
-    /** Says that from now on single pages are read, not the file from end to end. Any thread. */
+    /** Hints that subsequent reads are random rather than sequential. Thread-safe. */
     public void scattered() {
         source.scattered();
     }
@@ -176,7 +177,7 @@ public final class BoltFile implements AutoCloseable {
         return newest.txid();
     }
 
-    /** Checks a snapshot as {@code bbolt check} does; visits every page; empty if it is sound. */
+    /** Checks every page of a snapshot as {@code bbolt check} does. Returns an empty list if it is consistent. */
     public List<String> check(BoltSnapshot snapshot) {
         checkUsable();
         return new FileCheck(snapshot).findings();
@@ -189,11 +190,12 @@ public final class BoltFile implements AutoCloseable {
     }
 
     /**
-     * Cuts the file where no meta page and no pinned snapshot reaches. Between write transactions only.
+     * Truncates the part of the file that no meta page or pinned snapshot references. Call only between write
+     * transactions.
      *
-     * @param bytesMax how much to cut at most; a file system that must tell its disk of freed space holds up syncs of
-     *     all files meanwhile
-     * @return bytes given back to the file system, less than {@code bytesMax} when nothing more can be
+     * @param bytesMax the maximum amount to truncate, since a file system that issues discards stalls syncs of all
+     *     files while doing so
+     * @return the bytes returned to the file system; less than {@code bytesMax} if no more can be freed
      */
     public long shrink(long bytesMax) {
         checkUsable();
@@ -218,7 +220,7 @@ public final class BoltFile implements AutoCloseable {
         }
     }
 
-    /** Closes the file; its pages and its lock go when the last snapshot ends. A second call does nothing. */
+    /** Closes the file. Its pages and lock are released with the last snapshot. Idempotent. */
     @Override
     public void close() {
         if (closed) return;
@@ -226,7 +228,7 @@ public final class BoltFile implements AutoCloseable {
         newest.close();
     }
 
-    // What follows is for the other classes of this package.
+    // Package-internal methods.
 
     BoltOptions options() {
         return options;
@@ -244,7 +246,7 @@ public final class BoltFile implements AutoCloseable {
         if (closed) throw new BoltException(CLOSED, file.path() + " is closed", null);
     }
 
-    /** A snapshot lost its last holder. */
+    /** Called when a snapshot's last reference is released. */
     void snapshotEnded() {
         if (snapshots.decrementAndGet() > 0) return;
         try {
@@ -259,18 +261,21 @@ public final class BoltFile implements AutoCloseable {
         Check.that(writing.compareAndSet(true, false), "no write transaction");
     }
 
-    /** The whole of a commit: pages ascending, sync, meta page, sync; then readers see it. */
+    /**
+     * Performs a commit: writes the pages in ascending order, syncs, writes the meta page, syncs, then publishes to
+     * readers.
+     */
     void commit(BoltWriter writer) {
         try {
             confirm();
             publish(write(writer));
-        } catch (IOException | RuntimeException e) { // whatever stopped it half-way, going on could lose data
+        } catch (IOException | RuntimeException e) { // continuing after any partial commit could lose data
             throw fail(e);
         }
         ended(writer);
     }
 
-    /** Where free, pending and reachable pages disagree, for tests between transactions; empty if they agree. */
+    /** Lists any inconsistencies among free, pending and reachable pages. For tests, between transactions. */
     List<String> checkFreelist() {
         TreeWalk walk = new TreeWalk(pages, newest.meta().hwm());
         walk.visit(newest.meta().root(), page -> {});
@@ -381,7 +386,7 @@ public final class BoltFile implements AutoCloseable {
             if (source != null) source.close();
             if (file != null) file.close();
         } catch (IOException e) {
-            // The reason why opening failed is on its way to the caller; nothing was written through this descriptor.
+            // The original open failure is already propagating, and nothing was written through this descriptor.
             return;
         }
     }

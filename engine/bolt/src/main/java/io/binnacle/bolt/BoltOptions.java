@@ -1,17 +1,16 @@
 package io.binnacle.bolt;
 
 /**
- * How to open a file.
+ * Options for opening a file.
  *
- * @param pageSize bytes per page of a file that is created now, a power of two from 1024 to 65536; an existing file
- *     keeps its own, and this is the last guess when its first meta page is damaged
+ * @param pageSize the page size for a new file in bytes, a power of two from 1024 to 65536. An existing file keeps its
+ *     own, with this value as the last resort if its first meta page is corrupt
  * @param freelistType how free pages are chosen
- * @param freelistSync whether each commit stores the list of free pages; etcd's default is not to, and to rebuild it at
- *     open
- * @param initialMapBytes the smallest size bbolt would map, which decides how the file grows; 0 for none
- * @param readOnly whether to take the shared lock and refuse writers
- * @param noSync whether to leave out every sync: for throw-away files only
- * @param fillPercent how full a split page becomes unless a bucket says otherwise, 0.1 to 1.0
+ * @param freelistSync whether each commit persists the freelist; by default etcd does not, and rebuilds it on open
+ * @param initialMapBytes the minimum size bbolt would map, which determines how the file grows; 0 for none
+ * @param readOnly whether to take a shared lock and reject writers
+ * @param noSync whether to skip all syncs; for throwaway files only
+ * @param fillPercent how full split pages are unless a bucket overrides it, 0.1 to 1.0
  */
 public record BoltOptions(
         int pageSize,
@@ -33,42 +32,42 @@ public record BoltOptions(
         }
     }
 
-    /** What bbolt does when told nothing, with the freelist in memory only, as etcd runs it. */
+    /** bbolt's defaults, but with an in-memory freelist as in etcd. */
     public static BoltOptions defaults() {
         return new BoltOptions(4096, FreelistType.ARRAY, false, 0, false, false, 0.5);
     }
 
-    /** The same with another page size for a new file. */
+    /** Returns a copy with this page size for new files. */
     public BoltOptions withPageSize(int bytes) {
         return new BoltOptions(bytes, freelistType, freelistSync, initialMapBytes, readOnly, noSync, fillPercent);
     }
 
-    /** The same with another freelist type. */
+    /** Returns a copy with this freelist type. */
     public BoltOptions withFreelistType(FreelistType type) {
         return new BoltOptions(pageSize, type, freelistSync, initialMapBytes, readOnly, noSync, fillPercent);
     }
 
-    /** The same with the freelist stored at each commit, or not. */
+    /** Returns a copy with freelist persistence on or off. */
     public BoltOptions withFreelistSync(boolean sync) {
         return new BoltOptions(pageSize, freelistType, sync, initialMapBytes, readOnly, noSync, fillPercent);
     }
 
-    /** The same with another smallest mapping. */
+    /** Returns a copy with this minimum mapping size. */
     public BoltOptions withInitialMapBytes(long bytes) {
         return new BoltOptions(pageSize, freelistType, freelistSync, bytes, readOnly, noSync, fillPercent);
     }
 
-    /** The same, for reading only or not. */
+    /** Returns a copy with read-only mode on or off. */
     public BoltOptions withReadOnly(boolean only) {
         return new BoltOptions(pageSize, freelistType, freelistSync, initialMapBytes, only, noSync, fillPercent);
     }
 
-    /** The same with syncs left out, or not. */
+    /** Returns a copy with no-sync mode on or off. */
     public BoltOptions withNoSync(boolean none) {
         return new BoltOptions(pageSize, freelistType, freelistSync, initialMapBytes, readOnly, none, fillPercent);
     }
 
-    /** The same with another default fill. */
+    /** Returns a copy with this default fill percent. */
     public BoltOptions withFillPercent(double percent) {
         return new BoltOptions(pageSize, freelistType, freelistSync, initialMapBytes, readOnly, noSync, percent);
     }

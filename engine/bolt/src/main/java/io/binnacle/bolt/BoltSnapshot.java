@@ -11,16 +11,16 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One committed state of the file, pinned by reference count: its pages are not reused while anybody holds it. One
- * object per commit; {@link BoltFile#snapshot()} hands it out with one reference, to be given back by {@link #close()}.
- * Safe for all threads.
+ * A committed state of the file, pinned by reference counting: its pages are not reused while any reference is held.
+ * There is one instance per commit. {@link BoltFile#snapshot()} returns it with one reference, which must be released
+ * with {@link #close()}. Thread-safe.
  */
 public final class BoltSnapshot implements AutoCloseable {
 
     private final BoltFile file;
     private final Pages pages;
     private final Meta meta;
-    /** Holders; the file itself is one as long as this is the newest state. Never rises again from 0. */
+    /** The reference count, including the file's own reference while this is the newest state. Once 0, it stays 0. */
     private final AtomicInteger holders = new AtomicInteger(1);
 
     BoltSnapshot(BoltFile file, Pages pages, Meta meta) {
@@ -29,15 +29,15 @@ public final class BoltSnapshot implements AutoCloseable {
         this.meta = meta;
     }
 
-    /** The transaction that made this state. */
+    /** The transaction that produced this state. */
     public long txid() {
         return meta.txid();
     }
 
     /**
-     * Takes one more reference.
+     * Acquires another reference.
      *
-     * @return false if the last one is gone: take the newest snapshot again
+     * @return false if the last reference was already released; retry with the newest snapshot
      */
     public boolean acquire() {
         int now = holders.get();
@@ -49,7 +49,7 @@ public final class BoltSnapshot implements AutoCloseable {
         return false;
     }
 
-    /** Gives one reference back. */
+    /** Releases one reference. */
     @Override
     public void close() {
         int left = holders.decrementAndGet();
@@ -67,7 +67,10 @@ public final class BoltSnapshot implements AutoCloseable {
         return names;
     }
 
-    /** A bucket, null if there is none of that name. Costs a search; may be kept as long as the pin. */
+    /**
+     * The named bucket, or null if absent. Each call does a search; the result may be kept while the snapshot is
+     * pinned.
+     */
     public @Nullable BoltBucket bucket(Bytes name) {
         file.checkUsable();
         BoltCursor cursor = root().cursor();
@@ -75,16 +78,17 @@ public final class BoltSnapshot implements AutoCloseable {
         return cursor.bucket();
     }
 
-    /** Length of the image that {@link #copyTo} gives: all pages ever allocated. */
+    /** The length of the image produced by {@link #copyTo}: all pages ever allocated. */
     public long lengthBytes() {
         return meta.hwm() * meta.pageSize();
     }
 
     /**
-     * Copies bytes of a stand-alone database file that holds exactly this state: both meta pages are its own, the
-     * second with the transaction before (formats as bbolt's {@code Tx.WriteTo}), the other pages are verbatim.
+     * Copies part of a standalone database image that holds exactly this state. Both meta pages describe this state,
+     * the second with the previous transaction ID (as in bbolt's {@code Tx.WriteTo}). The other pages are copied
+     * verbatim.
      *
-     * @param offset in the image
+     * @param offset the offset in the image
      * @param target filled until it is full or the image ends
      */
     public void copyTo(long offset, ByteBuffer target) {
@@ -107,7 +111,7 @@ public final class BoltSnapshot implements AutoCloseable {
         target.position(target.position() + (int) piece);
     }
 
-    /** The bucket of buckets. */
+    /** The root bucket, which contains the other buckets. */
     BoltBucket root() {
         return new BoltBucket(pages, meta.hwm(), meta.root(), null);
     }
@@ -120,7 +124,7 @@ public final class BoltSnapshot implements AutoCloseable {
         return pages;
     }
 
-    /** Whether anybody holds it besides the file, which holds its newest. */
+    /** Whether any references remain, not counting the file's own reference to its newest snapshot. */
     boolean pinned(boolean newest) {
         return holders.get() > (newest ? 1 : 0);
     }

@@ -11,11 +11,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one write transaction of a file. Ends with {@link #commit()} or {@link #rollback()}, and must. Belongs to one
- * thread. Key and value slices are kept, not copied, until then; keys have 1 to 32768 bytes.
+ * A file's single write transaction. It must end with {@link #commit()} or {@link #rollback()}; until then, key and
+ * value slices are retained rather than copied. Keys are 1 to 32768 bytes long. Confined to one thread.
  *
- * <p>Cost: a put is a search in memory and, once per page and transaction, one page copy; keys given in ascending order
- * cost one comparison a level.
+ * <p>A put costs an in-memory search, plus one copy of each touched page per transaction. Keys inserted in ascending
+ * order cost one comparison per level.
  */
 public final class BoltWriter {
 
@@ -58,7 +58,7 @@ public final class BoltWriter {
         return txid;
     }
 
-    /** Makes an empty bucket; does nothing if it exists. */
+    /** Creates an empty bucket; does nothing if it exists. */
     public void createBucket(Bytes name) {
         change();
         checkKey(name);
@@ -66,7 +66,7 @@ public final class BoltWriter {
         root.put(name, TxBucket.emptyValue(), Page.BUCKET_ELEMENT);
     }
 
-    /** Removes a bucket with all in it; does nothing if it is absent. */
+    /** Removes a bucket and its contents; does nothing if it is absent. */
     public void deleteBucket(Bytes name) {
         change();
         if (!root.isBucket(name)) return;
@@ -101,7 +101,7 @@ public final class BoltWriter {
     /**
      * Removes a key.
      *
-     * @return whether it was there
+     * @return whether the key existed
      */
     public boolean delete(Bytes bucket, Bytes key) {
         change();
@@ -124,12 +124,11 @@ public final class BoltWriter {
     }
 
     /**
-     * One step of online defragmentation, to be called before anything else is changed in this transaction: drops free
-     * pages at the end of the file from the high-water mark, and marks live pages near the end to be rewritten into
-     * free pages below. The file itself is cut by {@link BoltFile#shrink} once no meta page and no snapshot needs the
-     * end.
+     * Runs one step of online defragmentation; call it before any other change in this transaction. Lowers the
+     * high-water mark past trailing free pages, and marks live pages near the end to be rewritten into lower free
+     * pages. {@link BoltFile#shrink} truncates the file itself once no meta page or snapshot needs the tail.
      *
-     * @param maxPages pages to move at most, without the pages above them in their trees
+     * @param maxPages the maximum number of pages to move, not counting their ancestors
      */
     public RelocateResult relocate(int maxPages) {
         checkOpen();
@@ -151,11 +150,11 @@ public final class BoltWriter {
     }
 
     /**
-     * One step of online defragmentation, to be called before anything else is changed in this transaction: leaf pages
-     * side by side that deletions left half empty are merged, and split anew at the bucket's fill percent when written.
-     * Looks at no more than {@code leavesMax} leaves below one branch page.
+     * Runs one step of online defragmentation; call it before any other change in this transaction. Merges adjacent
+     * leaves that deletes have left half empty; they are split again at the bucket's fill percent when written.
+     * Examines at most {@code leavesMax} leaves under one branch page.
      *
-     * @param from where to begin; empty for the first key
+     * @param from the key to start at; empty for the first key
      */
     public PackResult pack(Bytes bucket, Bytes from, int leavesMax) {
         checkOpen();
@@ -168,10 +167,10 @@ public final class BoltWriter {
     }
 
     /**
-     * Makes everything durable and visible to new snapshots.
+     * Makes all changes durable and visible to new snapshots.
      *
-     * @throws BoltException if the disk failed: then the file refuses everything from now on, and what was committed
-     *     last is what a new open finds, either this transaction or the one before
+     * @throws BoltException if the disk failed. The file then rejects all further operations, and reopening it finds
+     *     either this transaction or the previous one
      */
     public void commit() {
         checkOpen();
@@ -179,7 +178,7 @@ public final class BoltWriter {
         file.commit(this);
     }
 
-    /** Gives everything up. A second call, or one after commit, does nothing. */
+    /** Discards all changes. Does nothing after a commit or an earlier rollback. */
     public void rollback() {
         if (!open) return;
         open = false;
@@ -187,9 +186,9 @@ public final class BoltWriter {
         file.ended(this);
     }
 
-    // What follows is for the classes that do the commit.
+    // Methods for the classes that perform the commit.
 
-    /** Turns the changes into placed pages; the result is the new meta, its freelist still to be placed. */
+    /** Assigns pages to the changes and returns the new meta, whose freelist page is not yet allocated. */
     Meta spill() {
         root.rebalance();
         Map<Bytes, TxBucket> ordered = new TreeMap<>(buckets);
@@ -210,7 +209,7 @@ public final class BoltWriter {
         return new Meta(base.pageSize(), root.root(), base.sequence(), base.freelist(), hwm, txid);
     }
 
-    /** Takes pages for a spilled part of a node. */
+    /** Allocates pages for a spilled part of a node. */
     NodePage place(Node node, int from, int to, long size) {
         int span = (int) ((size + pageSize() - 1) / pageSize());
         NodePage page = new NodePage(node, from, to, allocate(span), span);
@@ -218,7 +217,7 @@ public final class BoltWriter {
         return page;
     }
 
-    /** Takes a run of pages, from the free ones or at the end. */
+    /** Allocates a run of pages, from the freelist or at the end of the file. */
     long allocate(int span) {
         long id = freelist.allocate(txid, span);
         if (id != 0) return id;
@@ -229,7 +228,7 @@ public final class BoltWriter {
         return id;
     }
 
-    /** Gives up a node's old page. */
+    /** Frees a node's old page. */
     void free(Node node) {
         if (node.pageId == 0) return;
         freelist.free(txid, node.pageId, node.pageSpan);
@@ -256,7 +255,7 @@ public final class BoltWriter {
         return placed;
     }
 
-    /** Puts the freelist back to where it was: pages are only taken during a commit, so there are none to give back. */
+    /** Restores the freelist. Pages are allocated only during commit, so there are none to return. */
     private void undo() {
         freelist.forget(txid);
         for (long id = hwm; id < trimmedFrom; id++) freelist.add(id);

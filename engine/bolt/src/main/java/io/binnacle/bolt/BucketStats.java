@@ -1,17 +1,17 @@
 package io.binnacle.bolt;
 
 /**
- * Size of one bucket, counted as bbolt's {@code Bucket.Stats} does: an inline bucket has no pages of its own.
+ * Size statistics for a bucket, counted as in bbolt's {@code Bucket.Stats}: an inline bucket has no pages of its own.
  *
- * @param inline whether it lies inside its value in the bucket of buckets
- * @param depth pages from root to leaf, both included
- * @param keys keys in it
- * @param branchPages branch pages, without overflow
- * @param branchOverflow further pages of branch pages
- * @param branchInuseBytes bytes of branch pages that mean something
- * @param leafPages leaf pages, without overflow
- * @param leafOverflow further pages of leaf pages
- * @param leafInuseBytes bytes of leaf pages that mean something
+ * @param inline whether it is stored inline in the root bucket
+ * @param depth the number of pages from root to leaf, inclusive
+ * @param keys the number of keys
+ * @param branchPages branch pages, excluding overflow
+ * @param branchOverflow branch overflow pages
+ * @param branchInuseBytes bytes in use in branch pages
+ * @param leafPages leaf pages, excluding overflow
+ * @param leafOverflow leaf overflow pages
+ * @param leafInuseBytes bytes in use in leaf pages
  */
 public record BucketStats(
         boolean inline,

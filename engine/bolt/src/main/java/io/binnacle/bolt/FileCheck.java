@@ -6,14 +6,14 @@ import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Checks one snapshot's pages as {@code bbolt check} does, and goes on after a finding. */
+/** Checks a snapshot's pages as {@code bbolt check} does, continuing past errors. */
 final class FileCheck {
 
     private static final int FINDINGS_MAX = 1000;
 
     /**
-     * Keys of a subtree: at least {@code from}, below {@code to}; null for no bound. A key is a page and an index in
-     * it.
+     * A subtree's key range: {@code from} inclusive, {@code to} exclusive, null for unbounded. Each key is given as a
+     * page and an index in it.
      */
     private record Bounds(
             @Nullable Page from, int fromIndex, @Nullable Page to, int toIndex) {}
@@ -31,7 +31,7 @@ final class FileCheck {
         this.meta = snapshot.meta();
     }
 
-    /** All findings, at most 1000; empty if the snapshot is sound. */
+    /** All findings, up to 1000; empty if the snapshot is consistent. */
     List<String> findings() {
         boolean stored = meta.freelist() != Meta.NO_FREELIST;
         if (stored) readFreelist();
@@ -63,7 +63,7 @@ final class FileCheck {
         Page page;
         try {
             page = pages.load(id, meta.hwm());
-            pages.check(page, meta.hwm()); // afresh: the file may have rotted since it was first read
+            pages.check(page, meta.hwm()); // recheck: it may have been corrupted since it was first read
         } catch (BoltException e) {
             foundDamage(e);
             return;
@@ -123,7 +123,7 @@ final class FileCheck {
         return first;
     }
 
-    /** Damage of the format is a finding; a failing disk ends the check. */
+    /** Records corruption as a finding; a disk failure aborts the check. */
     private void foundDamage(BoltException e) {
         if (e.kind() != BoltException.Kind.CORRUPT_PAGE) throw e;
         if (findings.size() < FINDINGS_MAX) findings.add(String.valueOf(e.getMessage()));

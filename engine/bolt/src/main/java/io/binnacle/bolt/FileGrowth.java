@@ -1,7 +1,7 @@
 package io.binnacle.bolt;
 
 /**
- * How long the file is made: bbolt ties it to the size of its mapping. We map otherwise, but keep the number, since
+ * Decides how the file grows. bbolt ties this to its mapping size. We map differently but track the same value, since
  * file sizes are visible to operators and to bbolt's tools. Owned by the writer's thread.
  */
 final class FileGrowth {
@@ -16,12 +16,12 @@ final class FileGrowth {
         mapBytes = mapBytesFor(Math.max(fileBytes, initialMapBytes));
     }
 
-    /** To be told when pages are taken at the high-water mark: {@code endBytes} is the end of the page after them. */
+    /** Call when pages are allocated at the high-water mark; {@code endBytes} is the end of the page after them. */
     void reached(long endBytes, long fileBytes) {
         if (endBytes >= mapBytes) mapBytes = mapBytesFor(Math.max(fileBytes, endBytes));
     }
 
-    /** The length for a file that must hold {@code neededBytes} and is too short. */
+    /** The new length for a file that must grow to hold {@code neededBytes}. */
     long lengthFor(long neededBytes) {
         return mapBytes <= ALLOC_STEP ? mapBytes : neededBytes + ALLOC_STEP;
     }

@@ -9,13 +9,13 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.BitSet;
 
-/** Finds the page size and the newest sound meta page of a file, or lays out an empty one. */
+/** Finds a file's page size and newest valid meta page, or initializes an empty file. */
 final class FileOpening {
 
     private static final int PAGE_SIZE_MIN = 1024;
     private static final int PAGE_SIZE_SHIFTS = 15;
 
-    /** The state to go on from, and the file's length. */
+    /** The state to resume from, and the file's length. */
     record Found(Meta newest, long fileBytes) {}
 
     private final DiskFile file;
@@ -27,9 +27,10 @@ final class FileOpening {
     }
 
     /**
-     * Reads both meta pages. One bad meta page is passed over in silence, as bbolt does.
+     * Reads both meta pages. As in bbolt, a single invalid meta page is silently ignored.
      *
-     * @throws BoltException if both are bad, with the first one's flaw, or the file is too short for its meta
+     * @throws BoltException if both are invalid (reporting the first one's error), or the file is shorter than its meta
+     *     page says
      */
     Found find() throws IOException {
         if (file.size() == 0 && !options.readOnly()) create();
@@ -61,9 +62,9 @@ final class FileOpening {
         return new Found(newest, fileBytes);
     }
 
-    /** Writes the page of a meta again as it is. */
+    /** Rewrites a meta page unchanged. */
     static void writeAgain(DiskFile file, Meta meta) throws IOException {
-        for (long at = 0; at <= meta.pageSize(); at += meta.pageSize()) { // a copy has it in either page
+        for (long at = 0; at <= meta.pageSize(); at += meta.pageSize()) { // in a copied file it may be in either page
             ByteBuffer page = metaAt(file, at);
             if (Meta.flaw(page) == null && Meta.decode(page).txid() == meta.txid()) file.write(at, page);
         }
@@ -75,7 +76,7 @@ final class FileOpening {
         return Meta.flaw(other) == null ? Meta.decode(other).hwm() : 0;
     }
 
-    /** Every page from 2 on that a walk did not reach, the stored freelist's own pages left out. */
+    /** All pages from 2 onward that the walk did not reach, excluding the persisted freelist's own pages. */
     static BitSet unreached(BitSet reached, Meta meta, Pages pages) {
         BitSet free = (BitSet) reached.clone();
         free.flip(2, (int) meta.hwm());

@@ -7,14 +7,14 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Which pages the writer may use: the free ones, and the pending ones that some snapshot may still reach. Owned by the
+ * Tracks free pages, which the writer may reuse, and pending pages, which a snapshot may still reference. Owned by the
  * writer's thread.
  *
- * <p>Invariants: no id is both free and pending or pending twice; ids 0 and 1 are neither.
+ * <p>Invariants: no ID is both free and pending, or pending twice; IDs 0 and 1 are neither.
  */
 final class Freelist {
 
-    /** Spans from this length on share one hint. */
+    /** Spans of this length or more share one hint. */
     private static final int HINTS = 64;
 
     private final BitSet free = new BitSet();
@@ -26,11 +26,14 @@ final class Freelist {
     /** For span length n: no free run of n pages or more starts below {@code hints[n]}. */
     private final int[] hints = new int[HINTS];
     /**
-     * Lowest page added since the hints were last brought up to date: a run it completes starts less than a span before
+     * The lowest page added since the hints were last updated. Any run it completes starts less than one span before
      * it.
      */
     private int lowestAdded = Integer.MAX_VALUE;
-    /** By first page of a span: the transaction of this open file that took it from the free ones, 0 if none. */
+    /**
+     * Indexed by a span's first page: the transaction that allocated it from the freelist since the file was opened, or
+     * 0 if none.
+     */
     private long[] allocatedBy = new long[0];
 
     /** Pages freed by one transaction, with the transactions that had allocated them. */
@@ -39,7 +42,7 @@ final class Freelist {
         long[] ids = new long[16];
         long[] allocatedBy = new long[16];
         int count;
-        /** Start of the last gap that was tried: nothing more comes free until another reader leaves. */
+        /** The start of the last gap tried. Nothing more can be freed until another reader closes. */
         long lastGapBegin = -1;
 
         Pending(long txid) {
@@ -56,12 +59,12 @@ final class Freelist {
         }
     }
 
-    /** Pages that may be used now. */
+    /** The number of pages available for reuse. */
     int freeCount() {
         return freeCount;
     }
 
-    /** Pages that snapshots may still reach. */
+    /** The number of freed pages that snapshots may still reference. */
     int pendingCount() {
         return pendingCount;
     }
@@ -80,9 +83,9 @@ final class Freelist {
     }
 
     /**
-     * Takes the lowest run of {@code span} pages for a transaction.
+     * Allocates the lowest run of {@code span} pages to a transaction.
      *
-     * @return its first page, or 0 if there is none
+     * @return its first page, or 0 if there is no such run
      */
     long allocate(long txid, int span) {
         int start = firstFit(span);
@@ -93,7 +96,7 @@ final class Freelist {
         return start;
     }
 
-    /** Where {@link #allocate} would go, -1 for nowhere. */
+    /** The first page that {@link #allocate} would choose, or -1 if nothing fits. */
     private int firstFit(int span) {
         if (lowestAdded != Integer.MAX_VALUE) {
             for (int each = 1; each < HINTS; each++) {
@@ -115,12 +118,15 @@ final class Freelist {
         return -1;
     }
 
-    /** Makes the pages of a span pending under the transaction that gave them up. */
+    /** Marks a span's pages as pending under the transaction that freed them. */
     void free(long txid, long id, int span) {
         free(txid, id, span, 0);
     }
 
-    /** The same, with the allocator to assume if the page was not taken from here since the file was opened. */
+    /**
+     * Marks a span as pending, with the allocating transaction to assume if it has not been allocated from this
+     * freelist since the file was opened.
+     */
     void free(long txid, long id, int span, long otherwise) {
         int at = (int) id;
         long allocator = otherwise;
@@ -137,7 +143,7 @@ final class Freelist {
         pendingCount += span;
     }
 
-    /** Undoes the frees of a transaction that is given up. */
+    /** Undoes the frees of a rolled-back transaction. */
     void forget(long txid) {
         if (pending.isEmpty() || pending.getLast().txid != txid) return;
         Pending mine = pending.removeLast();
@@ -148,9 +154,9 @@ final class Freelist {
     }
 
     /**
-     * Frees what no snapshot can reach.
+     * Releases pending pages that no snapshot can reach.
      *
-     * @param readers transactions of the open snapshots, ascending
+     * @param readers the transaction IDs of the open snapshots, ascending
      */
     void release(long[] readers) {
         long begin = readers.length == 0 ? Long.MAX_VALUE : readers[0];
@@ -172,7 +178,7 @@ final class Freelist {
         }
     }
 
-    /** Frees pages that were both allocated and given up inside a gap between readers. */
+    /** Releases pages that were both allocated and freed within a gap between readers. */
     private void releaseGap(long begin, long end) {
         if (begin > end) return;
         for (Iterator<Pending> each = pending.iterator(); each.hasNext(); ) {
@@ -208,7 +214,7 @@ final class Freelist {
         return end;
     }
 
-    /** Free and pending pages together, as a stored list holds them. */
+    /** All free and pending pages, as stored in a persisted freelist. */
     BitSet all() {
         BitSet all = (BitSet) free.clone();
         for (Pending one : pending) {
@@ -217,7 +223,7 @@ final class Freelist {
         return all;
     }
 
-    /** A copy of the free pages, to try allocations on. */
+    /** A copy of the free page set, for trial allocations. */
     BitSet freeCopy() {
         return (BitSet) free.clone();
     }

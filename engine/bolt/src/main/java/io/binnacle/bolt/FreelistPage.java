@@ -3,8 +3,8 @@ package io.binnacle.bolt;
 import java.util.BitSet;
 
 /**
- * The stored list of free and pending pages: count ids of 8 bytes, ascending, after the page header. From 65,535 ids on
- * the header's count is 0xFFFF and the first number is the true one.
+ * The persisted list of free and pending pages: the page header followed by ascending 8-byte IDs. With 65,535 or more
+ * IDs, the header's count is 0xFFFF and the first element holds the real count.
  */
 final class FreelistPage {
 
@@ -13,8 +13,7 @@ final class FreelistPage {
     private FreelistPage() {}
 
     /**
-     * Pages that a list of {@code count} ids takes: one more than needed when it fits exactly, as bbolt's estimate has
-     * it.
+     * The number of pages for a list of {@code count} IDs. As in bbolt's estimate, an exact fit gets one extra page.
      */
     static int span(long count, int pageSize) {
         long size = Page.HEADER_BYTES + Long.BYTES * count + (count >= COUNT_OVERFLOW ? Long.BYTES : 0);
@@ -29,7 +28,7 @@ final class FreelistPage {
         sink.pad(id + span - 1);
     }
 
-    /** The ids of a stored list. */
+    /** Reads the IDs of a persisted freelist. */
     static BitSet read(Pages pages, long id, long hwm) {
         if (id < 2 || id >= hwm) throw BoltException.corrupt(id, "freelist lies outside 2.." + hwm);
         var memory = pages.bytes(id * pages.pageSize, pages.pageSize);
@@ -59,7 +58,7 @@ final class FreelistPage {
         return ids;
     }
 
-    /** Pages that a stored list covers. */
+    /** The number of pages a persisted freelist occupies. */
     static int spanOf(Pages pages, long id, long hwm) {
         long span = 1
                 + Integer.toUnsignedLong(

@@ -5,7 +5,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import org.jspecify.annotations.Nullable;
 
-/** A copy of a leaf page, made at once; its keys and values are parts of one array. */
+/** A bulk copy of a leaf page, whose keys and values are slices of one array. */
 final class LeafImage {
 
     private final byte[] bytes;
@@ -15,9 +15,9 @@ final class LeafImage {
     }
 
     /**
-     * The image; null for a page that overflows, which is mostly one large value.
+     * Copies a page. Returns null for a page with overflow, which usually holds one large value.
      *
-     * @param used its memory is written over; null for an image that is to last
+     * @param used an image whose array may be overwritten, or null for a long-lived image
      */
     static @Nullable LeafImage of(Page page, @Nullable LeafImage used) {
         if (page.span != 1) return null;
@@ -37,7 +37,7 @@ final class LeafImage {
         return Bytes.of(bytes, element + number(element + 4) + number(element + 8), number(element + 12));
     }
 
-    /** Four bytes, the lowest first; written out, since this runs long before it is compiled well. */
+    /** Reads a little-endian int. Done by hand, since this runs long before the JIT has optimized it. */
     private int number(int at) {
         return (bytes[at] & 0xff) | (bytes[at + 1] & 0xff) << 8 | (bytes[at + 2] & 0xff) << 16 | bytes[at + 3] << 24;
     }

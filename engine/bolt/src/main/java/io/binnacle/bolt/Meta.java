@@ -9,7 +9,7 @@ import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A meta page's content: the root of one committed state.
+ * The contents of a meta page: the root of one committed state.
  *
  * <pre>
  *  0 u32 magic | 4 u32 version | 8 u32 pageSize | 12 u32 flags | 16 u64 root | 24 u64 sequence
@@ -17,17 +17,17 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * @param pageSize bytes per page
- * @param root root page of the root bucket
- * @param sequence sequence of the root bucket, kept but never used
- * @param freelist page of the stored freelist, or {@link #NO_FREELIST}
- * @param hwm high-water mark: the first page id never allocated
- * @param txid the transaction that wrote it; it lies in page {@code txid % 2}
+ * @param root the root page of the root bucket
+ * @param sequence the root bucket's sequence; preserved but never used
+ * @param freelist the page of the persisted freelist, or {@link #NO_FREELIST}
+ * @param hwm the high-water mark: the first page ID never allocated
+ * @param txid the transaction that wrote this meta, which is stored in page {@code txid % 2}
  */
 record Meta(int pageSize, long root, long sequence, long freelist, long hwm, long txid) {
 
     /** Value of {@link #freelist} when the list is not stored. */
     static final long NO_FREELIST = -1L;
-    /** Bytes of a meta page that mean something: page header and meta. */
+    /** The bytes used in a meta page: the page header and the meta. */
     static final int BYTES = 80;
 
     private static final int MAGIC = 0xED0CDAED;
@@ -51,7 +51,9 @@ record Meta(int pageSize, long root, long sequence, long freelist, long hwm, lon
         page.putLong(meta + 40, hwm).putLong(meta + 48, txid).putLong(meta + 56, checksum(page, meta));
     }
 
-    /** What is wrong with the meta of a page that begins at index 0, in bbolt's order of tests; null if nothing. */
+    /**
+     * Validates the meta page at index 0, checking in bbolt's order. Returns the first error, or null if it is valid.
+     */
     static BoltException.@Nullable Kind flaw(ByteBuffer page) {
         page.order(ByteOrder.LITTLE_ENDIAN);
         if (page.limit() < BYTES || page.getInt(AT) != MAGIC) return INVALID_DATABASE;
@@ -59,7 +61,7 @@ record Meta(int pageSize, long root, long sequence, long freelist, long hwm, lon
         return page.getLong(AT + 56) == checksum(page, AT) ? null : CHECKSUM_ERROR;
     }
 
-    /** Reads the meta of a page without {@link #flaw}. */
+    /** Decodes a meta page for which {@link #flaw} found no error. */
     static Meta decode(ByteBuffer page) {
         page.order(ByteOrder.LITTLE_ENDIAN);
         return new Meta(

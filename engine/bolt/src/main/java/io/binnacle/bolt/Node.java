@@ -16,22 +16,22 @@ final class Node {
 
     private static final int CAPACITY_MIN = 8;
 
-    /** False for a branch; a root may turn from branch to leaf when it collapses. */
+    /** False for a branch; a root may change from branch to leaf when it collapses. */
     boolean leaf;
-    /** The page it was loaded from and gives up when spilled, 0 for none. */
+    /** The page this node was loaded from, which is freed on spill; 0 for none. */
     long pageId;
 
     int pageSpan;
 
     @Nullable
     Node parent;
-    /** A key was deleted, so it may be too small. */
+    /** Set when a key is deleted, since the node may then be too small. */
     boolean unbalanced;
     /** Merged away or emptied: no longer part of the tree. */
     boolean detached;
 
     private int count;
-    /** Size as a page: header, elements, keys and values. */
+    /** The serialized size: header, elements, keys and values. */
     private long bytes = Page.HEADER_BYTES;
 
     private byte[][] keyArrays;
@@ -42,7 +42,7 @@ final class Node {
 
     private byte[] @Nullable [] valueArrays; // leaf
     private byte[] flags; // leaf
-    private @Nullable Node[] children; // branch: those loaded
+    private @Nullable Node[] children; // branch: the loaded children
 
     Node(boolean leaf, int capacity) {
         this.leaf = leaf;
@@ -200,7 +200,7 @@ final class Node {
         count--;
     }
 
-    /** Appends all of the right sibling. */
+    /** Appends all elements of the right sibling. */
     void absorb(Node right) {
         int at = count;
         open(at, right.count);
@@ -217,7 +217,7 @@ final class Node {
         bytes += right.bytes - Page.HEADER_BYTES;
     }
 
-    /** Becomes what its only child is; keeps its own page. */
+    /** Takes over the contents of its only child, keeping its own page. */
     void become(Node child) {
         leaf = child.leaf;
         count = child.count;
@@ -231,7 +231,9 @@ final class Node {
         adoptChildren();
     }
 
-    /** Branch: replaces the element of a spilled child by the pages it became, each under its first key. */
+    /**
+     * Branch: replaces a spilled child's element with one element per resulting page, keyed by that page's first key.
+     */
     void replace(int index, List<NodePage> pages) {
         bytes -= elementBytes(index);
         open(index + 1, pages.size() - 1);
@@ -245,7 +247,7 @@ final class Node {
         }
     }
 
-    /** The branch above the pages of a root that split. */
+    /** Creates the parent branch for the pages of a split root. */
     static Node above(List<NodePage> pages) {
         Node root = new Node(false, pages.size());
         root.count = 1;
@@ -255,7 +257,7 @@ final class Node {
         return root;
     }
 
-    /** Size as a page of the elements [from, to). */
+    /** The serialized size of a page holding the elements [from, to). */
     long sizeOf(int from, int to) {
         long size = Page.HEADER_BYTES;
         for (int index = from; index < to; index++) size += elementBytes(index);
@@ -265,7 +267,7 @@ final class Node {
     /** Writes page header, elements and data of [from, to); the caller pads. */
     void write(PageSink sink, int from, int to, long id, int span) {
         sink.header(id, leaf ? Page.LEAF : Page.BRANCH, to - from, span - 1);
-        long data = (long) Page.ELEMENT_BYTES * (to - from); // from the current element to its key
+        long data = (long) Page.ELEMENT_BYTES * (to - from); // offset from the current element to its key
         for (int index = from; index < to; index++) {
             if (leaf) {
                 sink.leafElement(flags[index], (int) data, keyLength(index), valueLength(index));

@@ -4,9 +4,9 @@ import io.binnacle.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a packing step will have done once its transaction commits.
+ * The effect of a packing step once its transaction commits.
  *
- * @param pagesSaved leaf pages that will no longer be needed; 0 if nothing was changed
- * @param next the key to go on from in the next transaction, null at the end of the bucket
+ * @param pagesSaved the number of leaf pages saved; 0 if nothing changed
+ * @param next the key to resume from in the next transaction, or null at the end of the bucket
  */
 public record PackResult(int pagesSaved, @Nullable Bytes next) {}

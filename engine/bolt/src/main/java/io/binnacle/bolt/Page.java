@@ -6,8 +6,8 @@ import java.lang.foreign.ValueLayout;
 import java.nio.ByteOrder;
 
 /**
- * A branch or leaf page as it lies in memory, or the leaf image inside an inline bucket's value. Immutable; valid as
- * long as the snapshot it was read under is pinned.
+ * An in-memory view of a branch or leaf page, or of the leaf inside an inline bucket's value. Immutable; valid while
+ * the snapshot it was read from is pinned.
  */
 final class Page {
 
@@ -19,13 +19,13 @@ final class Page {
     static final int FREELIST = 0x10;
     /** Leaf element flag: the value is a bucket. */
     static final int BUCKET_ELEMENT = 0x01;
-    /** Bytes of a bucket value before its inline page: root and sequence. */
+    /** The size of the bucket header (root and sequence) that precedes an inline page. */
     static final int BUCKET_HEADER_BYTES = 16;
 
     static final ValueLayout.OfShort U16 = ValueLayout.JAVA_SHORT_UNALIGNED.withOrder(ByteOrder.LITTLE_ENDIAN);
     static final ValueLayout.OfInt U32 = ValueLayout.JAVA_INT_UNALIGNED.withOrder(ByteOrder.LITTLE_ENDIAN);
     static final ValueLayout.OfLong U64 = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.LITTLE_ENDIAN);
-    /** Eight key bytes as one number that orders as they do. */
+    /** Reads eight key bytes as a number with the same sort order. */
     private static final ValueLayout.OfLong ORDERED_BYTES =
             ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
 
@@ -36,9 +36,9 @@ final class Page {
 
     final boolean leaf;
     final int count;
-    /** How many pages it covers, at least 1. */
+    /** The number of pages it spans, at least 1. */
     final int span;
-    /** Known to hold no nested bucket; for who loaded it. */
+    /** Whether the page is known to hold no nested buckets. For use by the caller that loaded it. */
     boolean plain;
 
     Page(MemorySegment memory, long base, long id, boolean leaf, int count, int span) {
@@ -50,7 +50,7 @@ final class Page {
         this.span = span;
     }
 
-    /** The leaf image in a bucket value that begins at {@code valueAt}; its structure is checked. */
+    /** Reads and validates the inline leaf in the bucket value at {@code valueAt}. */
     static Page inline(MemorySegment memory, long valueAt, int valueLength, long holder) {
         long base = valueAt + BUCKET_HEADER_BYTES;
         int length = valueLength - BUCKET_HEADER_BYTES;
@@ -117,7 +117,7 @@ final class Page {
         while (low <= high) {
             int middle = (low + high) >>> 1;
             long element = element(middle) + (leaf ? 4 : 0);
-            long place = memory.get(U64, element); // pos and key length lie side by side
+            long place = memory.get(U64, element); // pos and key length are adjacent
             long at = element(middle) + (place & 0xffffffffL);
             int order = compare(memory, at, (int) (place >>> 32), key, keyAt, keyLength);
             if (order < 0) {
@@ -131,13 +131,13 @@ final class Page {
         return -low - 1;
     }
 
-    /** The branch element to follow for a key: the last with a key at most that, else the first. */
+    /** The branch element to follow for a key: the last one whose key is not greater, or else the first. */
     int childFor(MemorySegment key, long keyAt, int keyLength) {
         int found = search(key, keyAt, keyLength);
         return found >= 0 ? found : Math.max(-found - 2, 0);
     }
 
-    /** Unsigned byte order, a shorter prefix first. */
+    /** Compares by unsigned bytes, with a prefix sorting first. */
     static int compare(MemorySegment a, long aAt, int aLength, MemorySegment b, long bAt, int bLength) {
         int common = Math.min(aLength, bLength);
         int index = 0;

@@ -3,10 +3,10 @@ package io.binnacle.bolt;
 import java.lang.foreign.MemorySegment;
 
 /**
- * Checks what a page says of its elements, so that everything else may trust the offsets. For one thread at a time.
+ * Validates a page's element table, so that other code can trust its offsets. Not thread-safe.
  *
- * <p>Works on a copy of the page in plain words: who opens a database checks every page of it, in a process so young
- * that little is compiled yet, and there an array is read many times faster than a memory segment.
+ * <p>Works on a copy of the page in a long array. Opening a database checks every page before the JIT has compiled
+ * much, and at that stage reading an array is many times faster than reading a memory segment.
  */
 final class PageCheck {
 
@@ -16,18 +16,18 @@ final class PageCheck {
     private long copiedBytes;
 
     /**
-     * Checks that every element lies inside the page, keys ascend strictly and children are possible ids.
+     * Checks that every element lies inside the page, keys are strictly ascending, and child IDs are in range.
      *
-     * @param length bytes of the page with those it overflows to
-     * @param name the page to name in an error
-     * @param hwm ids from here on do not exist
-     * @return whether an element is a bucket
+     * @param length the page's size in bytes, including overflow pages
+     * @param name the page ID to report in errors
+     * @param hwm the exclusive upper bound on page IDs
+     * @return whether any element is a bucket
      */
     boolean check(Page page, long length, long name, long hwm) {
         long table = Page.HEADER_BYTES + (long) page.count * Page.ELEMENT_BYTES;
         if (table > length) throw BoltException.corrupt(name, page.count + " elements do not fit");
         if (!page.leaf && page.count == 0) throw BoltException.corrupt(name, "branch without elements");
-        copy(page, Math.max(table, length / page.span)); // what it overflows to is mostly one value
+        copy(page, Math.max(table, length / page.span)); // overflow pages usually hold a single value
         long lastKeyAt = 0;
         long lastKeyLength = 0;
         boolean buckets = false;
@@ -61,7 +61,8 @@ final class PageCheck {
 
     private void copy(Page page, long bytes) {
         int count = Math.toIntExact(bytes >>> 3);
-        if (words.length <= count) words = new long[count + 1]; // one more, which the last key's bytes may be read with
+        // one spare word, since reading the last key may touch it
+        if (words.length <= count) words = new long[count + 1];
         MemorySegment.copy(page.memory, Page.U64, page.base, words, 0, count);
         copiedBytes = (long) count << 3;
     }
@@ -80,7 +81,7 @@ final class PageCheck {
         return Integer.compare(aLength, bLength);
     }
 
-    /** Eight bytes as one number that orders as they do. */
+    /** Reads eight bytes as a number with the same sort order. */
     private long ordered(int at) {
         int word = at >>> 3;
         int bits = (at & 7) * Byte.SIZE;

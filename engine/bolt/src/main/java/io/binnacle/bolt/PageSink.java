@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * Writes pages given in ascending order, neighbours in one piece, through one bounded buffer. Owned by the writer's
- * thread. Disk failures come out as {@link UncheckedIOException}, for the commit to take.
+ * Writes pages, given in ascending order, through one bounded buffer, coalescing adjacent pages. Owned by the writer's
+ * thread. Disk failures are thrown as {@link UncheckedIOException} for the commit to handle.
  */
 final class PageSink {
 
@@ -17,7 +17,7 @@ final class PageSink {
     private final DiskFile file;
     private final int pageSize;
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES).order(ByteOrder.LITTLE_ENDIAN);
-    /** Where in the file the buffer's first byte belongs. */
+    /** The file offset of the buffer's first byte. */
     private long start;
 
     PageSink(DiskFile file, int pageSize) {
@@ -25,7 +25,7 @@ final class PageSink {
         this.pageSize = pageSize;
     }
 
-    /** Begins a commit; whatever an earlier one left is dropped. */
+    /** Begins a commit, discarding anything left from an earlier one. */
     void reset() {
         buffer.clear();
         start = 0;
@@ -67,7 +67,7 @@ final class PageSink {
         }
     }
 
-    /** Fills up with zeros to the end of page {@code lastId}. */
+    /** Pads with zeros to the end of page {@code lastId}. */
     void pad(long lastId) {
         long end = (lastId + 1) * pageSize;
         while (start + buffer.position() < end) {
@@ -78,7 +78,7 @@ final class PageSink {
         }
     }
 
-    /** Hands everything to the file. */
+    /** Writes the buffer to the file. */
     void flush() {
         if (buffer.position() == 0) return;
         buffer.flip();

@@ -9,8 +9,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pages of one open file. A page's structure is checked when it is first loaded and again after the writer replaced
- * it. Safe for all threads; {@link #written} and {@link #reserve} are the writer's.
+ * The pages of one open file. A page's structure is validated on first load and again after the writer replaces it.
+ * Thread-safe, but only the writer may call {@link #written} and {@link #reserve}.
  */
 final class Pages {
 
@@ -19,12 +19,12 @@ final class Pages {
     final int pageSize;
     private final PageSource source;
     /**
-     * A bit per page id: structure checked. Replaced by a longer one as the file grows; a lost bit costs one more
-     * check.
+     * One bit per page ID, set once the page is validated. Reallocated as the file grows; a lost bit only costs an
+     * extra check.
      */
     private volatile AtomicLongArray checked = new AtomicLongArray(WORDS_MIN);
 
-    /** One that nobody uses, with its memory. */
+    /** An idle checker, kept to reuse its buffer. */
     private final AtomicReference<@Nullable PageCheck> idle = new AtomicReference<>();
 
     Pages(PageSource source, int pageSize) {
@@ -33,10 +33,10 @@ final class Pages {
     }
 
     /**
-     * A branch or leaf page.
+     * Loads a branch or leaf page.
      *
-     * @param hwm of the snapshot read under: ids from here on do not exist
-     * @throws BoltException if it is not a sound branch or leaf page, or the disk failed
+     * @param hwm the high-water mark of the snapshot being read; page IDs must be below it
+     * @throws BoltException if it is not a valid branch or leaf page, or the disk failed
      */
     Page load(long id, long hwm) {
         if (id < 2 || id >= hwm) throw BoltException.corrupt(id, "is referenced but lies outside 2.." + hwm);
@@ -56,9 +56,9 @@ final class Pages {
     }
 
     /**
-     * Checks a page's elements, whether or not that was done before.
+     * Validates a page's elements, even if they were validated before.
      *
-     * @throws BoltException if they are not sound
+     * @throws BoltException if they are invalid
      */
     void check(Page page, long hwm) {
         PageCheck check = Objects.requireNonNullElseGet(idle.getAndSet(null), PageCheck::new);
@@ -75,7 +75,7 @@ final class Pages {
         }
     }
 
-    /** Forgets that these pages were checked, since their bytes change. */
+    /** Marks these pages as unvalidated, since their contents are changing. */
     void written(long id, int span) {
         AtomicLongArray bits = checked;
         for (long page = id; page < id + span && page >>> 6 < bits.length(); page++) {
@@ -83,7 +83,7 @@ final class Pages {
         }
     }
 
-    /** Makes room to remember checks of pages below {@code hwm}. */
+    /** Grows the validation bitmap to cover pages below {@code hwm}. */
     void reserve(long hwm) {
         AtomicLongArray bits = checked;
         int words = Math.toIntExact((hwm >>> 6) + 1);

@@ -1,16 +1,17 @@
 package io.binnacle.bolt;
 
 /**
- * What a relocation step will have done once its transaction commits.
+ * The effect of a relocation step once its transaction commits.
  *
- * @param pagesMoved pages that were above the place the file could end at and will lie below
- * @param endBefore high-water mark before, in pages
- * @param endAfter high-water mark after dropping free pages from the end
+ * @param pagesMoved the number of pages moved from above the file's potential end to below it
+ * @param endBefore the high-water mark before the step, in pages
+ * @param endAfter the high-water mark after dropping trailing free pages
  */
 public record RelocateResult(int pagesMoved, long endBefore, long endAfter) {
 
     /**
-     * Nothing was moved and nothing dropped: further steps only help after snapshots were closed or data was deleted.
+     * Whether nothing was moved or dropped, in which case further steps help only after snapshots are closed or data is
+     * deleted.
      */
     public boolean finished() {
         return pagesMoved == 0 && endBefore == endAfter;

@@ -10,22 +10,22 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the pages that one step of online defragmentation rewrites: those with the highest ids, as long as there are
- * free pages below for them and for the pages above them in their trees. Reads all branch pages, and of leaves only
- * those it may move. Owned by the writer's thread.
+ * Chooses the pages to rewrite in one step of online defragmentation: those with the highest IDs, as long as lower free
+ * pages exist for them and their ancestors. Reads all branch pages, but only the leaves it may move. Owned by the
+ * writer's thread.
  */
 final class Relocation {
 
     /**
      * A page to be rewritten.
      *
-     * @param bucket the bucket it belongs to, null for the bucket of buckets
-     * @param firstKey a key whose path leads to it
-     * @param span pages it covers
+     * @param bucket the bucket it belongs to, or null for the root bucket
+     * @param firstKey a key whose search path leads to it
+     * @param span the number of pages it spans
      */
     record Move(@Nullable Bytes bucket, Bytes firstKey, long pageId, int span) {}
 
-    /** A page with the way to it: all of the way is rewritten with the page. */
+    /** A page and its path from the root; the whole path is rewritten with the page. */
     private record Place(Move move, @Nullable Place above) {}
 
     private final Pages pages;
@@ -34,7 +34,7 @@ final class Relocation {
     private final Freelist freelist;
     private final long hwm;
     private final List<Place> candidates = new ArrayList<>();
-    /** Pages below it stay where they are in this step. */
+    /** Pages below this ID are not moved in this step. */
     private long lowest;
 
     Relocation(Pages pages, Freelist freelist, Meta base, long hwm) {
@@ -51,7 +51,8 @@ final class Relocation {
         long packedEnd = hwm - freelist.freeCount() - freelist.pendingCount();
         BitSet unused = freelist.all();
         lowest = hwm;
-        // A second look is rare: where a value lies whose first page is further down, or the freelist's own pages.
+        // A second pass is rare. It is needed if the range holds only overflow pages of a value that starts lower, or
+        // the freelist's own pages.
         for (long live = maxPages; candidates.isEmpty() && lowest > packedEnd; live *= 4) {
             lowest = Math.max(packedEnd, highest(live, unused));
             visit(new Place(new Move(null, Bytes.EMPTY, base.root(), 1), null));
@@ -64,7 +65,8 @@ final class Relocation {
         for (Place place : candidates) {
             if (moved >= maxPages) break;
             Move move = place.move();
-            if (!take(move.span(), move.pageId())) continue; // no run that long below: a shorter one may still fit
+            // no lower run is long enough; a shorter span may still fit
+            if (!take(move.span(), move.pageId())) continue;
             rewritten.add(move.pageId());
             if (!takeWay(place.above(), rewritten)) break;
             chosen.add(move);
@@ -74,8 +76,8 @@ final class Relocation {
     }
 
     /**
-     * Where the {@code live} highest pages in use begin: told from the others, so that a visit of the trees loads no
-     * more than those.
+     * The lowest of the {@code live} highest in-use pages. Derived from the unused set, so that the tree walk need load
+     * only those pages.
      */
     private long highest(long live, BitSet unused) {
         int at = (int) hwm;
@@ -90,7 +92,7 @@ final class Relocation {
         return true;
     }
 
-    /** Tries the allocation that the rewriting will make: lowest first fit, ending below a page. */
+    /** Simulates the allocation that the rewrite will make: the lowest fit that ends below the given page. */
     private boolean take(int span, long below) {
         int start = free.nextSetBit(0);
         while (start >= 0 && start + (long) span <= below) {
@@ -113,7 +115,7 @@ final class Relocation {
             if (sized.bucket() == null) visitBuckets(page, place);
             return;
         }
-        boolean childrenAreLeaves = pages.load(page.child(0), base.hwm()).leaf; // all leaves lie equally deep
+        boolean childrenAreLeaves = pages.load(page.child(0), base.hwm()).leaf; // all leaves are at the same depth
         boolean skipLow = childrenAreLeaves && sized.bucket() != null;
         for (int index = 0; index < page.count; index++) {
             long child = page.child(index);

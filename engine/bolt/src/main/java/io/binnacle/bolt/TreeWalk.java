@@ -3,12 +3,12 @@ package io.binnacle.bolt;
 import java.util.BitSet;
 
 /**
- * Visits every page that a root reaches, nested buckets included, parents first. A page reached twice is corruption,
- * so the walk always ends; one that goes too deep is, too.
+ * Visits every page reachable from a root, including nested buckets, parents first. Reaching a page twice counts as
+ * corruption, so the walk always terminates. Excessive depth also counts as corruption.
  */
 final class TreeWalk {
 
-    /** Takes each page once. */
+    /** Called once per page. */
     @FunctionalInterface
     interface Visitor {
         void page(Page page);
@@ -43,7 +43,10 @@ final class TreeWalk {
         }
     }
 
-    /** Of its own, since most pages have none: what the walk runs through is compiled while all wait for it. */
+    /**
+     * Kept separate because most pages have no buckets, and the walk's hot path is JIT-compiled while everything waits
+     * for it.
+     */
     private void visitBuckets(Page page, Visitor visitor, int depth) {
         for (int index = 0; index < page.count; index++) {
             if (!page.isBucket(index)) continue;

@@ -11,15 +11,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One bucket inside the open transaction: its pages as committed, and the nodes that were loaded for change. Owned by
- * the writer's thread. What decides page numbers here is bbolt's: which nodes are loaded, merged, split, in which
- * order.
+ * A bucket within the open transaction: its committed pages, and the nodes loaded for modification. Owned by the
+ * writer's thread. Everything that affects page numbers follows bbolt: which nodes are loaded, merged and split, and in
+ * what order.
  */
 final class TxBucket {
 
     private static final int BRANCH_KEYS_MIN = 2;
     private static final int LEAF_KEYS_MIN = 1;
-    /** A page is not split below this many keys a side. */
+    /** The minimum number of keys on each side of a split. */
     private static final int SPLIT_KEYS_MIN = 2;
 
     private final BoltWriter tx;
@@ -33,7 +33,7 @@ final class TxBucket {
 
     private @Nullable Node rootNode;
 
-    // What locate() found: in a node or else in a page.
+    // The result of locate(), in either a node or a page.
     private @Nullable Node foundNode;
     private @Nullable Page foundPage;
     private int foundIndex;
@@ -45,7 +45,7 @@ final class TxBucket {
         this.fillPercent = fillPercent;
     }
 
-    /** A bucket as its value in the root bucket says. */
+    /** Opens a bucket from its value in the root bucket. */
     static TxBucket of(BoltWriter tx, Bytes value, double fillPercent) {
         if (value.length() < Page.BUCKET_HEADER_BYTES) {
             throw BoltException.corrupt(0, "bucket value of " + value.length() + " bytes");
@@ -75,12 +75,12 @@ final class TxBucket {
         return root;
     }
 
-    /** Whether anything was loaded for change, so that it has to be written. */
+    /** Whether any node was loaded for modification, so that the bucket must be written. */
     boolean touched() {
         return rootNode != null;
     }
 
-    /** The value of a key, null if it is absent or of the other kind. */
+    /** The value of a key, or null if it is absent or not of the requested kind (bucket or plain value). */
     @Nullable
     Bytes get(Bytes key, boolean bucket) {
         if (!locate(key) || foundBucket() != bucket) return null;
@@ -90,7 +90,7 @@ final class TxBucket {
                 : Objects.requireNonNull(foundPage).value(foundIndex);
     }
 
-    /** Whether the key is there and its value is a bucket. */
+    /** Whether the key exists and its value is a bucket. */
     boolean isBucket(Bytes key) {
         return locate(key) && foundBucket();
     }
@@ -108,7 +108,7 @@ final class TxBucket {
         }
     }
 
-    /** Removes a key; an absent one loads and changes nothing. */
+    /** Removes a key. If it is absent, nothing is loaded or changed. */
     boolean delete(Bytes key, boolean bucket) {
         if (!locate(key)) return false;
         if (foundBucket() != bucket) {
@@ -128,13 +128,16 @@ final class TxBucket {
         while (node.pageId != pageId && !node.leaf) node = child(node, node.childFor(key));
     }
 
-    /** Merges leaves from a key on below one branch, if they fit into fewer pages; nothing is loaded otherwise. */
+    /**
+     * Merges the leaves under one branch, starting at a key, if they fit into fewer pages. Otherwise no nodes are
+     * loaded.
+     */
     PackResult pack(Bytes from, int leavesMax) {
         if (root == 0) return new PackResult(0, null);
         MemorySegment wanted = MemorySegment.ofArray(from.array());
         Page branch = null;
         int start = 0;
-        Bytes bound = null; // the first key behind what lies below the current page
+        Bytes bound = null; // the first key after the current page's subtree
         Bytes boundAbove = null;
         Page page = tx.load(root);
         while (!page.leaf) {
@@ -149,7 +152,7 @@ final class TxBucket {
         PageFill fill = new PageFill((int) (tx.pageSize() * fillPercent), SPLIT_KEYS_MIN);
         for (int last = Math.min(branch.count, start + leavesMax); end < last; end++) {
             Page leaf = tx.load(branch.child(end));
-            if (leaf.span > 1) break; // long values stay where they are
+            if (leaf.span > 1) break; // large values are left in place
             fill.add(leaf);
         }
         int leaves = end - start;
@@ -170,7 +173,7 @@ final class TxBucket {
         }
     }
 
-    /** Counts the pages that elements fill one after the other, as the split at spill would. */
+    /** Counts the pages that a sequence of elements would fill when split on spill. */
     private static final class PageFill {
         private final int threshold;
         private final int keysMin;
@@ -201,7 +204,7 @@ final class TxBucket {
         }
     }
 
-    /** Merges nodes that deletes left too small; in key order, where bbolt's order is a Go map's. */
+    /** Merges nodes that deletes left too small. Proceeds in key order, whereas bbolt uses Go map order. */
     void rebalance() {
         if (rootNode == null) return;
         List<Node> small = new ArrayList<>();
@@ -212,7 +215,7 @@ final class TxBucket {
         }
     }
 
-    /** Whether it fits into its value in the root bucket. */
+    /** Whether the bucket can be stored inline in the root bucket. */
     boolean inlineable() {
         Node node = rootNode;
         if (node == null || !node.leaf || node.bytes() > tx.pageSize() / 4) return false;
@@ -222,7 +225,7 @@ final class TxBucket {
         return true;
     }
 
-    /** Gives up the root page and returns the value that holds everything. */
+    /** Frees the root page and returns the whole bucket as an inline value. */
     Bytes spillInline() {
         Node node = Objects.requireNonNull(rootNode);
         tx.free(node);
@@ -245,7 +248,7 @@ final class TxBucket {
         return Bytes.of(value);
     }
 
-    /** Gives every loaded node new pages, children first; afterwards {@link #root()} is the new root page. */
+    /** Allocates new pages for every loaded node, children first; afterwards {@link #root()} is the new root page. */
     void spill() {
         if (rootNode == null) return;
         List<NodePage> pages = spill(rootNode);
@@ -270,7 +273,7 @@ final class TxBucket {
         return page != null && page.isBucket(foundIndex);
     }
 
-    /** Finds a key without loading anything, in nodes as far as they are loaded and in pages below. */
+    /** Finds a key without loading new nodes, descending through loaded nodes first and then through pages. */
     private boolean locate(Bytes key) {
         foundNode = null;
         foundPage = null;
@@ -314,7 +317,7 @@ final class TxBucket {
         return node;
     }
 
-    /** Ends a descent through pages that a damaged file links in a circle. */
+    /** Aborts a descent through a page cycle in a corrupt file. */
     private static void checkDepth(int depth, long page) {
         if (depth == BoltCursor.DEPTH_MAX) throw BoltException.corrupt(page, "lies too deep");
     }
@@ -349,7 +352,7 @@ final class TxBucket {
         if (node.unbalanced) into.add(node);
     }
 
-    /** Deals with one node; the result is the parent to look at next. */
+    /** Rebalances one node and returns the parent to examine next. */
     private @Nullable Node rebalance(Node node) {
         node.unbalanced = false;
         int threshold = (int) (tx.pageSize() * fillPercent) / 2;

@@ -1,11 +1,11 @@
 /**
- * The bbolt file: one copy-on-write B+tree of buckets in fixed-size pages, read through pinned snapshots and written
- * by one transaction at a time. The layout and the writer's choices are bbolt's, so that its tools read what we wrote
- * and, with the array freelist and one bucket, the bytes are equal too.
+ * The bbolt file: a copy-on-write B+tree of buckets in fixed-size pages, read through pinned snapshots and written by
+ * one transaction at a time. The layout and the writer's decisions match bbolt's, so its tools can read our files. With
+ * the array freelist and a single bucket, the files are byte-identical.
  *
- * <p>Entry point: {@link io.binnacle.bolt.BoltFile}. Snapshots may be taken and read on any thread; the writer belongs
- * to one thread at a time. A page is never changed in place: a transaction writes new pages, syncs, writes the other
- * meta page, syncs; pages it left behind are reused once no snapshot can reach them.
+ * <p>Entry point: {@link io.binnacle.bolt.BoltFile}. Snapshots may be taken and read on any thread; the writer is used
+ * by one thread at a time. Pages are never modified in place: a transaction writes new pages, syncs, writes the other
+ * meta page, and syncs again. The pages it replaced are reused once no snapshot can reach them.
  *
  * <pre>
  * file    meta 0 | meta 1 | page 2 | page 3 | ...          page n starts at n * pageSize
@@ -14,7 +14,7 @@
  * leaf    u32 flags | u32 pos | u32 keySize | u32 valueSize
  * </pre>
  *
- * <p>Knows nothing of what the buckets mean: no revision, no lease, no consensus.
+ * <p>Bucket contents are opaque here; the package knows nothing about revisions, leases or consensus.
  */
 @NullMarked
 package io.binnacle.bolt;

@@ -15,8 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A commit that only the cache has: the process ended before its meta page was durable, and the machine went on until
- * much later.
+ * Tests a commit that exists only in the page cache: the process died before its meta page was durable, but the machine
+ * kept running long afterwards.
  */
 final class CachedCommitTest {
 
@@ -24,10 +24,7 @@ final class CachedCommitTest {
     private static final Bytes BUCKET = Bytes.utf8("b");
     private static final int KEYS = 300;
 
-    /**
-     * A sync that fails leaves the page in the cache and forgets that it was never written; a killed process leaves it
-     * dirty.
-     */
+    /** A failed sync leaves the unwritten page cached but marked clean; a killed process leaves it dirty. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void whatIsGoneOnFromIsThereAfterThePowerFailed(boolean syncFails) throws IOException {
@@ -65,7 +62,7 @@ final class CachedCommitTest {
         }
     }
 
-    /** The fault befalls the sync after so many. */
+    /** Injects the fault into a sync, after letting the given number succeed. */
     private static void failAtSync(SimDisk disk, int after, DiskFault fault) {
         int[] left = {after};
         disk.faults(operation -> operation.kind() == DiskOperation.Kind.SYNC && left[0]-- == 0 ? fault : null);
@@ -87,7 +84,7 @@ final class CachedCommitTest {
         writer.commit();
     }
 
-    /** The one value of all keys. */
+    /** The value that all keys share. */
     private static String value(BoltFile file) {
         try (BoltSnapshot snapshot = file.snapshot()) {
             BoltBucket bucket = Objects.requireNonNull(snapshot.bucket(BUCKET));

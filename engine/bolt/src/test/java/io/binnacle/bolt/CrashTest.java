@@ -15,8 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Power loss at every write and sync of a history: of what was written since the last sync, any sectors may have
- * reached the disk, in any order, torn or not at all.
+ * Simulates a power loss at every write and sync in a workload. Sectors written since the last sync may reach the disk
+ * in any order, be torn, or be lost.
  */
 final class CrashTest {
 
@@ -24,9 +24,9 @@ final class CrashTest {
     private static final int SECTOR_BYTES = 512;
 
     private final MemoryDisk disk = new MemoryDisk();
-    /** What each transaction left. */
+    /** The state after each transaction. */
     private final Map<Long, TreeMap<Bytes, TreeMap<Bytes, Bytes>>> states = new TreeMap<>();
-    /** For each act, the transaction that was durable for certain once it was done. */
+    /** For each disk operation, the last transaction guaranteed to be durable once it completed. */
     private final List<Long> durable = new ArrayList<>();
 
     @ParameterizedTest
@@ -106,8 +106,8 @@ final class CrashTest {
     }
 
     /**
-     * Of the acts recorded since the last mark, only the last, the sync of the meta page, made this transaction
-     * certain.
+     * Of the operations recorded since the last mark, only the final one, the meta page sync, makes this transaction
+     * durable.
      */
     private void mark(long txid) {
         while (durable.size() < disk.acts.size()) {
@@ -128,7 +128,7 @@ final class CrashTest {
         };
     }
 
-    /** An act that was not synced: none of it, all of it, some sectors of it, or a torn beginning. */
+    /** Applies an unsynced operation: not at all, fully, to some sectors only, or as a torn prefix. */
     private static byte[] maybe(byte[] image, MemoryDisk.Act act, SplittableRandom random) {
         int fate = random.nextInt(4);
         if (fate == 0) return image;
@@ -172,7 +172,7 @@ final class CrashTest {
         if (image.length > 0 && (where.hashCode() & 7) == 0) goesOn(after, options);
     }
 
-    /** What was opened after the loss also takes a new transaction. */
+    /** Checks that the recovered file accepts a new transaction. */
     private static void goesOn(MemoryDisk after, BoltOptions options) {
         try (BoltFile file = BoltFile.open(after, DB, options)) {
             BoltWriter writer = file.begin();

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Damage to {@code db} as recorded with real etcd: the same survives, the same is refused, by name. */
+/**
+ * Replays {@code db} corruption recorded with real etcd: the same cases must survive, and the same ones must be
+ * rejected with a specific error.
+ */
 final class DamagedFileTest {
 
     private static final Path DB = Path.of("/damaged/db");

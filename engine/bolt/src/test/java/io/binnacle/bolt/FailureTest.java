@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Failing disks, closing order, and calls out of order. */
+/** Tests disk failures, close ordering and out-of-order calls. */
 final class FailureTest {
 
     private static final Path DB = Path.of("/failing/db");
@@ -28,7 +28,7 @@ final class FailureTest {
             for (int key = 0; key < 3000; key++) writer.put(BUCKET, Bytes.utf8("key" + key), Bytes.utf8("two"));
             try {
                 writer.commit();
-                break; // the failure lies behind the last operation
+                break; // the failure point is past the last operation
             } catch (BoltException e) {
                 failures++;
                 assertThat(e.kind()).isEqualTo(BoltException.Kind.DISK_FAILED);

@@ -15,14 +15,14 @@ import java.util.HexFormat;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
-/** Recorded files of real etcd and bbolt in the shared folder, which need not be there. */
+/** Files recorded from real etcd and bbolt, in the optional shared directory. */
 final class Golden {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private Golden() {}
 
-    /** The folder {@code golden/etcd}; the test is skipped where it is absent, and fails instead in CI. */
+    /** The {@code golden/etcd} directory. If it is missing, the test is skipped, or fails in CI. */
     static Path etcd() {
         Path folder = shared().resolve("golden").resolve("etcd");
         boolean present = Files.isDirectory(folder);
@@ -39,7 +39,7 @@ final class Golden {
         return (at == null ? Path.of("").toAbsolutePath() : at).resolveSibling("shared");
     }
 
-    /** A file, unpacked if only {@code name.gz} exists. */
+    /** Reads a file, decompressing it if only {@code name.gz} exists. */
     static byte[] bytes(Path file) throws IOException {
         Path packed = file.resolveSibling(file.getFileName() + ".gz");
         try (InputStream in =

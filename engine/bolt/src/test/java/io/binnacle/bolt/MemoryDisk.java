@@ -17,12 +17,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Files in memory, as far as bolt needs them; records writes and syncs, and fails when told to. For one thread of
- * writes.
+ * A minimal in-memory disk for bolt that records writes and syncs and can fail on demand. Supports a single writing
+ * thread.
  */
 final class MemoryDisk implements Disk {
 
-    /** What was done to a file, in order. */
+    /** An operation on a file, recorded in order. */
     sealed interface Act {
         record Write(long position, Bytes bytes) implements Act {}
 
@@ -34,7 +34,7 @@ final class MemoryDisk implements Disk {
     final Map<Path, Content> files = new TreeMap<>();
     final List<Act> acts = new ArrayList<>();
     boolean recording;
-    /** Write, truncate and sync operations until one fails; negative for never. */
+    /** The number of writes, truncates and syncs before one fails; negative to never fail. */
     int operationsUntilFailure = -1;
 
     /** A file's bytes; capacity grows ahead of the length. */

@@ -13,13 +13,13 @@ import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The file beside sorted maps, with snapshots held open at random, reopening, relocation and shrinking. */
+/** Compares the file with a sorted-map model, with randomly held snapshots, reopening, relocation and shrinking. */
 @SuppressWarnings("NonApiType") // the model is sorted maps throughout
 final class ModelTest {
 
     private static final Path DB = Path.of("/model/db");
 
-    /** What a snapshot must show as long as it is pinned. */
+    /** A snapshot and the contents it must show while pinned. */
     private record Held(BoltSnapshot snapshot, TreeMap<Bytes, TreeMap<Bytes, Bytes>> state) {}
 
     private final MemoryDisk disk = new MemoryDisk();
@@ -110,7 +110,7 @@ final class ModelTest {
         for (Held each : held) verify(each, random);
     }
 
-    /** Ends some of the held snapshots, each after a last look. */
+    /** Closes some of the held snapshots, verifying each one first. */
     private void release(int count) {
         for (int each = 0; each < count; each++) {
             Held one = held.remove(held.size() / 2);

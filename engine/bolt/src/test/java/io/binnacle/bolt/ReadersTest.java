@@ -37,7 +37,7 @@ final class ReadersTest {
             }
         }
         assertThat(file.checkFreelist()).isEmpty();
-        write(file, 0); // nobody reads any more: this one may reuse all that earlier ones left
+        write(file, 0); // no readers remain, so this commit may reuse all freed pages
         assertThat(file.sizeInUseBytes()).isLessThan(100 * 1024);
         file.close();
     }

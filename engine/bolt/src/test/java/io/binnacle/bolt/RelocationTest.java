@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Online defragmentation: live pages move down in ordinary transactions, then the file is cut. */
+/** Online defragmentation: ordinary transactions move live pages down, then the file is truncated. */
 @SuppressWarnings("NonApiType") // the model is a sorted map throughout
 final class RelocationTest {
 
@@ -82,7 +82,7 @@ final class RelocationTest {
         sound(file, model);
     }
 
-    /** Ten thousand keys in order, most of them deleted again, but few near the end of the file. */
+    /** Inserts ten thousand keys in order, then deletes most of them, except near the end of the file. */
     private static TreeMap<Bytes, Bytes> sparse(BoltFile file, SplittableRandom random) {
         TreeMap<Bytes, Bytes> model = new TreeMap<>();
         for (int round = 0; round < 20; round++) {

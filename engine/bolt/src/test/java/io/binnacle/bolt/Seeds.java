@@ -2,7 +2,7 @@ package io.binnacle.bolt;
 
 import java.util.SplittableRandom;
 
-/** Chance for tests: the seed comes from {@code -Dtest.seed} or the clock, and is printed. */
+/** Random seeds for tests. The seed comes from {@code -Dtest.seed} or the clock, and is printed. */
 final class Seeds {
 
     private Seeds() {}
@@ -13,7 +13,7 @@ final class Seeds {
         return seed;
     }
 
-    /** Rounds of a random test: its fast default, or {@code -Dtest.count}. */
+    /** The number of rounds for a randomized test: {@code -Dtest.count}, or else its fast default. */
     static int count(int usual) {
         return Integer.getInteger("test.count", usual);
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The writer against traces of bbolt itself: after every transaction the files are equal, byte for byte. */
+/** Checks the writer against traces from bbolt itself: the files must be byte-identical after every transaction. */
 final class TraceTest {
 
     private static final Path DB = Path.of("/trace/db");

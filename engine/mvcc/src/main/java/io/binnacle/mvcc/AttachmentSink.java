@@ -2,10 +2,10 @@ package io.binnacle.mvcc;
 
 import io.binnacle.base.Bytes;
 
-/** Takes the leased keys that a restore finds. */
+/** Receives the leased keys found during a restore. */
 @FunctionalInterface
 public interface AttachmentSink {
 
-    /** A live key and the lease its newest value names, which need not exist. */
+    /** Reports a live key and the lease recorded in its latest value. The lease may not exist. */
     void attached(Bytes key, long leaseId);
 }

@@ -2,16 +2,17 @@ package io.binnacle.mvcc;
 
 import org.jspecify.annotations.Nullable;
 
-/** What became of a request to compact. */
+/** The result of a compaction request. */
 public sealed interface CompactionAnswer {
 
     /** Reads below the revision fail from now on; the job frees the space. */
     record Started(CompactionJob job) implements CompactionAnswer {}
 
     /**
-     * The revision was compacted before.
+     * The revision has already been compacted.
      *
-     * @param unfinished the last job if it has not finished, which a physical request waits for before it is refused
+     * @param unfinished the last job, if still unfinished; a physical compaction request waits for it before being
+     *     rejected
      */
     record Compacted(@Nullable CompactionJob unfinished) implements CompactionAnswer {}
 

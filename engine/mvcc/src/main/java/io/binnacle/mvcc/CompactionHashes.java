@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hashes that compactions took, those of the {@value #KEPT} highest revisions; gone after a restart. Added to on
- * the apply thread, read by any.
+ * The hashes computed by compactions, for the {@value #KEPT} highest revisions. Not persisted across restarts. Updated
+ * on the apply thread; readable from any thread.
  */
 public final class CompactionHashes {
 
@@ -15,8 +15,8 @@ public final class CompactionHashes {
     /**
      * The hash of one compaction.
      *
-     * @param compactRevision the compact revision before it
-     * @param asBefore whether it is the hash that was given for the revision before
+     * @param compactRevision the previous compact revision
+     * @param asBefore whether it equals the hash reported for this revision before the compaction
      */
     public record Stored(long revision, int hash, long compactRevision, boolean asBefore) {}
 
@@ -26,16 +26,16 @@ public final class CompactionHashes {
 
     void add(Stored stored) {
         List<Stored> longer = new ArrayList<>(newest);
-        longer.add(stored); // compactions go upwards, so the list stays in order
+        longer.add(stored); // compact revisions only increase, so the list stays sorted
         newest = List.copyOf(longer.subList(Math.max(0, longer.size() - KEPT), longer.size()));
     }
 
-    /** All that are kept, in ascending order of revisions: what members compare with one another. */
+    /** All retained hashes in ascending revision order. Members compare these with each other. */
     public List<Stored> all() {
         return newest;
     }
 
-    /** The one that answers for a revision, null if there is none. */
+    /** The stored hash to report for a revision, or null if there is none. */
     @Nullable
     Stored find(long revision) {
         for (Stored stored : newest) {

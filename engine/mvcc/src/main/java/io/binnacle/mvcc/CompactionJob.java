@@ -4,14 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The deletion of what one compaction made unreachable. It finishes on the apply thread, when the last deletion and
- * the record of the end are in the backend's buffer; whoever waits for freed space lets the backend commit after that.
+ * Deletes the records that a compaction made unreachable. The job finishes on the apply thread once the last deletion
+ * and the completion marker are in the backend's buffer. A caller waiting for the space to be freed must then have the
+ * backend commit.
  *
  * <p>Apply thread only, except {@link #revision()}.
  */
 public final class CompactionJob {
 
-    /** Actions that may wait for one job. */
+    /** The maximum number of actions waiting on one job. */
     private static final int WAITING_MAX = 10_000;
 
     private final long revision;
@@ -21,7 +22,8 @@ public final class CompactionJob {
     private boolean finished;
 
     /**
-     * {@code hashed}: whether the compaction before it has finished, so that the hash taken on the way means something.
+     * {@code hashed}: whether the previous compaction has finished, which makes the hash computed during the scan
+     * meaningful.
      */
     CompactionJob(long revision, long previousRevision, boolean hashed) {
         this.revision = revision;
@@ -42,15 +44,16 @@ public final class CompactionJob {
         return hashed;
     }
 
-    /** Whether all is done. */
+    /** Whether the job has finished. */
     public boolean finished() {
         return finished;
     }
 
     /**
-     * Runs the action on the apply thread when the job has finished, at once if it has. It must not block.
+     * Runs the action on the apply thread when the job finishes, or immediately if it already has. The action must not
+     * block.
      *
-     * @return false if too many wait already; then it will not run
+     * @return false if there are too many waiters, in which case the action will not run
      */
     public boolean onFinished(Runnable action) {
         if (finished) {
@@ -60,7 +63,7 @@ public final class CompactionJob {
         return waiting.size() < WAITING_MAX && waiting.add(action);
     }
 
-    /** The job's work is done by a later one: whoever waits for it waits for that. */
+    /** Merges this job into a later one, which takes over its work and its waiters. */
     void joins(CompactionJob later) {
         later.waiting.addAll(waiting);
         waiting.clear();

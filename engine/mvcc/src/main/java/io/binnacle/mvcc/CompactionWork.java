@@ -11,22 +11,22 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compactions one after the other, and the hand-over between the agent that finds what to delete and the apply thread
- * that deletes it: one batch at a time, so neither gets ahead. Belongs to the apply thread but for the methods that
- * say otherwise.
+ * Runs compactions sequentially and manages the handoff between the agent that finds dead records and the apply thread
+ * that deletes them. One batch is in flight at a time, so neither gets ahead. Apply thread only, unless a method says
+ * otherwise.
  */
 final class CompactionWork {
 
-    /** Leaves of the index a slice looks at: some thousand keys, well under a millisecond. */
+    /** Index leaves examined per slice: a few thousand keys, well under a millisecond. */
     private static final int TRIM_LEAVES = 128;
 
     /**
-     * What the agent found in one batch of records.
+     * The result of the agent's scan of one batch of records.
      *
-     * @param dead their keys in the bucket
-     * @param hash when the end was reached, the hash of all that was scanned
-     * @param hashAsBefore whether it is the one that was given for the revision before
-     * @param nanos since the job's first batch began, pauses included
+     * @param dead the bucket keys of the records to delete
+     * @param hash in the last batch, the hash of everything scanned
+     * @param hashAsBefore whether it equals the hash reported for this revision before the compaction
+     * @param nanos time since the job's first batch started, including pauses
      */
     record Found(CompactionJob job, List<Bytes> dead, boolean last, int hash, boolean hashAsBefore, long nanos) {}
 
@@ -37,22 +37,22 @@ final class CompactionWork {
     private long scheduled;
     private long finished;
     private @Nullable CompactionJob running;
-    /** The one after it; later ones join it, since a compaction covers those below. */
+    /** The next job. Later jobs are merged with it, since a compaction subsumes all lower ones. */
     private @Nullable CompactionJob waiting;
-    /** Where the trimming of the index for the running job goes on; null when it is through. */
+    /** The key at which index trimming resumes for the running job; null once trimming is done. */
     private volatile @Nullable Bytes trimFrom;
 
     private @Nullable Found end;
     private long deleted;
 
-    /** Written by the apply thread, read by the agent: the job whose records it shall scan. */
+    /** The job whose records the agent should scan. Written by the apply thread, read by the agent. */
     private volatile @Nullable CompactionJob scanning;
     /** Written by the apply thread, read by the agent. */
     private volatile @Nullable MvccView newest;
     /** Filled by the agent, emptied by the apply thread. */
     private final AtomicReference<@Nullable Found> found = new AtomicReference<>();
 
-    /** Takes up the compaction that was under way when the store was last written to. */
+    /** Resumes any compaction that was in progress when the store was last written. */
     CompactionWork(
             KeyIndex index, Backend backend, MvccConfig config, CompactionHashes hashes, StoredKeys.Progress progress) {
         this.index = index;
@@ -64,7 +64,7 @@ final class CompactionWork {
         if (scheduled > finished) start(new CompactionJob(scheduled, finished, false));
     }
 
-    /** Records that a compaction shall take place; it begins when those before it have finished. */
+    /** Schedules a compaction, which starts once the earlier ones have finished. */
     CompactionJob schedule(long revision, long previousRevision) {
         CompactionJob job = new CompactionJob(revision, previousRevision, scheduled == finished);
         scheduled = revision;
@@ -92,12 +92,12 @@ final class CompactionWork {
         return waiting != null ? waiting : running;
     }
 
-    /** Any thread: whether {@link #applySlice} would do something, as far as can be seen from here. */
+    /** Whether {@link #applySlice} has work to do, as far as the calling thread can see. Thread-safe. */
     boolean sliceDue() {
         return found.get() != null || trimFrom != null;
     }
 
-    /** A bounded piece of work; how much it was. */
+    /** Does a bounded amount of work and returns how much. */
     int applySlice() {
         CompactionJob job = running;
         if (job == null) return 0;
@@ -113,7 +113,7 @@ final class CompactionWork {
             deleted += batch.dead.size();
             if (batch.last) {
                 end = batch;
-                scanning = null; // before the batch is taken: else the agent would begin again
+                scanning = null; // before taking the batch, or the agent would start over
             }
             found.set(null);
         }
@@ -143,19 +143,22 @@ final class CompactionWork {
         newest = view;
     }
 
-    /** Agent: the job to scan for, null if there is none or its last batch has not been taken. */
+    /**
+     * Called by the agent. Returns the job to scan, or null if there is no job or the previous batch has not been
+     * taken.
+     */
     @Nullable
     CompactionJob toScan() {
         return found.get() == null ? scanning : null;
     }
 
-    /** Agent: the newest view, to be acquired. */
+    /** Called by the agent. Returns the latest view, which the caller must acquire. */
     @Nullable
     MvccView newest() {
         return newest;
     }
 
-    /** Agent: hands a batch over; the last one must have been taken. */
+    /** Called by the agent to hand over a batch. The previous batch must have been taken. */
     void hand(Found batch) {
         boolean taken = found.compareAndSet(null, batch);
         Check.that(taken, "a compaction batch before the last was taken");

@@ -11,9 +11,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Walks the records up to a compact revision, a batch at a time with a pause in between, and finds those that nobody
- * can read any more: all but each key's newest, and that one too if it is a tombstone below the revision. Each batch
- * takes the newest view, since what a compaction keeps is the same in all views after it.
+ * Scans the records up to a compact revision in batches, pausing in between, to find those that are no longer readable:
+ * all but each key's newest record, and that one too if it is a tombstone below the revision. Each batch uses the
+ * latest view, since the records a compaction keeps are the same in all later views.
  */
 final class Compactor implements Agent {
 
@@ -27,7 +27,7 @@ final class Compactor implements Agent {
     private long pausedUntilNanos;
     private long beganNanos;
 
-    /** {@code applyWaker} wakes the apply thread, whose turn it is after each batch. */
+    /** {@code applyWaker} wakes the apply thread to process each batch. */
     Compactor(CompactionWork work, Clock clock, Waker applyWaker) {
         this.work = work;
         this.clock = clock;

@@ -8,7 +8,7 @@ import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.mvcc.index.KeyRevision;
 import java.util.List;
 
-/** The guards of a transaction, evaluated on one state. */
+/** Evaluates a transaction's comparisons against one state. */
 final class CompareCheck {
 
     private static final int EQUAL = 0;
@@ -21,7 +21,7 @@ final class CompareCheck {
     private static final int MOD = 2;
     private static final int VALUE = 3;
     private static final int LEASE = 4;
-    /** The operand of each target, in the order of the targets, is a field of its own. */
+    /** Each target has its own operand field, numbered in target order. */
     private static final int OPERAND_FIELD_FIRST = 4;
 
     private final ReadState state;
@@ -54,7 +54,7 @@ final class CompareCheck {
         return any || holdsOfNothing(compare);
     }
 
-    /** Where no key exists: as if one of all zeros did, but nothing can be said of a value that is not there. */
+    /** A missing key compares as if all its fields were zero, except that value comparisons always fail. */
     private static boolean holdsOfNothing(Compare compare) {
         return compare.target() != VALUE && related(compare, Long.compare(0, operand(compare)));
     }
@@ -75,7 +75,7 @@ final class CompareCheck {
         return compare.operandField() == OPERAND_FIELD_FIRST + compare.target();
     }
 
-    /** The operand, 0 unless one came that fits the target; 0 too for a target that does not exist. */
+    /** The operand, or 0 if the request has no operand matching the target or the target is unknown. */
     private static long operand(Compare compare) {
         return fits(compare) && compare.target() <= LEASE ? compare.number() : 0;
     }

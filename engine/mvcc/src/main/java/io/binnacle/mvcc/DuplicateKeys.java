@@ -13,12 +13,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rule that no path of a transaction puts a key twice, or puts and deletes it, with etcd's own idea of paths. A
- * deletion "from a key on" counts as the empty interval that its bytes spell: a hole that is part of the API.
+ * Checks that no path through a transaction puts a key twice, or both puts and deletes it, using etcd's definition of a
+ * path. A "from key" deletion is taken literally, as the empty interval its bytes describe; this loophole is part of
+ * the API.
  */
 final class DuplicateKeys {
 
-    /** Thrown when a key is found twice; carries nothing. */
+    /** Thrown when a duplicate key is found; carries no data. */
     private static final class Found extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -33,7 +34,7 @@ final class DuplicateKeys {
 
     private DuplicateKeys() {}
 
-    /** Whether either list of the transaction breaks the rule; the two may put the same key. */
+    /** Whether either branch of the transaction has a duplicate key. The two branches may put the same key. */
     static boolean within(Txn request) {
         try {
             of(request.success());
@@ -45,15 +46,15 @@ final class DuplicateKeys {
     }
 
     /**
-     * A list that is looked through. Those around it wait in a chain: clients choose how deeply transactions are
-     * nested.
+     * An operation list being checked. Enclosing lists form an explicit stack, because clients control the nesting
+     * depth.
      */
     private static final class OpenList {
         private final DuplicateKeys all = new DuplicateKeys();
         private final List<Op> ops;
         private final @Nullable OpenList around;
         private int next;
-        /** Of the nested transaction that {@link #next} stands behind: its keys if it succeeds, once they are known. */
+        /** The keys in the success branch of the nested transaction just before {@link #next}, once known. */
         private @Nullable DuplicateKeys success;
 
         OpenList(List<Op> ops, @Nullable OpenList around) {
@@ -64,7 +65,7 @@ final class DuplicateKeys {
             }
         }
 
-        /** The next transaction in it, null if there is none. */
+        /** The next nested transaction in the list, or null if there are no more. */
         @Nullable
         Txn nextNested() {
             while (next < ops.size()) {
@@ -98,7 +99,10 @@ final class DuplicateKeys {
         }
     }
 
-    /** Only one of the nested branches will run, so they may put the same key; what came before forbids both. */
+    /**
+     * Only one of the nested branches will run, so they may put the same key, but neither may conflict with earlier
+     * operations.
+     */
     private void addNested(DuplicateKeys success, DuplicateKeys failure) throws Found {
         for (Bytes key : success.puts) addPut(key);
         for (Bytes key : failure.puts) {

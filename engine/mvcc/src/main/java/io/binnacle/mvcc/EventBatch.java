@@ -3,9 +3,9 @@ package io.binnacle.mvcc;
 import java.util.List;
 
 /**
- * What one transaction changed, in the order of its sub revisions: the event at place i has sub revision i. Immutable.
+ * The changes made by one transaction, in sub revision order: the event at index i has sub revision i. Immutable.
  *
- * @param revision the main revision of all of them; if there are none, the store's revision
+ * @param revision the main revision of all the events, or the store's revision if there are none
  */
 public record EventBatch(long revision, List<Event> events) {
 

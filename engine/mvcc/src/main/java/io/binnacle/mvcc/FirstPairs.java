@@ -7,10 +7,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 
-/** Finds the first pairs in some order among any number, and holds no more of them than that. For one read. */
+/**
+ * Selects the first N pairs in a given order from any number of pairs, holding at most N at a time. Used for a single
+ * read.
+ */
 final class FirstPairs {
 
-    /** About what a pair takes besides its key and its value: five objects and their places in two lists. */
+    /** Approximate overhead per pair in addition to key and value: five objects and their slots in two lists. */
     private static final int PAIR_BYTES = 128;
 
     private final Comparator<Candidate> order;
@@ -19,14 +22,14 @@ final class FirstPairs {
     private final PriorityQueue<Candidate> lastFirst;
     private boolean more;
 
-    /** A pair that may be among them; {@code value} is empty where it does not matter for the order. */
+    /** A pair that may be selected. {@code value} is empty unless the order depends on it. */
     record Candidate(Bytes key, KeyRevision revision, Bytes value) {
         private long bytes() {
             return (long) PAIR_BYTES + key.length() + value.length();
         }
     }
 
-    /** {@code order} leaves no two pairs equal; {@code pairsMax} is at least 1. */
+    /** {@code order} must have no ties; {@code pairsMax} must be at least 1. */
     FirstPairs(Comparator<Candidate> order, long pairsMax, SortMemory.Share memory) {
         this.order = order;
         this.pairsMax = pairsMax;
@@ -34,7 +37,7 @@ final class FirstPairs {
         this.lastFirst = new PriorityQueue<>(order.reversed());
     }
 
-    /** Looks at one more pair; false if there is no memory to hold it. */
+    /** Considers another pair; returns false if there is not enough memory to hold it. */
     boolean add(Candidate pair) {
         if (lastFirst.size() == pairsMax) {
             more = true;
@@ -45,12 +48,12 @@ final class FirstPairs {
         return memory.add(pair.bytes());
     }
 
-    /** Whether there were more pairs than it was to find. */
+    /** Whether there were more pairs than the limit. */
     boolean more() {
         return more;
     }
 
-    /** What was found, in order; the memory of the values is given back. */
+    /** Returns the selected pairs in order and releases the memory held for their values. */
     List<Pairs.Item> inOrder() {
         List<Candidate> found = new ArrayList<>(lastFirst);
         lastFirst.clear();

@@ -1,6 +1,6 @@
 package io.binnacle.mvcc;
 
-/** The answer to HashKV. */
+/** The result of HashKV. */
 public sealed interface HashAnswer {
 
     /**

@@ -20,16 +20,16 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out decoded key-value requests that {@link RequestCheck} accepts, and answers the encoded response after its
- * header. The writing methods belong to the apply thread, each is one entry; the static ones read a view on any thread
- * that holds it.
+ * Executes decoded key-value requests that have passed {@link RequestCheck} and returns the encoded response without
+ * its header. The write methods run on the apply thread, one call per entry. The static methods read a view and may be
+ * called by any thread that holds it.
  */
 public final class KvExecutor {
 
     private final MvccStore store;
     private final LeaseBook leases;
 
-    /** Writes to the store, with leases as the book says. */
+    /** Creates an executor that writes to the store and uses the given lease book. */
     public KvExecutor(MvccStore store, LeaseBook leases) {
         this.store = store;
         this.leases = leases;
@@ -58,12 +58,12 @@ public final class KvExecutor {
     }
 
     /**
-     * Carries out a transaction that may write. Where the answer becomes too long to be held
-     * ({@link ResponseBody.TooLong}) it is carried out all the same: other members, where nobody waits for an answer,
-     * do not even know its length.
+     * Executes a transaction that may write. It is executed even if the response grows too large to buffer
+     * ({@link ResponseBody.TooLong}), because other members, where no client is waiting, never learn the response's
+     * size.
      *
-     * @param answered whether anybody waits for the answer here; if not, reads are skipped and the body is empty, which
-     *     changes nothing else
+     * @param answered whether a client on this member is waiting for the response; if not, reads are skipped and the
+     *     body is empty, with no other effect
      */
     public Outcome txn(Txn request, boolean answered) {
         WriteTxn txn = store.write(leases);
@@ -88,8 +88,8 @@ public final class KvExecutor {
     }
 
     /**
-     * About how many keys {@link #range} will visit, in logarithmic time: for deciding where to do it. Keys that are
-     * deleted now do not count, though a walk over the past meets them.
+     * Estimates in logarithmic time how many keys {@link #range} will visit, to help decide where to run it. Currently
+     * deleted keys are not counted, although a historical read visits them.
      */
     public static long keysToVisit(MvccView view, Range request) {
         boolean past = request.revision() > 0 && request.revision() != view.revision();
@@ -102,7 +102,7 @@ public final class KvExecutor {
         return cut ? Math.min(request.limit(), live) : live;
     }
 
-    /** The same of a transaction that only reads: what its guards look at, and the dearer of its branches. */
+    /** The same estimate for a read-only transaction: the keys its comparisons visit plus the more expensive branch. */
     public static long keysToVisit(MvccView view, Txn request) {
         long guards = 0;
         for (Compare compare : request.compares()) {
@@ -121,16 +121,16 @@ public final class KvExecutor {
         return keys;
     }
 
-    /** Reads a range that nobody gives up waiting for; as {@link #range(MvccView, Range, BooleanSupplier)}. */
+    /** Like {@link #range(MvccView, Range, BooleanSupplier)}, but cannot be cancelled. */
     public static Outcome range(MvccView view, Range request) {
         return range(view, request, () -> true);
     }
 
     /**
-     * Reads a range. A long answer takes a hold of the view of its own and gives it back when closed.
+     * Reads a range. A large response acquires its own reference to the view and releases it when closed.
      *
-     * @param wanted asked every few thousand keys whether anybody still waits; if not the outcome may be any, and is to
-     *     be closed
+     * @param wanted polled every few thousand keys to see if the caller is still waiting; if not, the outcome is
+     *     unspecified but must still be closed
      */
     public static Outcome range(MvccView view, Range request, BooleanSupplier wanted) {
         ViewReads state = new ViewReads(view, wanted);
@@ -145,7 +145,7 @@ public final class KvExecutor {
         return answer(state, List.of(new RangeBody.Part(Bytes.EMPTY, RangeRead.of(state, request))));
     }
 
-    /** A short answer at once, a long one while the client drains. */
+    /** Builds a small response immediately and a large one as the client consumes it. */
     private static Outcome answer(ViewReads state, List<RangeBody.Part> parts) {
         long length = 0;
         boolean fits = true;
@@ -170,7 +170,7 @@ public final class KvExecutor {
                 : new Outcome.Refused(KvRefusal.NO_SORT_MEMORY);
     }
 
-    /** One key: neither order nor limit can matter. */
+    /** Reads a single key, for which order and limit are irrelevant. */
     private static ResponseBody get(ViewReads state, Range request) {
         KeyRevision found = new KeyRevision();
         long at = request.revision() <= 0 ? state.revision() : request.revision();
@@ -184,15 +184,15 @@ public final class KvExecutor {
         return new ResponseBody.Whole(out.take());
     }
 
-    /**
-     * Carries out a transaction that {@link RequestCheck#readOnly} finds to only read, and that nobody gives up waiting
-     * for.
-     */
+    /** Executes a transaction that is read-only according to {@link RequestCheck#readOnly}. Cannot be cancelled. */
     public static Outcome readTxn(MvccView view, Txn request) {
         return readTxn(view, request, () -> true);
     }
 
-    /** The same; answer and {@code wanted} are as in {@link #range(MvccView, Range, BooleanSupplier)}. */
+    /**
+     * Executes a read-only transaction. The response and {@code wanted} behave as in {@link #range(MvccView, Range,
+     * BooleanSupplier)}.
+     */
     public static Outcome readTxn(MvccView view, Txn request, BooleanSupplier wanted) {
         ViewReads state = new ViewReads(view, wanted);
         TxnPlan plan = TxnPlan.of(request, new CompareCheck(state));
@@ -212,26 +212,27 @@ public final class KvExecutor {
             writer.rangeResponse(header, read.bodyBytes());
             parts.add(new RangeBody.Part(head.toBytes(), read));
             head.reset();
-            if (!read.fits()) break; // nothing is answered then
+            if (!read.fits()) break; // the request will be rejected
         }
         return answer(state, parts);
     }
 
     /**
-     * The encoded pair of a key at a revision of the view, null if it does not exist then: for what is not a request.
+     * The encoded pair for a key at the given revision of the view, or null if the key did not exist then. For internal
+     * lookups rather than requests.
      */
     public static @Nullable Bytes get(MvccView view, Bytes key, long revision) {
         KeyRevision found = new KeyRevision();
         return view.index().findLive(key, revision, found) ? new ViewReads(view).load(found) : null;
     }
 
-    /** The encoded pair decoded. */
+    /** The same pair, decoded. */
     public static @Nullable KeyValue pair(MvccView view, Bytes key, long revision) {
         Bytes record = get(view, key, revision);
         return record == null ? null : KeyValue.decode(record);
     }
 
-    /** A reading transaction asks for no lease. */
+    /** A read-only transaction never uses leases. */
     private enum NoLeases implements LeaseBook {
         INSTANCE;
 

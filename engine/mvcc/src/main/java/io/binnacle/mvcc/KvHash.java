@@ -11,8 +11,8 @@ import io.binnacle.mvcc.index.KeyRevision;
 import java.util.zip.CRC32C;
 
 /**
- * The hash of the keys as of a revision, fed with the records in order. Above the compact revision every record counts;
- * below only what is still visible, so that it does not matter how far a compaction has come.
+ * The hash of the keys as of a revision, computed from the records in order. Every record above the compact revision is
+ * included; below it, only those still visible are, so the result does not depend on compaction progress.
  */
 final class KvHash {
 
@@ -31,18 +31,18 @@ final class KvHash {
     private final boolean compacting;
     private final KeyRevision cell = new KeyRevision();
     /**
-     * Whether any key survives at the revision. If none does, etcd leaves nothing out for not surviving, so its hash
-     * changes while a compaction deletes; this one is from the beginning what that becomes.
+     * Whether any key survives at the revision. If none does, etcd skips its survivor filter, so its hash changes while
+     * a compaction deletes records. This class returns etcd's final value from the start.
      */
     private Survivors survivors = Survivors.UNKNOWN;
 
     private boolean leftOut;
 
     /**
-     * A hash at {@code revision} of a store compacted at {@code compactRevision}.
+     * Creates a hash at {@code revision} for a store compacted at {@code compactRevision}.
      *
-     * @param compacting whether a compaction at {@code revision} takes it, to which a key deleted exactly there counts
-     *     as surviving
+     * @param compacting whether the hash is computed by a compaction at {@code revision}, in which case a key deleted
+     *     at exactly that revision counts as surviving
      */
     KvHash(long compactRevision, long revision, boolean compacting) {
         this.compactRevision = compactRevision;
@@ -52,12 +52,12 @@ final class KvHash {
         crc.update(name.array(), name.offset(), name.length());
     }
 
-    /** Where the scan for a revision ends, exclusive. A negative revision has nothing before it. */
+    /** The exclusive end key of the scan for a revision. The scan is empty for a negative revision. */
     static Bytes end(long revision) {
         return revision < 0 ? BEGIN : RevisionKey.put(revision + 1, 0);
     }
 
-    /** Adds a record whose revision is not above that of the hash; the index may be of any later moment. */
+    /** Adds a record at or below the hash's revision. The index may be from any later point in time. */
     void add(IndexView index, Bytes key, Bytes record) {
         long main = RevisionKey.main(key);
         if (main <= compactRevision) {
@@ -75,7 +75,10 @@ final class KvHash {
         crc.update(record.array(), record.offset(), record.length());
     }
 
-    /** Whether a record is its key's newest at the revision and a put; or a tombstone exactly there, if those count. */
+    /**
+     * Whether a record is its key's newest as of the revision and is either a put or, if tombstones are counted, a
+     * tombstone at exactly that revision.
+     */
     static boolean survives(
             IndexView index, long revision, Bytes key, Bytes record, boolean tombstonesThere, KeyRevision cell) {
         if (!index.find(KeyValue.key(record), revision, cell)) return false;
@@ -84,8 +87,9 @@ final class KvHash {
     }
 
     /**
-     * Of a hash that a compaction has taken: whether it is the same that was given for the revision before. Where every
-     * key was deleted by then and some exactly there, it is not: those count as surviving here alone.
+     * Whether this hash, computed by a compaction, equals the one reported for the same revision before the compaction.
+     * They differ if every key had been deleted by that revision and some at exactly that revision, because only a
+     * compaction counts those as surviving.
      */
     boolean isAsBefore(IndexView index) {
         return !leftOut || index.cursor(KeyRange.ALL, revision).next();

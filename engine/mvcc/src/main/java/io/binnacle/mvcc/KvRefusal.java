@@ -1,16 +1,16 @@
 package io.binnacle.mvcc;
 
-/** Why a key-value request was not carried out. Nothing was changed. The service knows the texts. */
+/** The reason a key-value request was rejected. Nothing was changed. The service layer supplies the error messages. */
 public enum KvRefusal {
     /** No key was given. */
     EMPTY_KEY,
-    /** A value came with a request to keep the old one. */
+    /** The request supplies a value but also asks to keep the old one. */
     VALUE_PROVIDED,
-    /** A lease came with a request to keep the old one. */
+    /** The request supplies a lease but also asks to keep the old one. */
     LEASE_PROVIDED,
-    /** A sort order or target that does not exist. */
+    /** The sort order or target is invalid. */
     INVALID_SORT_OPTION,
-    /** More operations or guards in a transaction than allowed. */
+    /** The transaction has too many operations or comparisons. */
     TOO_MANY_OPS,
     /** A path of the transaction would put a key twice, or put and delete it. */
     DUPLICATE_KEY,
@@ -22,7 +22,7 @@ public enum KvRefusal {
     COMPACTED,
     /** The revision has not been written yet. */
     FUTURE_REVISION,
-    /** What was to be sorted finds no room in memory beside that of others. */
+    /** There is not enough sort memory, which is shared with other reads. */
     NO_SORT_MEMORY,
     /** A range stream was asked to sort. */
     STREAM_SORT,

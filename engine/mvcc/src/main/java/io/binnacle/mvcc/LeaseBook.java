@@ -3,17 +3,17 @@ package io.binnacle.mvcc;
 import io.binnacle.base.Bytes;
 
 /**
- * Leases as writes see them; the server keeps them. Apply thread only. A key is attached to at most one lease at a
- * time: the store detaches the old one before it attaches the new.
+ * The write path's interface to leases, which the server manages. Apply thread only. A key is attached to at most one
+ * lease at a time: the store detaches the old lease before attaching the new one.
  */
 public interface LeaseBook {
 
-    /** Whether the lease is granted and not revoked. Any number but 0 may be asked for. */
+    /** Whether the lease has been granted and not revoked. Accepts any nonzero id. */
     boolean exists(long leaseId);
 
-    /** The key now belongs to the lease; repeating it changes nothing. The key holds no more memory than its bytes. */
+    /** Attaches the key to the lease. Idempotent. The key retains no memory beyond its own bytes. */
     void attach(long leaseId, Bytes key);
 
-    /** The key no longer belongs to the lease; no error if the lease is gone or never had it. */
+    /** Detaches the key from the lease. It is not an error if the lease is gone or the key was never attached. */
     void detach(long leaseId, Bytes key);
 }

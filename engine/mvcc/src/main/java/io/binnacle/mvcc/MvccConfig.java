@@ -4,15 +4,16 @@ import io.binnacle.base.Check;
 import java.util.function.Consumer;
 
 /**
- * Settings of the store.
+ * The store's configuration.
  *
- * @param compactionBatchRevisions stored revisions that a compaction looks at before it pauses
+ * @param compactionBatchRevisions the number of stored revisions a compaction scans before pausing
  *     ({@code --compaction-batch-limit})
  * @param compactionPauseNanos the pause after each batch ({@code --compaction-sleep-interval})
- * @param counts where the store counts what it does
- * @param compacted told of the end of each compaction, on the apply thread; must not block
- * @param answerBytesMax the longest answer of a write that is held as a whole, and the memory of all reads that sort
- * @param limits bounds of the work between two turns of others, and the like
+ * @param counts the store's metrics
+ * @param compacted called on the apply thread when each compaction finishes; must not block
+ * @param answerBytesMax the maximum size of a fully buffered write response, and the total memory available to sorted
+ *     reads
+ * @param limits limits on the work done between yields, and similar bounds
  */
 public record MvccConfig(
         int compactionBatchRevisions,
@@ -22,20 +23,20 @@ public record MvccConfig(
         long answerBytesMax,
         StoreLimits limits) {
 
-    /** What a message can hold, with some room for what stands around the answer. */
+    /** The maximum message size, less some headroom for the response's envelope. */
     private static final long MESSAGE_BYTES_MAX = Integer.MAX_VALUE - (1 << 16);
-    /** An answer is copied once or twice on its way out, and others want memory too. */
+    /** A response is copied once or twice on its way out, and other work needs memory too. */
     private static final int HEAP_PART = 8;
 
-    /** What etcd does without flags: 1000 revisions, 10 ms. */
+    /** etcd's defaults: 1000 revisions, 10 ms. */
     public static final MvccConfig DEFAULT = new MvccConfig(1000, 10_000_000);
 
-    /** With counts of its own, and nobody who is told of compactions. */
+    /** Uses fresh metrics and no compaction listener. */
     public MvccConfig(int compactionBatchRevisions, long compactionPauseNanos) {
         this(compactionBatchRevisions, compactionPauseNanos, new StoreCounts(), end -> {});
     }
 
-    /** With an eighth of the heap for answers. */
+    /** Allows an eighth of the heap for responses. */
     public MvccConfig(
             int compactionBatchRevisions,
             long compactionPauseNanos,
@@ -49,7 +50,7 @@ public record MvccConfig(
                 Math.min(MESSAGE_BYTES_MAX, Runtime.getRuntime().maxMemory() / HEAP_PART));
     }
 
-    /** With the limits of production. */
+    /** Uses the production limits. */
     public MvccConfig(
             int compactionBatchRevisions,
             long compactionPauseNanos,
@@ -59,7 +60,7 @@ public record MvccConfig(
         this(compactionBatchRevisions, compactionPauseNanos, counts, compacted, answerBytesMax, StoreLimits.DEFAULT);
     }
 
-    /** The same with other limits. */
+    /** Returns a copy with different limits. */
     public MvccConfig with(StoreLimits others) {
         return new MvccConfig(
                 compactionBatchRevisions, compactionPauseNanos, counts, compacted, answerBytesMax, others);

@@ -48,23 +48,23 @@ public final class MvccStore {
         this.compaction = new CompactionWork(index, backend, config, hashes, progress);
     }
 
-    /** The same, reading by turns. */
+    /** Restores the store on the calling thread, without reading ahead. */
     public static MvccStore restore(Backend backend, MvccConfig config, AttachmentSink attachments) {
         return restore(backend, config, attachments, ReadAhead.BY_TURNS);
     }
 
     /**
-     * Reads the backend's bucket {@code key} once and rebuilds the index. A compaction that was scheduled and not
-     * finished is taken up again: its revision counts as compacted at once, its job waits for {@link #compactor}.
+     * Rebuilds the index in one scan of the backend's {@code key} bucket. A scheduled but unfinished compaction is
+     * resumed: its revision is treated as compacted immediately, and its job waits for {@link #compactor}.
      *
-     * @param ahead how a large store is read
-     * @throws IllegalStateException if the bucket holds what is no revision
+     * @param ahead the read-ahead strategy for a large store
+     * @throws IllegalStateException if the bucket contains something that is not a revision
      */
     public static MvccStore restore(Backend backend, MvccConfig config, AttachmentSink attachments, ReadAhead ahead) {
         return restore(backend, config, attachments, StoredKeys.read(backend, ahead, config.limits()));
     }
 
-    /** The same, of keys that were read from the backend, or from the file that it stands on now. */
+    /** Restores the store from keys already read from the backend, or from the file it currently uses. */
     public static MvccStore restore(Backend backend, MvccConfig config, AttachmentSink attachments, StoredKeys keys) {
         keys.attach(attachments);
         return new MvccStore(keys.index(), backend, config, keys.progress());
@@ -75,19 +75,19 @@ public final class MvccStore {
         return revision;
     }
 
-    /** Revisions below are not readable; -1 if nothing was ever compacted. */
+    /** Revisions below this one are unreadable; -1 if the store was never compacted. */
     public long compactRevision() {
         return compactRevision;
     }
 
-    /** Keys in the index, deleted ones that no compaction has passed yet included: a figure for metrics. */
+    /** The number of keys in the index, including deleted keys not yet compacted. Used for metrics. */
     public int keys() {
         return index.keys();
     }
 
     /**
-     * The keys as they are now. Made once for each batch of entries; the caller holds it once and releases it when it
-     * has published the next one.
+     * Returns a view of the current keys, created once per batch of entries. The caller owns one reference and releases
+     * it after publishing the next view.
      */
     public MvccView view() {
         Check.that(!open, "a view inside of a transaction");
@@ -98,9 +98,9 @@ public final class MvccStore {
     }
 
     /**
-     * Sets what runs inside a large transaction at regular intervals, counted in changes and reads, on the apply
-     * thread: whatever shares the thread takes its turns there. It must not use the store; what readers see is the
-     * state before the transaction.
+     * Sets a callback that runs periodically on the apply thread during a large transaction, so that other work sharing
+     * the thread can proceed. The interval is measured in changes and reads. The callback must not use the store;
+     * readers see the state before the transaction.
      */
     public void betweenChanges(Runnable turn) {
         this.between = turn;
@@ -114,7 +114,7 @@ public final class MvccStore {
         return sortMemory;
     }
 
-    /** The longest answer to a transaction that is made as a whole. */
+    /** The maximum size of a fully buffered transaction response. */
     long answerBytesMax() {
         return answerBytesMax;
     }
@@ -130,7 +130,7 @@ public final class MvccStore {
         return new WriteTxn(this, index, backend, leases, revision + 1);
     }
 
-    /** What this store and those before it have done. Any thread. */
+    /** Cumulative metrics for this store and its predecessors. Thread-safe. */
     public StoreCounts counts() {
         return counts;
     }
@@ -140,7 +140,7 @@ public final class MvccStore {
         revision = newRevision;
     }
 
-    /** Makes revisions below {@code at} unreadable at once and starts to delete what nobody can read any more. */
+    /** Makes revisions below {@code at} unreadable immediately and starts deleting the unreachable records. */
     public CompactionAnswer compact(long at) {
         Check.that(!open, "a compaction inside of a transaction");
         if (at <= compactRevision) return new CompactionAnswer.Compacted(compaction.last());
@@ -151,51 +151,51 @@ public final class MvccStore {
     }
 
     /**
-     * The apply thread's share of a compaction, a bounded slice: trims the index and deletes what the compactor found.
-     * To be called between entries. What it deletes belongs to no entry: call
-     * {@link Backend#maintained} when it answers more than 0, so that the backend may commit it.
+     * Runs a bounded slice of the apply thread's compaction work: trims the index and deletes the records the compactor
+     * found. Call between entries. The deletions are not part of any entry, so if the result is positive, call
+     * {@link Backend#maintained} to let the backend commit them.
      *
-     * @return amount of work done; 0: nothing to do
+     * @return the amount of work done; 0 if there was nothing to do
      */
     public int maintain() {
         Check.that(!open, "a compaction slice inside of a transaction");
         return compaction.applySlice();
     }
 
-    /** Whether {@link #maintain} has something to do now. Any thread. */
+    /** Whether {@link #maintain} has work to do. Thread-safe. */
     public boolean maintenanceDue() {
         return compaction.sliceDue();
     }
 
-    /** Whether the agent of {@link #compactor} has something to do, so that it is to be woken. Any thread. */
+    /** Whether the {@link #compactor} agent has work to do and should be woken. Thread-safe. */
     public boolean scanDue() {
         return compaction.toScan() != null;
     }
 
     /**
-     * The agent that finds what compactions may delete, and takes their hash. It only reads, from the newest view, so
-     * it may have a thread of its own; the deletions happen in {@link #maintain}. It sleeps while {@link #scanDue} is
-     * false.
+     * The agent that finds the records a compaction may delete and computes the compaction hash. It only reads, from
+     * the latest view, so it can run on its own thread; the deletions happen in {@link #maintain}. It sleeps while
+     * {@link #scanDue} is false.
      *
-     * @param applyWaker wakes the apply thread when {@link #maintain} has something to do
+     * @param applyWaker wakes the apply thread when {@link #maintain} has work to do
      */
     public Agent compactor(Clock clock, Waker applyWaker) {
         return new Compactor(compaction, clock, applyWaker);
     }
 
-    /** The hashes that compactions took since the start, by revision, for members to compare. Any thread. */
+    /** The hashes computed by compactions since startup, by revision, for comparison between members. Thread-safe. */
     public CompactionHashes compactionHashes() {
         return hashes;
     }
 
-    /** The hash of the keys at a revision; the caller holds the view. Reads the whole bucket. Any thread. */
+    /** Hashes the keys at a revision by reading the whole bucket. The caller must hold the view. Thread-safe. */
     public HashAnswer hash(MvccView view, long at) {
         return Check.present(hash(view, at, () -> true));
     }
 
     /**
-     * The same, null if {@code wanted}, which is asked every few thousand records, says that nobody waits for it any
-     * more.
+     * Cancellable variant: polls {@code wanted} every few thousand records and returns null if the caller is no longer
+     * waiting.
      */
     public @Nullable HashAnswer hash(MvccView view, long at, BooleanSupplier wanted) {
         CompactionHashes.Stored stored = hashes.find(at);
@@ -210,9 +210,9 @@ public final class MvccStore {
         return new HashAnswer.Hash(hash.value(), resolved, view.compactRevision(), view.revision());
     }
 
-    /** Adds records to a hash until nobody waits for it. */
+    /** Adds records to a hash until cancelled. */
     private static final class HashedRecords implements BackendView.ScanVisitor {
-        /** Some milliseconds of work. */
+        /** A few milliseconds of work. */
         private static final int STEP_RECORDS = 4096;
 
         private final IndexView index;

@@ -4,8 +4,8 @@ import io.binnacle.backend.BackendView;
 import io.binnacle.mvcc.index.IndexView;
 
 /**
- * The keys as they were after some entry. Immutable. Whoever reads it holds it: {@link #acquire}, read, {@link
- * #release}.
+ * An immutable view of the keys as of some entry. Readers must hold a reference: {@link #acquire}, read,
+ * {@link #release}.
  */
 public final class MvccView {
 
@@ -31,12 +31,12 @@ public final class MvccView {
         this.wholeBytesMax = wholeBytesMax;
     }
 
-    /** The newest revision in it. */
+    /** The latest revision in this view. */
     public long revision() {
         return revision;
     }
 
-    /** Revisions below are not readable; -1 if nothing was ever compacted. */
+    /** Revisions below this one are unreadable; -1 if the store was never compacted. */
     public long compactRevision() {
         return compactRevision;
     }
@@ -46,7 +46,7 @@ public final class MvccView {
         return index;
     }
 
-    /** All buckets at the same moment. */
+    /** All buckets as of the same point in time. */
     public BackendView backend() {
         return backend;
     }
@@ -55,17 +55,20 @@ public final class MvccView {
         return sortMemory;
     }
 
-    /** Answers up to this length are made at once; longer ones while the client drains. */
+    /** Responses up to this size are built immediately; larger ones are built as the client consumes them. */
     int wholeBytesMax() {
         return wholeBytesMax;
     }
 
-    /** Holds it once more; false if it was released for good, then the caller takes the newest view. */
+    /**
+     * Acquires another reference. Returns false if the view has been fully released, in which case the caller should
+     * use the latest view.
+     */
     public boolean acquire() {
         return backend.acquire();
     }
 
-    /** Ends one hold. */
+    /** Releases one reference. */
     public void release() {
         backend.release();
     }

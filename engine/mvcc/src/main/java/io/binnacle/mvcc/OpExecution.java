@@ -19,9 +19,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out operations of one entry that nothing speaks against any more, and writes their answers' bodies. An answer
- * that becomes too long is given up; all else is done as if nobody waited for it. For one request, on the thread of its
- * transaction.
+ * Executes the validated operations of one entry and writes their response bodies. If the response grows too large, it
+ * is abandoned and execution continues as if no client were waiting. One instance per request, confined to the
+ * transaction's thread.
  */
 final class OpExecution {
 
@@ -32,14 +32,14 @@ final class OpExecution {
     private final ProtoWriter out;
     private final ResponseWriter answer;
     private boolean answered;
-    /** The length at which the answer was given up, 0 if it was not. */
+    /** The size at which the response was abandoned, or 0 if it was not. */
     private long givenUpBytes;
 
     /**
-     * In a transaction.
+     * Creates an execution within the given transaction.
      *
-     * @param answered whether anybody waits for the answer; if not, reads are skipped and the body is empty
-     * @param answerBytesMax the longest body
+     * @param answered whether a client is waiting for the response; if not, reads are skipped and the body is empty
+     * @param answerBytesMax the maximum body size
      */
     OpExecution(WriteTxn txn, boolean answered, long answerBytesMax) {
         this.txn = txn;
@@ -49,12 +49,12 @@ final class OpExecution {
         this.answer = new ResponseWriter(out);
     }
 
-    /** What was written. */
+    /** The response body that was written. */
     ResponseBody body() {
         return givenUpBytes > 0 ? new ResponseBody.TooLong(givenUpBytes) : new ResponseBody.Whole(out.take());
     }
 
-    /** Whether an answer that is still being written has room for this much more. */
+    /** Whether the response is still being written and has space for this many more bytes. */
     private boolean takes(long bytes) {
         if (!answered || out.length() + bytes <= answerBytesMax) return answered;
         giveUp(bytes);
@@ -65,10 +65,10 @@ final class OpExecution {
         givenUpBytes = Math.max(1, out.length() + bytes);
         answered = false;
         out.reset();
-        out.take(); // and lets its memory go
+        out.take(); // releases the buffer
     }
 
-    /** Writes the answer to the transaction, without header. */
+    /** Executes the transaction and writes its response, without the header. */
     void run(TxnPlan plan) {
         if (answered) answer.succeeded(plan.succeeded());
         if (plan.nested().isEmpty()) {
@@ -139,7 +139,7 @@ final class OpExecution {
         }
     }
 
-    /** A request of its own: writes the answer's body. */
+    /** Executes a standalone put and writes the response body. */
     void put(Put request) {
         previous(request, write(request));
     }
@@ -148,7 +148,8 @@ final class OpExecution {
         boolean needsOld = request.ignoreValue() || request.ignoreLease() || (request.prevKv() && answered);
         Bytes old = needsOld ? txn.get(request.key()) : null;
         if (needsOld) txn.countRanges(1);
-        // A transaction may delete the key (from a key on) that it then puts with its old value: there is none then.
+        // A transaction may delete a key with a "from key" range and then put it with its old value, in which case
+        // there is no old value.
         Bytes value = !request.ignoreValue() ? request.value() : old == null ? Bytes.EMPTY : KeyValue.value(old);
         long lease = !request.ignoreLease() ? request.lease() : old == null ? 0 : KeyValue.lease(old);
         txn.put(request.key(), value, lease);
@@ -159,7 +160,7 @@ final class OpExecution {
         if (request.prevKv() && old != null && takes(old.length())) answer.putPrevious(old);
     }
 
-    /** A request of its own: writes the answer's body. */
+    /** Executes a standalone delete and writes the response body. */
     void deleteRange(DeleteRange request) {
         List<Bytes> previous = new ArrayList<>();
         deleted(delete(request, previous), previous);

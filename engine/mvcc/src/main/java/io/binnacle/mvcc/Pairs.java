@@ -6,25 +6,28 @@ import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.mvcc.index.KeyRevision;
 import java.util.List;
 
-/** The pairs of a range's answer in their order, without their values. Can be walked more than once. */
+/** The pairs of a range response in order, without their values. Can be iterated more than once. */
 sealed interface Pairs {
 
-    /** Goes to the next pair; false at the end. */
+    /** Advances to the next pair; returns false at the end. */
     boolean next();
 
-    /** Its key. */
+    /** The current key. */
     Bytes key();
 
-    /** Its revision; valid until the next step. */
+    /** The current revision; valid until the next advance. */
     KeyRevision revision();
 
-    /** Goes back before the first pair. */
+    /** Rewinds to before the first pair. */
     void rewind();
 
-    /** The state behind them has moved to another view, where they are the same: goes on there, from the same place. */
+    /**
+     * Called after the underlying state switches to another view with the same pairs. Iteration resumes there at the
+     * same position.
+     */
     void moved();
 
-    /** Pairs as a walk over the index meets them: nothing is held. */
+    /** Pairs read directly from the index in key order, with no buffering. */
     final class Walked implements Pairs {
         private final ReadState state;
         private final KeyRange keys;
@@ -48,7 +51,7 @@ sealed interface Pairs {
             return given < pairsMax && more();
         }
 
-        /** Whether there is one more, the limit aside; goes there. */
+        /** Advances to the next pair, ignoring the limit, and returns whether there is one. */
         boolean more() {
             while (cursor.next() && state.visited()) {
                 if (!filter.accepts(cursor.revision())) continue;
@@ -81,10 +84,10 @@ sealed interface Pairs {
         }
     }
 
-    /** One pair of a sorted answer. */
+    /** One pair of a sorted response. */
     record Item(Bytes key, KeyRevision revision) {}
 
-    /** Pairs in an order of their own. */
+    /** Pairs in a custom sort order. */
     final class Sorted implements Pairs {
         private final List<Item> items;
         private int at = -1;
@@ -115,7 +118,7 @@ sealed interface Pairs {
 
         @Override
         public void moved() {
-            // every pair knows its revision, which is stored alike in any view
+            // each pair carries its revision, whose record is the same in every view
         }
     }
 }

@@ -8,9 +8,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of a long answer of one or several ranges: values are read while the client drains, from the view that it
- * holds. Memory at any time: one piece and one value. A client may take its time, so whoever sends the body tells it of
- * newer views ({@link #moveTo}): an old one keeps the space of all that was deleted since.
+ * The body of a large response with one or more ranges. Values are read from the held view as the client consumes the
+ * response, so only one chunk and one value are in memory at a time. Clients may be slow, so the sender should move the
+ * body to newer views ({@link #moveTo}): an old view pins the space of everything deleted since.
  */
 public final class RangeBody implements ResponseBody {
 
@@ -19,7 +19,7 @@ public final class RangeBody implements ResponseBody {
 
     private static final int FIELD_HEAD_BYTES = 16;
 
-    /** One range of the answer, and the bytes that come before it. */
+    /** One range of the response and the bytes that precede it. */
     record Part(Bytes head, RangeRead read) {
         long lengthBytes() {
             return head.length() + read.bodyBytes();
@@ -38,7 +38,7 @@ public final class RangeBody implements ResponseBody {
     private @Nullable Pairs pairs;
     private boolean closed;
 
-    /** Takes over one hold of the view that the parts were found on. */
+    /** Takes ownership of one reference to the view the parts were read from. */
     RangeBody(ViewReads state, List<Part> parts, long lengthBytes) {
         this.state = state;
         this.parts = parts;
@@ -51,21 +51,21 @@ public final class RangeBody implements ResponseBody {
         return lengthBytes;
     }
 
-    /** The revision of the view that it holds: whoever holds views for long is told by it. */
+    /** The revision of the held view, used to detect readers that hold a view for a long time. */
     public long viewRevision() {
         return state.revision();
     }
 
-    /** Whether all was read, or the rest given up. */
+    /** Whether the body has been fully read or abandoned. */
     public boolean closed() {
         return closed;
     }
 
     /**
-     * Goes on from a newer view, which the caller holds, and lets the old one go.
+     * Switches to a newer view, which the caller must hold, and releases the old one.
      *
-     * @return false if it still holds what others could use: the old view, since what it reads is compacted in the
-     *     newer one, or the memory of an answer that was sorted
+     * @return false if the body still holds a shared resource: either the old view, because the revision being read is
+     *     compacted in the newer one, or sort memory
      */
     public boolean moveTo(MvccView newer) {
         if (closed) return true;
@@ -109,7 +109,7 @@ public final class RangeBody implements ResponseBody {
         return Bytes.of(piece);
     }
 
-    /** Turns to the next field: a pair, what follows the last one, or what comes before the next range. */
+    /** Advances to the next field: a pair, the fields after the last pair, or the prefix of the next range. */
     private void advance() {
         if (partEnded) {
             Check.that(++part < parts.size(), "an answer is shorter than announced");

@@ -12,9 +12,9 @@ import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One range request on one state. The first walk, over the index alone, finds which pairs the answer has and how long
- * it is; the second one writes them. For one thread; on a transaction, done before its next write. Close it: what is
- * sorted takes memory that others wait for.
+ * One range request against one state. The first pass uses only the index to determine the response's pairs and size;
+ * the second pass writes them. Not thread-safe. Within a transaction, it must finish before the next write. Must be
+ * closed, because sorting holds memory that other reads need.
  */
 final class RangeRead implements AutoCloseable {
 
@@ -46,21 +46,21 @@ final class RangeRead implements AutoCloseable {
         this.bare = request.keysOnly() && request.sortTarget() != TARGET_VALUE;
     }
 
-    /** What speaks against the revision: the future is tested before the past. */
+    /** Validates the revision, checking for a future revision before a compacted one. */
     static @Nullable KvRefusal refusal(ReadState state, Range request) {
         if (request.revision() > state.revision()) return KvRefusal.FUTURE_REVISION;
         if (request.revision() > 0 && request.revision() < state.compactRevision()) return KvRefusal.COMPACTED;
         return null;
     }
 
-    /** The same inside of a transaction, where a negative revision is not taken for the present. */
+    /** Validates the revision inside a transaction, where a negative revision does not mean the current one. */
     static @Nullable KvRefusal refusalInTxn(ReadState state, Range request) {
         if (request.revision() == 0) return null;
         if (request.revision() > state.revision()) return KvRefusal.FUTURE_REVISION;
         return request.revision() < state.compactRevision() ? KvRefusal.COMPACTED : null;
     }
 
-    /** Finds the answer; the revision has been judged. */
+    /** Computes the result. The revision must already have been validated. */
     static RangeRead of(ReadState state, Range request) {
         RangeRead read = new RangeRead(state, request, Long.MAX_VALUE);
         read.find(true);
@@ -68,8 +68,8 @@ final class RangeRead implements AutoCloseable {
     }
 
     /**
-     * As {@link #of} for what needs no sorting, but does not count what lies beyond the limit, which also is the first
-     * pair that makes so many bytes.
+     * Like {@link #of} for unsorted reads, but does not count keys beyond the limit. Also stops at the first pair that
+     * reaches the byte limit.
      */
     static RangeRead piece(ReadState state, Range request, long bytesMax) {
         RangeRead read = new RangeRead(state, request, bytesMax);
@@ -102,7 +102,9 @@ final class RangeRead implements AutoCloseable {
         return count(state, keys, at);
     }
 
-    /** The live keys of a range at a revision: at once for the newest, else by visiting them all. */
+    /**
+     * Counts the live keys in a range at a revision: directly for the latest revision, otherwise by visiting them all.
+     */
     static long count(ReadState state, KeyRange keys, long at) {
         if (at == state.revision()) return state.index().countLive(keys);
         IndexCursor cursor = state.index().cursor(keys, at);
@@ -123,7 +125,7 @@ final class RangeRead implements AutoCloseable {
     private void findSorted() {
         boolean fetchAll = !RequestCheck.defaultOrdering(request) || RequestCheck.filtered(request);
         long limit = request.limit();
-        // With the order left open, etcd sorts only as many keys as it would have answered unsorted, and one more.
+        // With no sort order specified, etcd sorts only the keys it would have returned unsorted, plus one.
         long fetchMax = fetchAll || limit <= 0 || limit == Long.MAX_VALUE ? Long.MAX_VALUE : limit + 1;
         Pairs.Walked walked = new Pairs.Walked(state, keys, at, RevisionFilter.of(request), fetchMax);
         SortMemory.Share memory = state.sortMemory().new Share();
@@ -145,7 +147,7 @@ final class RangeRead implements AutoCloseable {
         return new FirstPairs.Candidate(walked.key(), revision, value);
     }
 
-    /** As asked for; those that are equal in that stay in the order of their keys. */
+    /** The requested order, with ties broken by key. */
     private Comparator<FirstPairs.Candidate> order() {
         Comparator<FirstPairs.Candidate> order = switch (request.sortTarget()) {
             case TARGET_VERSION ->
@@ -172,7 +174,7 @@ final class RangeRead implements AutoCloseable {
         return request.keysOnly() ? record(found).length() : found.revision().length();
     }
 
-    /** The pair's record as the answer shows it. */
+    /** The pair's record as it appears in the response. */
     Bytes record(Pairs found) {
         if (bare) return bareRecord(found).encoded();
         Bytes record = state.load(found.revision());
@@ -191,55 +193,58 @@ final class RangeRead implements AutoCloseable {
                 .encoded();
     }
 
-    /** Keys alone come from the index, which does not know the lease. */
+    /** Keys-only results come from the index, which does not store the lease. */
     private static KeyValue bareRecord(Pairs found) {
         KeyRevision revision = found.revision();
         return new KeyValue(found.key(), revision.create(), revision.main(), revision.version(), Bytes.EMPTY, 0);
     }
 
-    /** Whether what had to be sorted found room; else there is no answer. */
+    /** Whether there was enough sort memory; if not, there is no result. */
     boolean fits() {
         return !tooMuch;
     }
 
-    /** Whether its second walk finds the same on another, newer view. */
+    /** Whether the second pass would give the same result on a newer view. */
     boolean readableIn(MvccView newer) {
         return newer.compactRevision() <= at;
     }
 
-    /** Whether it holds memory that others wait for, until it is closed. */
+    /** Whether this read holds shared sort memory until it is closed. */
     boolean sorted() {
         return sorting != null;
     }
 
-    /** The pairs, before the first; null if only their number was asked for. */
+    /** The pairs, positioned before the first; null for a count-only request. */
     @Nullable
     Pairs pairs() {
         if (pairs != null) pairs.rewind();
         return pairs;
     }
 
-    /** Whether the limit cut the answer. */
+    /** Whether the limit truncated the response. */
     boolean more() {
         return more;
     }
 
-    /** Live keys in the range; without counting beyond the limit, only known if nothing was cut. */
+    /**
+     * The number of live keys in the range. If keys beyond the limit are not counted, this is valid only if the
+     * response was not truncated.
+     */
     long count() {
         return count;
     }
 
-    /** How many pairs the answer has. */
+    /** The number of pairs in the response. */
     long pairsFound() {
         return pairsFound;
     }
 
-    /** Bytes of the pairs' fields. */
+    /** The encoded size of the pairs' fields in bytes. */
     long pairsBytes() {
         return pairsBytes;
     }
 
-    /** Bytes of the whole body. */
+    /** The size of the whole body in bytes. */
     long bodyBytes() {
         return pairsBytes + ResponseWriter.rangeTotalsLength(more, count);
     }

@@ -8,8 +8,8 @@ import io.binnacle.mvcc.index.KeyRange;
 import java.util.function.BooleanSupplier;
 
 /**
- * One range stream: a message at a time, each from whatever view is the newest then, all at the revision of the first.
- * The caller holds a view only while it asks for a message. For one thread at a time.
+ * A range stream, produced one message at a time. Each message is read from the latest view but at the revision of the
+ * first message. The caller holds a view only while fetching a message. Use from one thread at a time.
  */
 public final class RangeStream {
 
@@ -19,10 +19,10 @@ public final class RangeStream {
     public sealed interface Step {}
 
     /**
-     * A message: its RangeResponse's fields after the header.
+     * One message: the fields of its RangeResponse after the header.
      *
-     * @param body the fields; those of a message before the last are pairs only
-     * @param last whether it ends the stream: only then does it have a header
+     * @param body the fields; every message but the last contains only pairs
+     * @param last whether this is the final message, the only one with a header
      * @param headerRevision the revision for that header
      */
     public record Message(Bytes body, boolean last, long headerRevision) implements Step {}
@@ -32,7 +32,7 @@ public final class RangeStream {
 
     private final Range request;
     private final long requestBytesMax;
-    /** Pairs that may still be sent; 0 or less: any number. */
+    /** The number of pairs that may still be sent; 0 or less means unlimited. */
     private long budget;
 
     private long chunkPairs;
@@ -43,9 +43,9 @@ public final class RangeStream {
     private boolean first = true;
 
     /**
-     * A stream for a request that {@link RequestCheck#rangeStream} accepts.
+     * Creates a stream for a request that has passed {@link RequestCheck#rangeStream}.
      *
-     * @param requestBytesMax the member's limit of request bytes, around which the length of messages settles
+     * @param requestBytesMax the member's request size limit, which message sizes converge towards
      */
     public RangeStream(Range request, long requestBytesMax) {
         this.request = request;
@@ -56,15 +56,16 @@ public final class RangeStream {
         this.readRevision = request.revision();
     }
 
-    /** The next message of a stream that nobody gives up waiting for. */
+    /** Returns the next message. Cannot be cancelled. */
     public Step next(MvccView view) {
         return next(view, () -> true);
     }
 
     /**
-     * The next message, read from the view, which the caller holds. Not to be called after the last one.
+     * Reads the next message from the view, which the caller must hold. Do not call after the last message.
      *
-     * @param wanted asked every few thousand keys whether anybody still waits; if not the step may be any
+     * @param wanted polled every few thousand keys to see if the caller is still waiting; if not, the result is
+     *     unspecified
      */
     public Step next(MvccView view, BooleanSupplier wanted) {
         ViewReads state = new ViewReads(view, wanted);
@@ -84,7 +85,7 @@ public final class RangeStream {
         return new Message(last ? lastBody(state, read) : body(read), last, headerRevision);
     }
 
-    /** About how many keys {@link #next} will visit, in logarithmic time: for deciding where to do it. */
+    /** Estimates in logarithmic time how many keys {@link #next} will visit, to help decide where to run it. */
     public long keysToVisit(MvccView view) {
         long live = view.index().countLive(KeyRange.of(nextKey, request.rangeEnd()));
         boolean past = readRevision > 0 && readRevision != view.revision();
@@ -95,8 +96,8 @@ public final class RangeStream {
     }
 
     /**
-     * In the order of keys, whatever else the request names without asking for an order: the next piece goes on behind
-     * the last key.
+     * Always in key order, even if the request has a sort target without a sort order, because the next chunk resumes
+     * after the last key.
      */
     private Range chunk() {
         return new Range(
@@ -149,7 +150,7 @@ public final class RangeStream {
         return out.take();
     }
 
-    /** Live keys behind what was sent. */
+    /** The number of live keys after those already sent. */
     private long rest(ViewReads state, RangeRead read) {
         KeyRange all = KeyRange.of(request.key(), request.rangeEnd());
         KeyRange rest = new KeyRange(lastKey(read).append((byte) 0), all.to());

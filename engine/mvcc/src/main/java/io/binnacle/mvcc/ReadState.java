@@ -4,28 +4,28 @@ import io.binnacle.base.Bytes;
 import io.binnacle.mvcc.index.IndexView;
 import io.binnacle.mvcc.index.KeyRevision;
 
-/** What a read stands on: an immutable view, or a transaction that sees its own writes. For one thread. */
+/** The state a read runs against: an immutable view, or a transaction that sees its own writes. Not thread-safe. */
 sealed interface ReadState permits ViewReads, WriteTxn {
 
-    /** The newest revision that is seen. */
+    /** The latest visible revision. */
     long revision();
 
-    /** Revisions below are not readable; -1 if nothing was ever compacted. */
+    /** Revisions below this one are unreadable; -1 if the store was never compacted. */
     long compactRevision();
 
-    /** The index, to be used before the next write. */
+    /** The index; valid until the next write. */
     IndexView index();
 
     /** The encoded {@code KeyValue} stored under a revision. */
     Bytes load(KeyRevision revision);
 
     /**
-     * To be called for each key that a read comes by, so that a long one lets others take turns.
+     * Call for each key a read visits, so that a long read can yield to other work.
      *
-     * @return false if nobody wants the answer any more; the read may then end anywhere
+     * @return false if the response is no longer wanted, in which case the read may stop at any point
      */
     boolean visited();
 
-    /** Where reads hold what they sort. */
+    /** The memory budget for sorted reads. */
     SortMemory sortMemory();
 }

@@ -10,8 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What can be judged of a request by itself, before it enters the log. Pure functions; null means that nothing is
- * wrong. Any thread.
+ * Stateless validation of requests before they enter the log. All methods are pure and thread-safe; null means the
+ * request is valid.
  */
 public final class RequestCheck {
 
@@ -24,7 +24,7 @@ public final class RequestCheck {
 
     private RequestCheck() {}
 
-    /** A range needs a key, and an order and a sort target that exist. */
+    /** A range needs a key and a valid sort order and target. */
     public static @Nullable KvRefusal range(Range request) {
         if (request.key().isEmpty()) return KvRefusal.EMPTY_KEY;
         boolean known = request.sortOrder() >= 0
@@ -34,7 +34,7 @@ public final class RequestCheck {
         return known ? null : KvRefusal.INVALID_SORT_OPTION;
     }
 
-    /** A stream is a range in the order of the keys, without filters by revision. */
+    /** A stream must be a valid range in key order, with no revision filters. */
     public static @Nullable KvRefusal rangeStream(Range request) {
         KvRefusal asRange = range(request);
         if (asRange != null) return asRange;
@@ -42,7 +42,7 @@ public final class RequestCheck {
         return filtered(request) ? KvRefusal.STREAM_FILTER : null;
     }
 
-    /** Whether the request asks for the order that a walk over the keys has, in etcd's reading. */
+    /** Whether the request asks for natural key order, as etcd interprets it. */
     static boolean defaultOrdering(Range request) {
         return request.sortOrder() == ORDER_NONE
                 || (request.sortTarget() == TARGET_KEY && request.sortOrder() == ORDER_ASCEND);
@@ -56,7 +56,7 @@ public final class RequestCheck {
                 != 0;
     }
 
-    /** A put needs a key, and neither value nor lease where the old one is to be kept. */
+    /** A put needs a key, and must not supply a value or lease if it asks to keep the old one. */
     public static @Nullable KvRefusal put(Put request) {
         if (request.key().isEmpty()) return KvRefusal.EMPTY_KEY;
         if (request.ignoreValue() && !request.value().isEmpty()) return KvRefusal.VALUE_PROVIDED;
@@ -70,9 +70,10 @@ public final class RequestCheck {
     }
 
     /**
-     * A transaction needs keys everywhere, few enough operations, and puts no key twice.
+     * A transaction needs a key in every comparison and operation, must stay within the operation limit, and must not
+     * put a key twice.
      *
-     * @param opsMax entries that each list of the transaction may have; nested ones have what is left
+     * @param opsMax the maximum length of each of the transaction's lists; nested transactions get the remainder
      */
     public static @Nullable KvRefusal txn(Txn request, int opsMax) {
         KvRefusal shape = shape(request, opsMax);
@@ -81,8 +82,8 @@ public final class RequestCheck {
     }
 
     /**
-     * A list of operations that is looked through, and the one to go on with afterwards. A chain and not the call
-     * stack, since clients choose how deeply transactions are nested.
+     * An operation list being checked, linked to the list to check next. Avoids recursion because clients control the
+     * nesting depth.
      */
     private static final class OpenList {
         private final List<Op> ops;
@@ -124,7 +125,7 @@ public final class RequestCheck {
                 Math.max(request.success().size(), request.failure().size()));
     }
 
-    /** What speaks against a transaction, those within it aside. */
+    /** Validates the transaction itself, excluding nested transactions. */
     private static @Nullable KvRefusal head(Txn request, int opsMax) {
         if (entries(request) > opsMax) return KvRefusal.TOO_MANY_OPS;
         for (Compare compare : request.compares()) {
@@ -151,8 +152,9 @@ public final class RequestCheck {
     }
 
     /**
-     * Of a read-only transaction: whether the local state will do, as all ranges in it say. One without any says
-     * nothing of the kind: whoever compares to learn whether a lock is still held must not hear of the past.
+     * Whether a read-only transaction may be served from local state, which requires all its ranges to be serializable.
+     * One with no ranges may not: a client that only compares, to check whether it still holds a lock, must not get a
+     * stale result.
      */
     public static boolean serializable(Txn request) {
         return !(request.success().isEmpty() && request.failure().isEmpty())

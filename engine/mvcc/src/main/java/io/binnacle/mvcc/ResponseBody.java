@@ -4,30 +4,30 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 
 /**
- * The encoded fields of a response message after its header (field 1), whose total length is known before the first
- * byte. For one thread at a time. Close it when done or given up: it may pin a view.
+ * The encoded fields of a response message after its header (field 1). The total length is known up front. Use from one
+ * thread at a time. Close it when finished or abandoned, since it may pin a view.
  */
 public sealed interface ResponseBody extends AutoCloseable permits ResponseBody.Whole, ResponseBody.TooLong, RangeBody {
 
-    /** A body without a byte. */
+    /** An empty body. */
     static ResponseBody empty() {
         return new Whole(Bytes.EMPTY);
     }
 
-    /** Bytes of the whole body. */
+    /** The size of the whole body in bytes. */
     long lengthBytes();
 
-    /** The next piece, 1 to {@code maxBytes} bytes; empty when all is given out. */
+    /** The next chunk, of 1 to {@code maxBytes} bytes; empty once the body is exhausted. */
     Bytes next(int maxBytes);
 
-    /** Gives back what it holds. Safe to repeat. */
+    /** Releases any held resources. Idempotent. */
     @Override
     void close();
 
     /**
-     * A body that was not made, for it would have been too long to be held.
+     * A body that was not built because it would have been too large to buffer.
      *
-     * @param lengthBytes the length at which it was given up
+     * @param lengthBytes the size at which it was abandoned
      */
     record TooLong(long lengthBytes) implements ResponseBody {
         @Override
@@ -39,17 +39,17 @@ public sealed interface ResponseBody extends AutoCloseable permits ResponseBody.
         public void close() {}
     }
 
-    /** A body that is there already; hot callers take {@code bytes} and need not close. */
+    /** A fully buffered body. Hot paths can use {@code bytes} directly and need not close it. */
     final class Whole implements ResponseBody {
         private final Bytes bytes;
         private int given;
 
-        /** A body of these bytes. */
+        /** Wraps the given bytes. */
         public Whole(Bytes bytes) {
             this.bytes = bytes;
         }
 
-        /** All of it. */
+        /** The entire body. */
         public Bytes bytes() {
             return bytes;
         }

@@ -11,8 +11,8 @@ import io.binnacle.io.ReadAhead;
 import io.binnacle.mvcc.index.KeyRevision;
 
 /**
- * Reads all records of the store in ascending order of revisions and hands on, in batches, what the index keeps of
- * them. Worth a thread of its own in a large store: adding them to the index takes about twice as long as reading them.
+ * Reads all the store's records in ascending revision order and emits their index data in batches. For a large store
+ * this is worth a separate thread: indexing the records takes about twice as long as reading them.
  */
 final class RestoreScan implements ReadAhead.Reading<RestoreScan.Batch> {
 
@@ -21,7 +21,7 @@ final class RestoreScan implements ReadAhead.Reading<RestoreScan.Batch> {
     private static final int VERSION = 4 << 3 | Wire.VARINT;
     private static final int LEASE = 6 << 3 | Wire.VARINT;
 
-    /** Some records in order. Written by the reader, then read by whom it was handed to. */
+    /** A batch of records in order. Written by the scanning thread, then read by the consumer. */
     static final class Batch {
         private static final int RECORDS = 1024;
         private final Bytes[] keys = new Bytes[RECORDS];
@@ -29,22 +29,22 @@ final class RestoreScan implements ReadAhead.Reading<RestoreScan.Batch> {
         private final long[] leases = new long[RECORDS];
         private int count;
 
-        /** How many there are. */
+        /** The number of records. */
         int count() {
             return count;
         }
 
-        /** The key of one. */
+        /** The record's key. */
         Bytes key(int at) {
             return keys[at];
         }
 
-        /** What the index keeps of it. */
+        /** The record's index data. */
         KeyRevision revision(int at) {
             return revisions[at];
         }
 
-        /** The lease that it names; 0 for none. */
+        /** The record's lease, or 0 for none. */
         long lease(int at) {
             return leases[at];
         }
@@ -59,7 +59,7 @@ final class RestoreScan implements ReadAhead.Reading<RestoreScan.Batch> {
         this.view = view;
     }
 
-    /** Once, on one thread. */
+    /** Call once, from a single thread. */
     @Override
     public void read(ReadAhead.Sink<Batch> sink) {
         view.pass(Bucket.KEY, Bytes.EMPTY, null, (key, value) -> record(key, value, sink));

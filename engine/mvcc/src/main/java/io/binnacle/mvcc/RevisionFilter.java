@@ -3,7 +3,7 @@ package io.binnacle.mvcc;
 import io.binnacle.api.kv.Range;
 import io.binnacle.mvcc.index.KeyRevision;
 
-/** The four bounds of a range request, inclusive; 0 is none, a negative one is taken as it is. */
+/** The four inclusive revision bounds of a range request. 0 means unbounded; negative bounds are taken literally. */
 record RevisionFilter(long minMod, long maxMod, long minCreate, long maxCreate) {
 
     static RevisionFilter of(Range request) {

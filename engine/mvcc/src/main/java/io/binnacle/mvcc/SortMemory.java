@@ -4,8 +4,8 @@ import io.binnacle.base.Check;
 import java.util.concurrent.Semaphore;
 
 /**
- * The heap that reads may hold together for what has to be sorted before it is answered. Who finds no room is refused,
- * so no number of them exhausts the member. Safe for all threads.
+ * The heap budget shared by all reads that sort their results. A read that does not fit is rejected, so no number of
+ * reads can exhaust the member's memory. Thread-safe.
  */
 final class SortMemory {
 
@@ -13,20 +13,20 @@ final class SortMemory {
 
     private final Semaphore blocks;
 
-    /** This much memory, in blocks of {@value #BLOCK_BYTES} bytes; less than one of them is none. */
+    /** Creates a budget of the given size, rounded down to blocks of {@value #BLOCK_BYTES} bytes. */
     SortMemory(long bytesMax) {
         Check.that(bytesMax >= 0, "%d bytes to sort in", bytesMax);
         blocks = new Semaphore((int) Math.min(Integer.MAX_VALUE, bytesMax / BLOCK_BYTES));
     }
 
-    /** What one read holds. For one thread at a time. */
+    /** The memory reserved by one read. Use from one thread at a time. */
     final class Share {
         private long usedBytes;
         private int held;
 
         /**
-         * Asks for more memory, or gives some back if the amount is negative; false if there is no room, and nothing
-         * changed.
+         * Reserves more memory, or returns some if the amount is negative. Returns false, changing nothing, if not
+         * enough is available.
          */
         boolean add(long bytes) {
             int wanted = (int) Math.min(Integer.MAX_VALUE, (usedBytes + bytes + BLOCK_BYTES - 1) / BLOCK_BYTES);
@@ -38,14 +38,14 @@ final class SortMemory {
             return true;
         }
 
-        /** Lets others have what it does not use any more. */
+        /** Releases unused blocks to other reads. */
         void trim() {
             int wanted = (int) ((usedBytes + BLOCK_BYTES - 1) / BLOCK_BYTES);
             blocks.release(held - wanted);
             held = wanted;
         }
 
-        /** Gives everything back. Safe to repeat. */
+        /** Releases all reserved memory. Idempotent. */
         void release() {
             usedBytes = 0;
             trim();

@@ -4,8 +4,8 @@ import io.binnacle.base.Histogram;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * What the store has done since the process began, whichever database it stands on. Safe for all threads. Units:
- * milliseconds in the histograms, bytes and counts elsewhere.
+ * Store metrics since process start, kept across database replacements. Thread-safe. Histograms are in milliseconds;
+ * other values are bytes or counts.
  */
 public final class StoreCounts {
 
@@ -20,7 +20,7 @@ public final class StoreCounts {
     private final LongAdder compactedRevisions = new LongAdder();
     private volatile long compactedSeconds;
 
-    /** A transaction, of one entry or one reader, has ended with this number of operations. */
+    /** Records the operation counts of a finished transaction, belonging to either an entry or a reader. */
     public void ended(int rangesAsked, int putsDone, long bytesPut, int deletesAsked) {
         if (rangesAsked > 0) ranges.add(rangesAsked);
         if (putsDone > 0) {
@@ -31,7 +31,7 @@ public final class StoreCounts {
         if (rangesAsked + putsDone + deletesAsked > 1) txns.increment();
     }
 
-    /** The apply thread was held up by a slice of a compaction. */
+    /** Records how long a compaction slice blocked the apply thread. */
     public void paused(long nanos) {
         indexPauses.observe(nanos / 1e6);
     }
@@ -46,7 +46,7 @@ public final class StoreCounts {
         compactedSeconds = wallSeconds;
     }
 
-    /** Ranges read, those of comparisons included. */
+    /** Ranges read, including those read by comparisons. */
     public long ranges() {
         return ranges.sum();
     }
@@ -61,7 +61,7 @@ public final class StoreCounts {
         return putBytes.sum();
     }
 
-    /** Deletions asked for, not keys deleted. */
+    /** The number of delete operations, not of keys deleted. */
     public long deletes() {
         return deletes.sum();
     }
@@ -71,12 +71,12 @@ public final class StoreCounts {
         return txns.sum();
     }
 
-    /** How long slices of compactions have held up the apply thread. */
+    /** How long compaction slices blocked the apply thread. */
     public Histogram indexPauses() {
         return indexPauses;
     }
 
-    /** How long batches of revisions took to be looked at. */
+    /** How long batches of revisions took to scan. */
     public Histogram batchPauses() {
         return batchPauses;
     }
@@ -91,7 +91,7 @@ public final class StoreCounts {
         return compactedRevisions.sum();
     }
 
-    /** When the last compaction ended, in seconds since 1970; 0 before. */
+    /** When the last compaction finished, in seconds since the epoch; 0 if none has yet. */
     public long compactedSeconds() {
         return compactedSeconds;
     }

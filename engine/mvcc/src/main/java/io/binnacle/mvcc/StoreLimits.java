@@ -4,21 +4,21 @@ import io.binnacle.base.Check;
 import io.binnacle.mvcc.index.KeyIndex;
 
 /**
- * Bounds that only large stores and requests reach; a simulator makes them small. None of them changes what is
- * answered.
+ * Limits that only large stores and requests reach; the simulator lowers them. None of them affects responses.
  *
- * @param leafKeys keys in a leaf of the index
- * @param turnChanges changes of one entry after which others take a turn: a few milliseconds of work; as many keys does
- *     a range deletion find before it deletes them
- * @param turnKeys keys that an entry reads after which they do, too
- * @param wholeBytes answers to reads up to this length are made at once; longer ones while the client drains
+ * @param leafKeys keys per index leaf
+ * @param turnChanges changes an entry makes before yielding to other work, a few milliseconds' worth; also the number
+ *     of keys a range deletion collects before deleting them
+ * @param turnKeys keys an entry reads before yielding
+ * @param wholeBytes read responses up to this size are built immediately; larger ones are built as the client consumes
+ *     them
  */
 public record StoreLimits(int leafKeys, int turnChanges, int turnKeys, int wholeBytes) {
 
-    /** Those of production. */
+    /** The production limits. */
     public static final StoreLimits DEFAULT = new StoreLimits(KeyIndex.LEAF_KEYS, 512, 4096, 64 << 10);
 
-    /** Checks that work goes on within them. */
+    /** Checks that the limits allow progress. */
     public StoreLimits {
         Check.that(
                 leafKeys >= 4 && turnChanges > 0 && turnKeys > 0 && wholeBytes >= 0,

@@ -13,30 +13,30 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of a database as the records tell them, read in one scan: what a store is made of. Becomes part of one
- * store; until then it may go from thread to thread.
+ * The keys of a database, rebuilt from its records in one scan and used to construct a store. An instance becomes part
+ * of a single store; until then it may be passed between threads.
  */
 public final class StoredKeys {
 
-    /** Key of bucket {@code meta}: the revision that the last compaction was asked for, as a revision key. */
+    /** Key in bucket {@code meta}: the revision of the last requested compaction, encoded as a revision key. */
     static final Bytes SCHEDULED = Bytes.utf8("scheduledCompactRev");
-    /** Key of bucket {@code meta}: the revision whose compaction finished last, as a revision key. */
+    /** Key in bucket {@code meta}: the revision of the last finished compaction, encoded as a revision key. */
     static final Bytes FINISHED = Bytes.utf8("finishedCompactRev");
 
-    /** Below this size in use, a second thread that reads ahead costs more than it saves. */
+    /** Below this in-use size, a read-ahead thread costs more than it saves. */
     private static final long ALONE_BYTES_MAX = 32 << 20;
 
     /**
-     * Where the store stood.
+     * The store's persisted revision and compaction state.
      *
      * @param revision the store's revision
-     * @param scheduled the compaction that was asked for last; -1 if none ever was
-     * @param finished the compaction that finished last; -1 if none ever did
+     * @param scheduled the last requested compaction, or -1 if none
+     * @param finished the last finished compaction, or -1 if none
      */
     record Progress(long revision, long scheduled, long finished) {}
 
     private final KeyIndex index;
-    /** The lease that the newest record so far of each leased key names. */
+    /** The lease of each leased key, according to its latest record read so far. */
     private final Map<Bytes, Long> leased = new HashMap<>();
 
     private long last;
@@ -59,12 +59,12 @@ public final class StoredKeys {
     }
 
     /**
-     * Reads them.
+     * Reads the keys from the backend.
      *
-     * @param backend nobody writes to it meanwhile
-     * @param ahead how a large database is read
-     * @param limits those of the store that they will be
-     * @throws IllegalStateException if bucket {@code key} holds what is no revision
+     * @param backend must not be written to during the call
+     * @param ahead the read-ahead strategy for a large database
+     * @param limits the limits of the store that will use the keys
+     * @throws IllegalStateException if bucket {@code key} contains something that is not a revision
      */
     public static StoredKeys read(Backend backend, ReadAhead ahead, StoreLimits limits) {
         return new StoredKeys(backend, ahead, limits);
@@ -75,12 +75,12 @@ public final class StoredKeys {
         return index;
     }
 
-    /** Where the store stood. */
+    /** The store's persisted revision and compaction state. */
     Progress progress() {
         return progress;
     }
 
-    /** Tells of each key that is attached to a lease. */
+    /** Reports each key that is attached to a lease. */
     void attach(AttachmentSink attachments) {
         leased.forEach(attachments::attached);
     }

@@ -12,19 +12,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The path that a transaction takes, fixed on the state before any of its operations. Clients choose how deeply
- * transactions are nested, so nothing here follows them on the call stack.
+ * The path a transaction takes, determined from the state before any of its operations run. Clients control the nesting
+ * depth, so nothing here recurses.
  *
- * @param succeeded whether all guards hold
+ * @param succeeded whether all comparisons hold
  * @param ops the operations of the chosen branch
- * @param nested the plans of the transactions among them, in their order
+ * @param nested the plans of the nested transactions among those operations, in order
  */
 record TxnPlan(boolean succeeded, List<Op> ops, List<TxnPlan> nested) {
 
-    /** The plans within a transaction that has none within it. */
+    /** The shared empty list of plans for a transaction with no nested transactions. */
     private static final List<TxnPlan> FLAT = List.of();
 
-    @SuppressWarnings("ReferenceEquality") // FLAT alone never gets anything
+    @SuppressWarnings("ReferenceEquality") // FLAT is the only list that is never added to
     static TxnPlan of(Txn txn, CompareCheck compares) {
         TxnPlan whole = branch(txn, compares);
         if (whole.nested == FLAT) return whole;
@@ -50,14 +50,14 @@ record TxnPlan(boolean succeeded, List<Op> ops, List<TxnPlan> nested) {
         return new TxnPlan(succeeded, ops, FLAT);
     }
 
-    /** A place on the path: the next operation of one transaction, and the place in the one around it. */
+    /** A position on the path: the next operation of one transaction, plus the position in the enclosing one. */
     static final class Place {
         private final TxnPlan plan;
         private final @Nullable Place around;
         private int op;
         private int inner;
 
-        /** The beginning of a transaction that stands alone. */
+        /** The start of a top-level transaction. */
         Place(TxnPlan plan) {
             this(plan, null);
         }
@@ -73,12 +73,12 @@ record TxnPlan(boolean succeeded, List<Op> ops, List<TxnPlan> nested) {
             return op == plan.ops.size() ? null : plan.ops.get(op++);
         }
 
-        /** The beginning of the transaction that {@link #next} has just answered. */
+        /** The start of the nested transaction that {@link #next} just returned. */
         Place within() {
             return new Place(plan.nested.get(inner++), this);
         }
 
-        /** Where it goes on behind this transaction; null behind the outermost. */
+        /** The position to resume at after this transaction; null for the outermost one. */
         @Nullable
         Place around() {
             return around;
@@ -111,7 +111,7 @@ record TxnPlan(boolean succeeded, List<Op> ops, List<TxnPlan> nested) {
         return null;
     }
 
-    /** What speaks against a put at apply. */
+    /** Validates a put at apply time. */
     static @Nullable KvRefusal refusal(ReadState state, LeaseBook leases, Put put) {
         if (put.lease() != 0 && !leases.exists(put.lease())) return KvRefusal.LEASE_NOT_FOUND;
         if (!put.ignoreValue() && !put.ignoreLease()) return null;

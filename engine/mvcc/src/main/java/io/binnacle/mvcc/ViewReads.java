@@ -8,10 +8,10 @@ import io.binnacle.mvcc.index.KeyRevision;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Reads on a view that the caller holds. For one thread at a time. */
+/** Reads from a view that the caller holds. Use from one thread at a time. */
 final class ViewReads implements ReadState {
 
-    /** Keys after which others take a turn: a millisecond of work, or some where values are read. */
+    /** Keys visited between yields: a millisecond of work, or a few if values are read. */
     private static final int TURN_KEYS = 4096;
 
     private final BooleanSupplier goOn;
@@ -19,14 +19,14 @@ final class ViewReads implements ReadState {
     private BackendView.@Nullable RevisionReader values;
     private int visited;
 
-    /** Reads that nobody interrupts. */
+    /** Creates a reader that cannot be cancelled. */
     ViewReads(MvccView view) {
         this(view, () -> true);
     }
 
     /**
-     * {@code goOn} is asked every few thousand keys whether the answer is still wanted; it may let others run
-     * meanwhile.
+     * {@code goOn} is polled every few thousand keys to see if the response is still wanted. It may also yield to other
+     * work.
      */
     ViewReads(MvccView view, BooleanSupplier goOn) {
         this.view = view;
@@ -66,12 +66,12 @@ final class ViewReads implements ReadState {
         return view.sortMemory();
     }
 
-    /** The view that is read. */
+    /** The view being read. */
     MvccView view() {
         return view;
     }
 
-    /** Reads another view from now on. */
+    /** Switches to another view. */
     void moveTo(MvccView other) {
         view = other;
         values = null;

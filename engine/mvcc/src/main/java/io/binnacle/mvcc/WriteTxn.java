@@ -18,13 +18,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes of one entry, all under one revision that is used up only if there is a change. It sees its own writes.
- * Readers see none of them before the store's next view, so in a large one others may take turns. Apply thread only.
+ * The changes of one entry, all at a single revision, which is consumed only if something changes. The transaction sees
+ * its own writes. Readers see none of them until the store's next view, so a large transaction can yield to other work.
+ * Apply thread only.
  */
 public final class WriteTxn implements ReadState {
 
     private static final int SUB_MAX = Integer.MAX_VALUE - 8;
-    /** Bytes of values that are read after which others take a turn. */
+    /** Value bytes read between yields. */
     private static final int TURN_BYTES = 4 << 20;
 
     private final MvccStore store;
@@ -54,7 +55,7 @@ public final class WriteTxn implements ReadState {
         this.main = main;
     }
 
-    /** The newest revision that it sees: the store's until something changed, its own from then on. */
+    /** The latest visible revision: the store's until the first change, then the transaction's own. */
     @Override
     public long revision() {
         return events.isEmpty() ? main - 1 : main;
@@ -70,7 +71,7 @@ public final class WriteTxn implements ReadState {
         return !events.isEmpty();
     }
 
-    /** The index with its own writes; valid until the next one. */
+    /** The index, including this transaction's writes; valid until the next write. */
     @Override
     public IndexView index() {
         return index.peek();
@@ -108,7 +109,7 @@ public final class WriteTxn implements ReadState {
         return store.sortMemory();
     }
 
-    /** Sets a key, with a lease or 0 for none, which detaches it. The lease is not checked. */
+    /** Sets a key with the given lease; 0 detaches it from any lease. The lease is not validated. */
     public void put(Bytes key, Bytes value, long lease) {
         boolean exists = index.newest(key, cell) && !cell.tombstone();
         long create = exists ? cell.create() : main;
@@ -127,12 +128,12 @@ public final class WriteTxn implements ReadState {
         if (lease != 0) leases.attach(lease, key.compact());
     }
 
-    /** Counts ranges that were asked for in it. */
+    /** Counts ranges requested in this transaction. */
     void countRanges(int asked) {
         ranges += asked;
     }
 
-    /** Counts a deletion that was asked for in it, whatever it finds. */
+    /** Counts a delete requested in this transaction, whether or not it matches any keys. */
     public void countDelete() {
         deletes++;
     }
@@ -152,7 +153,7 @@ public final class WriteTxn implements ReadState {
         return true;
     }
 
-    /** Deletes all keys of a range, ascending, and answers how many. */
+    /** Deletes all keys in a range in ascending order and returns how many were deleted. */
     public long deleteRange(KeyRange range) {
         long deleted = 0;
         @Nullable Bytes from = range.from();
@@ -166,8 +167,8 @@ public final class WriteTxn implements ReadState {
     }
 
     /**
-     * Takes the first live keys of a range, since the index may not change under a cursor; answers where the rest
-     * begins, null if there is none.
+     * Collects the first live keys of a range, since the index must not change under a cursor. Returns the key to
+     * resume from, or null if there are no more.
      */
     private @Nullable Bytes slice(KeyRange range, List<Bytes> into) {
         IndexCursor cursor = index().cursor(range, Long.MAX_VALUE);
@@ -187,7 +188,7 @@ public final class WriteTxn implements ReadState {
         return sub;
     }
 
-    /** Ends it: the store's revision moves on if anything changed. */
+    /** Ends the transaction. The store's revision advances if anything changed. */
     public EventBatch end() {
         Check.that(!ended, "a transaction ends twice");
         ended = true;

@@ -12,7 +12,7 @@ import io.binnacle.io.Clock;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Two traps of compaction that etcd's clients can reach. */
+/** Two compaction pitfalls that etcd clients can run into. */
 class CompactedPutTest {
 
     private static final Clock CLOCK = new Clock() {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** Who runs a member, and etcd's own tests, wait for the word that a compaction is through. */
+/** Operators and etcd's own tests wait for the message that a compaction has finished. */
 class CompactionEndTest {
 
     private final AtomicLong nanos = new AtomicLong();
@@ -50,7 +50,7 @@ class CompactionEndTest {
         for (int value = 0; value < 6; value++) {
             executor.put(new Put(Bytes.utf8("k"), Bytes.utf8("v" + value), 0, false, false, false));
         }
-        store.compact(5); // revisions 2 to 7 are stored: 2, 3 and 4 go
+        store.compact(5); // revisions 2 to 7 are stored; 2, 3 and 4 are deleted
         work(store, store.compactor(clock, () -> {}), 2);
         assertThat(ends).isEmpty();
 
@@ -60,7 +60,7 @@ class CompactionEndTest {
         assertThat(ends).hasSize(1);
         CompactionEnd end = ends.getFirst();
         assertThat(end.revision()).isEqualTo(5);
-        assertThat(end.deleted()).isBetween(1L, 3L); // the first process has deleted some of them
+        assertThat(end.deleted()).isBetween(1L, 3L); // the first process already deleted some
         assertThat(end.nanos()).isPositive();
     }
 }

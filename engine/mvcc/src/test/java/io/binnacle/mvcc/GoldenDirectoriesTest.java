@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What real etcd left on disk is read as etcd itself reads it: same keys, same revisions, same hashes. */
+/** Data directories written by real etcd are read exactly as etcd reads them: same keys, revisions and hashes. */
 class GoldenDirectoriesTest {
 
     private static final Clock CLOCK = new Clock() {
@@ -127,7 +127,7 @@ class GoldenDirectoriesTest {
 
     private void checkLive(MvccView view, JsonNode manifest, Set<String> attached, String name) throws Exception {
         JsonNode live = manifest.get("live");
-        if (live == null || manifest.path("revision").asLong(-1) != view.revision()) return; // recovery adds to it
+        if (live == null || manifest.path("revision").asLong(-1) != view.revision()) return; // recovery adds revisions
         Set<String> expectedLeases = new TreeSet<>();
         for (JsonNode expected : live) {
             Bytes key = Bytes.of(HexFormat.of().parseHex(expected.get("key").asText()));
@@ -164,7 +164,7 @@ class GoldenDirectoriesTest {
         }
     }
 
-    /** The database of a recorded directory, made whole: unpacked, and its cut zeros put back. */
+    /** Restores the database of a recorded directory by unpacking it and adding back the stripped zeros. */
     private @Nullable Path restored(Path directory, JsonNode manifest) throws IOException {
         for (JsonNode file : manifest.get("files")) {
             if (!file.get("path").asText().equals("member/snap/db")) continue;

@@ -15,8 +15,8 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /**
- * Hashes of one revision above one compaction are equal, whenever they are taken: members that compare them would else
- * raise an alarm.
+ * Hashes for the same revision and compact revision are equal whenever they are computed; otherwise members comparing
+ * them would raise an alarm.
  */
 class KvHashTest {
 

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A large transaction lets others take turns, who see nothing of it. */
+/** A large transaction yields to other work, which sees none of its changes. */
 class LargeTxnTest {
 
     private static final int KEYS = 3000;

@@ -18,12 +18,12 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Answers that are long hold little of the member's memory and nothing of its database for long. */
+/** Large responses use little of the member's memory and do not pin its database for long. */
 class LongAnswerTest {
 
     private static final int KEYS = 100;
     private static final int VALUE_BYTES = 10_000;
-    /** Room for a third of the values. */
+    /** Enough for a third of the values. */
     private static final int ANSWER_BYTES_MAX = KEYS * VALUE_BYTES / 3;
 
     private static final Bytes ALL = Bytes.of(new byte[1]);
@@ -128,7 +128,7 @@ class LongAnswerTest {
 
     @Test
     void aSortedReadHoldsOnlyWhatItMayAnswer() throws Exception {
-        for (int round = 0; round < 50; round++) { // what one has held the next one finds free
+        for (int round = 0; round < 50; round++) { // each read frees its memory for the next
             RangeResponse least = RangeResponse.parseFrom(rest(body(KvExecutor.range(view, sorted(2)))));
             assertThat(least.getKvsList())
                     .extracting(pair -> pair.getKey().toStringUtf8())
@@ -185,7 +185,7 @@ class LongAnswerTest {
                 .isPositive();
     }
 
-    /** Answers little and visits all keys. */
+    /** A request that visits all keys but has a small response. */
     private static Range counted() {
         return new Range(ALL, ALL, 0, 0, 0, 0, false, false, false, Long.MAX_VALUE, 0, 0, 0);
     }

@@ -13,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The rules for requests that need no store. */
+/** Tests the request validation that needs no store. */
 class RequestCheckTest {
 
     private static final Bytes FROM_KEY = Bytes.of(new byte[1]);

@@ -15,10 +15,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The store is read the same way on one thread and on two, and a failure of either ends both. */
+/** Restoring gives the same result with one thread or two, and a failure in either thread stops both. */
 class RestoreScanTest {
 
-    private static final int KEYS = 10_000; // more batches than may wait
+    private static final int KEYS = 10_000; // more batches than can be queued
 
     private static final ReadAhead AHEAD = new ThreadReadAhead("reader-ahead", 2);
 

@@ -27,7 +27,7 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Random histories on the store and on its naive twin; every answer must be the same. */
+/** Runs random histories against the store and a naive reference model; all responses must match. */
 class StoreHistoryTest {
 
     private static final long SEED = Long.getLong("test.seed", 4711);
@@ -51,7 +51,7 @@ class StoreHistoryTest {
 
     private record SlowClient(RangeBody body, Bytes whole, ByteArrayOutputStream taken) {}
 
-    /** One history: the two stores and what runs beside them. */
+    /** One history: the two stores and their background activity. */
     private static final class History {
         private final Random random;
         private final RandomRequests requests;
@@ -258,7 +258,7 @@ class StoreHistoryTest {
             assertThat(merged.build()).as("stream %s", request).isEqualTo(expected.message());
         }
 
-        /** The body that is read while it drains is the one that is made at once. */
+        /** Checks that a streamed body equals the fully buffered one. */
         private void checkLong(MvccView at, Range request) {
             ViewReads state = new ViewReads(at);
             if (RangeRead.refusal(state, request) != null || !at.acquire()) return;
@@ -272,7 +272,9 @@ class StoreHistoryTest {
             }
         }
 
-        /** Clients that take a piece now and then get what there was when they asked, while the store goes on. */
+        /**
+         * Slow clients, which read a chunk at a time, see the state as of their request while the store keeps changing.
+         */
         private void feedSlow() {
             slow.removeIf(client -> {
                 client.body.moveTo(view);
@@ -365,7 +367,7 @@ class StoreHistoryTest {
             naive.restart();
             compacting = false;
             open();
-            // A compaction that was cut off goes on, but its hash is not kept.
+            // An interrupted compaction resumes, but its hash is not kept.
             CompactionAnswer answer = store.compact(-1);
             CompactionJob resumed = ((CompactionAnswer.Compacted) answer).unfinished();
             for (int slice = 0; resumed != null && !resumed.finished(); slice++) {

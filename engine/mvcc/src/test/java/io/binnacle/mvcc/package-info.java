@@ -1,4 +1,4 @@
-/** Tests of the store: against its naive twin, and against what real etcd wrote. */
+/** Tests the store against a naive reference model and against data written by real etcd. */
 @NullMarked
 package io.binnacle.mvcc;
 

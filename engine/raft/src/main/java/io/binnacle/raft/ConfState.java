@@ -3,14 +3,14 @@ package io.binnacle.raft;
 import java.util.List;
 
 /**
- * A membership as it is stored: raftpb.ConfState.
+ * The persisted form of a configuration: raftpb.ConfState.
  *
- * @param voters voters, the incoming half of a joint membership
- * @param learners members that get the log but have no vote
- * @param votersOutgoing the outgoing half of a joint membership, else empty
- * @param learnersNext voters of the outgoing half that become learners when the joint membership is left
- * @param autoLeave whether the leader leaves the joint membership by itself
- * @param autoLeaveSet whether {@code autoLeave} is on the wire
+ * @param voters the voters, or the incoming half of a joint configuration
+ * @param learners members that receive the log but do not vote
+ * @param votersOutgoing the outgoing half of a joint configuration, otherwise empty
+ * @param learnersNext outgoing voters that become learners on leaving the joint configuration
+ * @param autoLeave whether the leader leaves the joint configuration automatically
+ * @param autoLeaveSet whether {@code autoLeave} is present on the wire
  */
 public record ConfState(
         List<Long> voters,
@@ -20,7 +20,7 @@ public record ConfState(
         boolean autoLeave,
         boolean autoLeaveSet) {
 
-    /** Nobody. */
+    /** The empty configuration. */
     public static final ConfState EMPTY = new ConfState(List.of(), List.of(), List.of(), List.of(), false, false);
 
     /** Copies the lists. */
@@ -31,17 +31,17 @@ public record ConfState(
         learnersNext = List.copyOf(learnersNext);
     }
 
-    /** A membership that is not joint. */
+    /** Creates a non-joint configuration. */
     public static ConfState of(List<Long> voters, List<Long> learners) {
         return new ConfState(voters, learners, List.of(), List.of(), false, true);
     }
 
-    /** Whether a member takes part in any way but as a learner to be. */
+    /** Whether the member is a voter in either half or a learner. Future learners are not checked. */
     public boolean contains(long id) {
         return voters.contains(id) || learners.contains(id) || votersOutgoing.contains(id);
     }
 
-    /** Whether both name the same members in the same parts; order and presence do not count. */
+    /** Whether both have the same members in the same roles, ignoring order and field presence. */
     public boolean isEquivalentTo(ConfState other) {
         return autoLeave == other.autoLeave
                 && same(voters, other.voters)

@@ -4,13 +4,13 @@ import io.binnacle.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One entry of the log; raftpb.Entry with presence kept, since a member writes again what it received.
+ * A log entry: raftpb.Entry. Field presence is preserved, since a member re-encodes the entries it receives.
  *
- * @param type what the data is
- * @param typeSet whether the type is on the wire: not for plain proposals and the empty entry of a new leader
- * @param term leader's term that made it; 0 while it is only proposed
- * @param index place in the log, from 1; 0 while it is only proposed
- * @param data the command, or null where the field is absent
+ * @param type the type of the data
+ * @param typeSet whether the type is present on the wire; false for normal proposals and a new leader's empty entry
+ * @param term the term of the leader that created it; 0 while it is only a proposal
+ * @param index the log index, starting at 1; 0 while it is only a proposal
+ * @param data the command, or null if the field is absent
  */
 public record Entry(
         EntryType type,
@@ -19,12 +19,12 @@ public record Entry(
         long index,
         @Nullable Bytes data) {
 
-    /** A command that is to be proposed. */
+    /** Creates a proposal for a command. */
     public static Entry proposed(@Nullable Bytes data) {
         return new Entry(EntryType.NORMAL, false, 0, 0, data);
     }
 
-    /** The same entry at its place in the log. */
+    /** Returns a copy with the given term and index. */
     public Entry at(long placedTerm, long placedIndex) {
         return new Entry(type, typeSet, placedTerm, placedIndex, data);
     }
@@ -34,12 +34,12 @@ public record Entry(
         return type != EntryType.NORMAL;
     }
 
-    /** Bytes of data. */
+    /** The size of the data, in bytes. */
     public int dataBytes() {
         return data == null ? 0 : data.length();
     }
 
-    /** Bytes of the encoded raftpb.Entry, which is what size limits count. */
+    /** The size of the encoded raftpb.Entry in bytes, as counted by size limits. */
     public long encodedBytes() {
         long bytes = 2L + varintBytes(term) + varintBytes(index);
         if (typeSet) bytes += 2;

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.RandomAccess;
 
 /**
- * An immutable run of entries: a window on an array whose slots, once shown, are never written again. Taking a window
- * copies nothing, so that one batch can be on its way to the disk and to every follower at once.
+ * An immutable sequence of entries: a view of an array whose slots are never overwritten once exposed. Slicing does not
+ * copy, so the same batch can be in flight to the disk and to every follower at once.
  */
 public final class EntrySlice extends AbstractList<Entry> implements LogRead, RandomAccess {
 
-    /** No entry. */
+    /** The empty slice. */
     public static final EntrySlice EMPTY = new EntrySlice(new Entry[0], 0, 0);
 
     private final Entry[] array;
@@ -23,12 +23,12 @@ public final class EntrySlice extends AbstractList<Entry> implements LogRead, Ra
         this.size = size;
     }
 
-    /** Takes over the array: nobody writes to it again. */
+    /** Takes ownership of the array, which must not be modified afterwards. */
     public static EntrySlice of(Entry... array) {
         return array.length == 0 ? EMPTY : new EntrySlice(array, 0, array.length);
     }
 
-    /** Takes over the slots [from, to) of the array: nobody writes to them again. */
+    /** Takes ownership of the array's slots [from, to), which must not be modified afterwards. */
     public static EntrySlice of(Entry[] array, int from, int to) {
         if (from < 0 || to < from || to > array.length) {
             throw new IndexOutOfBoundsException(from + ".." + to + " of " + array.length);
@@ -52,7 +52,7 @@ public final class EntrySlice extends AbstractList<Entry> implements LogRead, Ra
         return size;
     }
 
-    /** The last entry; there must be one. */
+    /** The last entry; the slice must not be empty. */
     public Entry last() {
         return get(size - 1);
     }
@@ -66,7 +66,7 @@ public final class EntrySlice extends AbstractList<Entry> implements LogRead, Ra
         return of(array, from + low, from + high);
     }
 
-    /** The longest beginning of at most {@code maxBytes} encoded bytes, but at least one entry if there is one. */
+    /** The longest prefix within {@code maxBytes} encoded bytes, but at least one entry unless the slice is empty. */
     public EntrySlice limit(long maxBytes) {
         if (size == 0 || maxBytes == Long.MAX_VALUE) return this;
         long bytes = 0;
@@ -84,14 +84,14 @@ public final class EntrySlice extends AbstractList<Entry> implements LogRead, Ra
         return bytes;
     }
 
-    /** Sum of the sizes of the data. */
+    /** Sum of the data sizes. */
     public long dataBytes() {
         long bytes = 0;
         for (int at = 0; at < size; at++) bytes += array[from + at].dataBytes();
         return bytes;
     }
 
-    /** This followed by another slice, copied. */
+    /** Concatenates this slice and another by copying. */
     public EntrySlice join(EntrySlice next) {
         if (size == 0) return next;
         if (next.size == 0) return this;
@@ -101,7 +101,7 @@ public final class EntrySlice extends AbstractList<Entry> implements LogRead, Ra
         return of(both);
     }
 
-    /** Copies all entries to {@code target} from {@code at} on. */
+    /** Copies all entries to {@code target}, starting at {@code at}. */
     public void copyTo(Entry[] target, int at) {
         System.arraycopy(array, from, target, at, size);
     }

@@ -2,16 +2,16 @@ package io.binnacle.raft;
 
 import org.jspecify.annotations.Nullable;
 
-/** What an entry's data is. The numbers are those of raftpb.EntryType. */
+/** The type of an entry's data. The numbers match raftpb.EntryType. */
 public enum EntryType {
-    /** An opaque command, or nothing: the entry a new leader begins its term with. */
+    /** An opaque command, or the empty entry that starts a new leader's term. */
     NORMAL(0, "EntryNormal"),
     /** An encoded {@link io.binnacle.raft.confchange.ConfChange}. */
     CONF_CHANGE(1, "EntryConfChange"),
     /** An encoded {@link io.binnacle.raft.confchange.ConfChangeV2}. */
     CONF_CHANGE_V2(2, "EntryConfChangeV2");
 
-    private static final EntryType[] BY_NUMBER = values(); // declared in the order of their numbers, which have no gap
+    private static final EntryType[] BY_NUMBER = values(); // declared in numeric order, without gaps
     private final int number;
     private final String label;
 
@@ -20,7 +20,7 @@ public enum EntryType {
         this.label = label;
     }
 
-    /** The kind of a wire number, or null if there is none. */
+    /** The type with this wire number, or null if unknown. */
     public static @Nullable EntryType ofNumber(int number) {
         return number < 0 || number >= BY_NUMBER.length ? null : BY_NUMBER[number];
     }

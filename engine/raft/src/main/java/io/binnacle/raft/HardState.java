@@ -1,16 +1,16 @@
 package io.binnacle.raft;
 
 /**
- * What must be durable before any message that promises it leaves: thesis figure 3.1, with the commit index for a
- * quicker restart. Only a changed term or vote needs a sync of its own.
+ * The state that must be durable before any message that depends on it is sent (thesis figure 3.1), plus the commit
+ * index for faster restarts. Only a change of term or vote requires its own sync.
  *
- * @param term newest term seen
- * @param vote whom this member voted for in that term, 0: nobody
- * @param commit highest index known to be committed
+ * @param term the latest term seen
+ * @param vote the candidate this member voted for in that term, or 0 for none
+ * @param commit the highest index known to be committed
  */
 public record HardState(long term, long vote, long commit) {
 
-    /** Of a member that has never heard of anything. */
+    /** The state of a brand-new member. */
     public static final HardState EMPTY = new HardState(0, 0, 0);
 
     /** Whether nothing is set. */

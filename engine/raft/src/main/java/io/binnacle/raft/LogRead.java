@@ -1,16 +1,16 @@
 package io.binnacle.raft;
 
-/** What reading a range of the log gives: the entries, or why there are none. */
+/** The result of reading a log range: the entries, or the reason they are unavailable. */
 public sealed interface LogRead permits EntrySlice, LogRead.Missing {
 
-    /** Why a range cannot be had. */
+    /** The reason a range is unavailable. */
     enum Missing implements LogRead {
-        /** It begins before the first index: a snapshot covers it. */
+        /** The range starts before the first index and is covered by a snapshot. */
         COMPACTED,
-        /** It ends behind the last index. */
+        /** The range ends after the last index. */
         UNAVAILABLE,
         /**
-         * It is stored, but not in memory. The storage has taken note and fetches it; the core asks again after
+         * The range is stored but not in memory. The storage is fetching it, and the core retries after
          * {@link io.binnacle.raft.core.RaftNode#storageFetched()}.
          */
         PENDING

@@ -8,10 +8,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The durable log as far as it fits in memory, bounded by entries and bytes; older entries, down to where the log was
- * compacted, are fetched from where they are stored when they are asked for.
+ * Keeps the tail of the durable log in memory, bounded by entry count and bytes. Older entries, back to the compaction
+ * point, are fetched from stable storage on demand.
  *
- * <p>Owned by the consensus thread. It is told of entries when they are durable, before the core is.
+ * <p>Owned by the consensus thread. Entries are added once they are durable, before the core is notified.
  *
  * <pre>
  *   base          memoryFirst        last
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemoryStorage implements Storage {
 
-    /** Reads entries back that are not in memory. */
+    /** Loads entries that are not in memory. */
     @FunctionalInterface
     public interface Fetcher {
 
@@ -30,9 +30,9 @@ public final class MemoryStorage implements Storage {
         };
 
         /**
-         * Begins to read [low, high), up to a limit of encoded bytes but at least one entry. When it is done,
-         * {@link MemoryStorage#supply} or {@link MemoryStorage#fetchFailed} is called on the consensus thread, and then
-         * the core's {@code storageFetched()}. Must not block.
+         * Starts reading [low, high), up to a limit of encoded bytes but at least one entry. On completion,
+         * {@link MemoryStorage#supply} or {@link MemoryStorage#fetchFailed} is called on the consensus thread, followed
+         * by the core's {@code storageFetched()}. Must not block.
          */
         void fetch(long low, long high, long maxBytes);
     }
@@ -51,7 +51,7 @@ public final class MemoryStorage implements Storage {
     private long base; // last index that was compacted away
     private long baseTerm;
 
-    private Entry[] slots = new Entry[FIRST_CAPACITY]; // [start, end); a slot that was shown is never written again
+    private Entry[] slots = new Entry[FIRST_CAPACITY]; // [start, end); exposed slots are never overwritten
     private int start;
     private int end;
     private long memoryFirst = 1; // index of the entry at start
@@ -63,10 +63,11 @@ public final class MemoryStorage implements Storage {
 
     private final ArrayList<TermRun> evictedTerms = new ArrayList<>();
     private final ArrayDeque<EntrySlice> fetched = new ArrayDeque<>(); // ranges of evicted entries, oldest first
-    private final List<Long> fetching = new ArrayList<>(); // where ranges that were asked for begin
+    private final List<Long> fetching = new ArrayList<>(); // start indexes of pending fetches
 
     /**
-     * An empty log with limits on the entries and encoded bytes that it keeps in memory. The last entry always stays.
+     * Creates an empty log with limits on the entries and encoded bytes kept in memory. The last entry is never
+     * evicted.
      */
     public MemoryStorage(int entriesMax, long bytesMax, Fetcher fetcher) {
         if (entriesMax < 1 || bytesMax < 1) throw new IllegalArgumentException("a bound of zero keeps nothing");
@@ -75,7 +76,7 @@ public final class MemoryStorage implements Storage {
         this.fetcher = fetcher;
     }
 
-    // What the core reads.
+    // Reads by the core.
 
     @Override
     public InitialState initialState() {
@@ -141,11 +142,9 @@ public final class MemoryStorage implements Storage {
         return LogRead.Missing.PENDING;
     }
 
-    // What is told to it.
+    // Updates.
 
-    /**
-     * Entries that were asked of the fetcher, from {@code low} on; those that were overwritten meanwhile are left out.
-     */
+    /** Delivers fetched entries starting at {@code low}. Entries overwritten in the meantime are dropped. */
     public void supply(long low, EntrySlice range) {
         fetching.remove(low);
         int valid = 0;
@@ -164,17 +163,17 @@ public final class MemoryStorage implements Storage {
         fetched.add(range.slice(0, valid));
     }
 
-    /** The fetcher could not read what was asked for; it will be asked again when the core asks again. */
+    /** Reports a failed fetch. It is retried the next time the core requests the range. */
     public void fetchFailed(long low) {
         fetching.remove(low);
     }
 
-    /** The last hard state that is durable. */
+    /** Records the latest durable hard state. */
     public void setHardState(HardState durable) {
         hardState = durable;
     }
 
-    /** Entries that are durable now; they may overwrite a tail and may not leave a gap. */
+    /** Appends entries that have become durable. They may overwrite the tail but must not leave a gap. */
     public void append(EntrySlice entries) {
         if (entries.isEmpty()) return;
         long first = entries.get(0).index();
@@ -205,7 +204,7 @@ public final class MemoryStorage implements Storage {
         int kept = start + (int) (first - memoryFirst);
         bytes -= EntrySlice.of(slots, kept, end).encodedBytes();
         end = kept;
-        move(0); // the slots behind were shown
+        move(0); // the truncated slots were already exposed
     }
 
     private void move(int room) {
@@ -241,9 +240,9 @@ public final class MemoryStorage implements Storage {
     }
 
     /**
-     * Forgets the entries up to an index that a snapshot covers and that is applied.
+     * Discards entries up to an index that has been applied and is covered by a snapshot.
      *
-     * @return false if they are gone already
+     * @return false if they were already compacted
      */
     public boolean compact(long index) {
         if (index <= base) return false;
@@ -260,9 +259,9 @@ public final class MemoryStorage implements Storage {
     }
 
     /**
-     * Makes a snapshot of the state machine at an applied index; the log stays as it is.
+     * Creates a snapshot of the state machine at an applied index, leaving the log unchanged.
      *
-     * @return the snapshot, or null if there is one that is not older
+     * @return the snapshot, or null if the existing one is at least as recent
      */
     public @Nullable Snapshot createSnapshot(long index, ConfState confState, @Nullable Bytes data) {
         if (index <= snapshot.index()) return null;
@@ -272,9 +271,9 @@ public final class MemoryStorage implements Storage {
     }
 
     /**
-     * Replaces everything by a snapshot that is durable. One of index 0 only carries a membership.
+     * Replaces the contents with a durable snapshot. A snapshot at index 0 carries only a configuration.
      *
-     * @return false if there is a newer one
+     * @return false if the existing snapshot is at least as recent
      */
     public boolean applySnapshot(Snapshot durable) {
         if (snapshot.index() > 0 && snapshot.index() >= durable.index()) return false;
@@ -287,17 +286,17 @@ public final class MemoryStorage implements Storage {
         return true;
     }
 
-    /** Index of the first entry that is in memory; those before it, down to {@link #firstIndex}, are fetched. */
+    /** The index of the first in-memory entry. Earlier entries, back to {@link #firstIndex}, must be fetched. */
     public long firstInMemory() {
         return memoryFirst;
     }
 
-    /** Entries that are in memory. */
+    /** The number of entries in memory. */
     public int entriesInMemory() {
         return end - start;
     }
 
-    /** Encoded bytes of all entries that were ever appended, those included that are gone. */
+    /** The total encoded bytes of all entries ever appended, including those since discarded. */
     public long appendedBytes() {
         return appendedBytes;
     }

@@ -6,28 +6,29 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One message between members, or between the core and its own agents: raftpb.Message.
+ * A message between members, or between the core and its local agents: raftpb.Message.
  *
- * <p>Which fields are on the wire follows from the type: {@code from} always; {@code term} except in PROP and
- * READ_INDEX; then APP: index, logTerm, commit, entries (if any); APP_RESP: index, and when rejecting reject,
- * rejectHint, logTerm; VOTE, PRE_VOTE: index, logTerm, context (if any); their answers: reject if true; HEARTBEAT:
- * commit, context (if any); HEARTBEAT_RESP: context (if any); SNAP: snapshot; PROP, READ_INDEX: entries;
- * READ_INDEX_RESP: index, entries.
+ * <p>The type determines which fields are on the wire. {@code from} is always present, and so is {@code term} except in
+ * PROP and READ_INDEX. The remaining fields by type are APP: index, logTerm, commit, entries (if any); APP_RESP: index,
+ * plus reject, rejectHint and logTerm in a rejection; VOTE, PRE_VOTE: index, logTerm, context (if any); their
+ * responses: reject if true; HEARTBEAT: commit, context (if any); HEARTBEAT_RESP: context (if any); SNAP: snapshot;
+ * PROP, READ_INDEX: entries; READ_INDEX_RESP: index, entries.
  *
- * @param type kind
- * @param to receiver
- * @param from sender; in TRANSFER_LEADER the member that is to become leader
- * @param term sender's term; 0 in local messages, PROP and READ_INDEX
- * @param logTerm term of the entry at {@code index}; in a rejecting APP_RESP that of the entry at {@code rejectHint}
- * @param index the entry before {@code entries}, the candidate's last entry, the last entry matched, or the read index
- * @param entries entries to propose, append or apply
- * @param commit sender's commit index
- * @param snapshot in SNAP, STORAGE_APPEND and its answer
- * @param reject a refusal
- * @param rejectHint the follower's guess where the logs may still agree
- * @param context marks a vote as a transfer, or carries the read-index position through a heartbeat, verbatim
- * @param vote in STORAGE_APPEND: the vote to make durable
- * @param responses in STORAGE_APPEND and STORAGE_APPLY: what to send when it is done
+ * @param type the message type
+ * @param to the receiver
+ * @param from the sender; in TRANSFER_LEADER, the transfer target
+ * @param term the sender's term; 0 in local messages, PROP and READ_INDEX
+ * @param logTerm the term of the entry at {@code index}, or at {@code rejectHint} in a rejecting APP_RESP
+ * @param index the entry before {@code entries}, the candidate's last entry, the last matching entry, or the read index
+ * @param entries the entries to propose, append or apply
+ * @param commit the sender's commit index
+ * @param snapshot used in SNAP, and in STORAGE_APPEND and its response
+ * @param reject whether this is a rejection
+ * @param rejectHint the follower's estimate of where the logs may still match
+ * @param context marks a vote request as a leadership transfer, or carries the read-index position verbatim through a
+ *     heartbeat
+ * @param vote in STORAGE_APPEND, the vote to persist
+ * @param responses in STORAGE_APPEND and STORAGE_APPLY, the messages to send on completion
  */
 public record Message(
         MessageType type,
@@ -45,15 +46,15 @@ public record Message(
         long vote,
         List<Message> responses) {
 
-    /** Context of a vote request that a leader has asked for by TIMEOUT_NOW. */
+    /** The context of a vote request triggered by the leader's TIMEOUT_NOW. */
     public static final Bytes CAMPAIGN_TRANSFER = Bytes.utf8("CampaignTransfer");
 
-    /** Whether it asks for a vote because the leader wants to hand over. */
+    /** Whether this vote request is part of a leadership transfer. */
     public boolean isTransferCampaign() {
         return context != null && context.equals(CAMPAIGN_TRANSFER);
     }
 
-    /** A message that carries nothing else. */
+    /** A message with no payload. */
     public static Message bare(MessageType type, long to, long from, long term) {
         return new Message(type, to, from, term, 0, 0, EntrySlice.EMPTY, 0, null, false, 0, null, 0, List.of());
     }
@@ -63,17 +64,17 @@ public record Message(
         return new Message(type, to, from, 0, 0, 0, entries, 0, null, false, 0, null, 0, List.of());
     }
 
-    /** A message about an index: APP_RESP. */
+    /** A message that carries an index: APP_RESP. */
     public static Message indexed(MessageType type, long to, long from, long term, long index) {
         return new Message(type, to, from, term, 0, index, EntrySlice.EMPTY, 0, null, false, 0, null, 0, List.of());
     }
 
-    /** A bare refusal. */
+    /** A rejection with no payload. */
     public static Message refusal(MessageType type, long to, long from, long term) {
         return new Message(type, to, from, term, 0, 0, EntrySlice.EMPTY, 0, null, true, 0, null, 0, List.of());
     }
 
-    /** An answer to APP that refuses it. */
+    /** A response that rejects an APP. */
     public static Message rejectedAppend(long to, long from, long term, long index, long hint, long hintTerm) {
         return new Message(
                 MessageType.APP_RESP,
@@ -92,7 +93,7 @@ public record Message(
                 List.of());
     }
 
-    /** Entries to append behind the entry (logTerm, index). */
+    /** A request to append entries after the entry (logTerm, index). */
     public static Message append(
             long to, long from, long term, long logTerm, long index, EntrySlice entries, long commit) {
         return new Message(
@@ -112,13 +113,13 @@ public record Message(
                 MessageType.SNAP, to, from, term, 0, 0, EntrySlice.EMPTY, 0, snapshot, false, 0, null, 0, List.of());
     }
 
-    /** A heartbeat or its answer. */
+    /** A heartbeat or heartbeat response. */
     public static Message heartbeat(
             MessageType type, long to, long from, long term, long commit, @Nullable Bytes context) {
         return new Message(type, to, from, term, 0, 0, EntrySlice.EMPTY, commit, null, false, 0, context, 0, List.of());
     }
 
-    /** The same with more to send when it is done, after what there is. */
+    /** Returns a copy with more responses to send on completion, after the existing ones. */
     public Message andThen(List<Message> more) {
         List<Message> all = new ArrayList<>(responses.size() + more.size());
         all.addAll(responses);

@@ -2,7 +2,7 @@ package io.binnacle.raft;
 
 import org.jspecify.annotations.Nullable;
 
-/** Kinds of messages. The numbers are those of raftpb.MessageType; formats of the fields: {@link Message}. */
+/** The message types. The numbers match raftpb.MessageType; see {@link Message} for the fields each type uses. */
 public enum MessageType {
     /** Local: start an election. */
     HUP(0, "MsgHup"),
@@ -12,48 +12,48 @@ public enum MessageType {
     PROP(2, "MsgProp"),
     /** Append entries. */
     APP(3, "MsgApp"),
-    /** Answer to {@link #APP} and {@link #SNAP}. */
+    /** Response to {@link #APP} and {@link #SNAP}. */
     APP_RESP(4, "MsgAppResp"),
     /** Request for a vote. */
     VOTE(5, "MsgVote"),
-    /** A vote or its refusal. */
+    /** Grants or rejects a vote. */
     VOTE_RESP(6, "MsgVoteResp"),
     /** Install a snapshot. */
     SNAP(7, "MsgSnap"),
     /** The leader is alive. */
     HEARTBEAT(8, "MsgHeartbeat"),
-    /** Answer to {@link #HEARTBEAT}. */
+    /** Response to {@link #HEARTBEAT}. */
     HEARTBEAT_RESP(9, "MsgHeartbeatResp"),
     /** Local: the last message to a member could not be sent. */
     UNREACHABLE(10, "MsgUnreachable"),
-    /** Local: how the sending of a snapshot ended. */
+    /** Local: the outcome of sending a snapshot. */
     SNAP_STATUS(11, "MsgSnapStatus"),
-    /** Local: a leader looks whether a quorum still answers. */
+    /** Local: the leader checks that a quorum is still responding. */
     CHECK_QUORUM(12, "MsgCheckQuorum"),
-    /** Ask the leader to hand over to the sender. */
+    /** Ask the leader to transfer leadership to the sender. */
     TRANSFER_LEADER(13, "MsgTransferLeader"),
-    /** Tell a follower to campaign at once. */
+    /** Tell a follower to campaign immediately. */
     TIMEOUT_NOW(14, "MsgTimeoutNow"),
     /** Ask for a read index. */
     READ_INDEX(15, "MsgReadIndex"),
-    /** Answer to {@link #READ_INDEX}. */
+    /** Response to {@link #READ_INDEX}. */
     READ_INDEX_RESP(16, "MsgReadIndexResp"),
-    /** Ask whether a vote would be given. */
+    /** Ask whether a vote would be granted. */
     PRE_VOTE(17, "MsgPreVote"),
-    /** Answer to {@link #PRE_VOTE}. */
+    /** Response to {@link #PRE_VOTE}. */
     PRE_VOTE_RESP(18, "MsgPreVoteResp"),
     /** To the log writer: make this durable, then send the responses. */
     STORAGE_APPEND(19, "MsgStorageAppend"),
-    /** From the log writer: it is durable. */
+    /** From the log writer: the write is durable. */
     STORAGE_APPEND_RESP(20, "MsgStorageAppendResp"),
     /** To the apply loop: apply these entries, then send the responses. */
     STORAGE_APPLY(21, "MsgStorageApply"),
-    /** From the apply loop: they are applied. */
+    /** From the apply loop: the entries have been applied. */
     STORAGE_APPLY_RESP(22, "MsgStorageApplyResp"),
-    /** Local: a follower is to forget its leader. */
+    /** Local: make a follower forget its leader. */
     FORGET_LEADER(23, "MsgForgetLeader");
 
-    // declared in the order of their numbers, which have no gap
+    // declared in numeric order, without gaps
     private static final MessageType[] BY_NUMBER = values();
     private final int number;
     private final String label;
@@ -63,7 +63,7 @@ public enum MessageType {
         this.label = label;
     }
 
-    /** The kind of a wire number, or null if there is none. */
+    /** The type with this wire number, or null if unknown. */
     public static @Nullable MessageType ofNumber(int number) {
         return number < 0 || number >= BY_NUMBER.length ? null : BY_NUMBER[number];
     }
@@ -78,7 +78,7 @@ public enum MessageType {
         return label;
     }
 
-    /** Whether it stays inside a member: dropped when it comes from a peer. */
+    /** Whether this type is internal to a member. Such messages are dropped if they come from a peer. */
     public boolean isLocal() {
         return switch (this) {
             case HUP,
@@ -94,7 +94,7 @@ public enum MessageType {
         };
     }
 
-    /** Whether it answers another message: dropped when its sender is not a member. */
+    /** Whether this type is a response. Responses from non-members are dropped. */
     public boolean isResponse() {
         return switch (this) {
             case APP_RESP,
@@ -109,7 +109,7 @@ public enum MessageType {
         };
     }
 
-    /** The answer to a request for a vote or a pre-vote. */
+    /** The response type for a vote or pre-vote request. */
     public MessageType voteResponse() {
         return switch (this) {
             case VOTE -> VOTE_RESP;

@@ -1,9 +1,9 @@
 package io.binnacle.raft;
 
-/** Member ids are unsigned 64-bit numbers; three of them mean nobody in the group. */
+/** Member IDs are unsigned 64-bit numbers. Three values are reserved and never identify a member. */
 public final class NodeId {
 
-    /** Nobody. */
+    /** No member. */
     public static final long NONE = 0;
     /** The member's own log writer, in asynchronous mode. */
     public static final long APPEND_THREAD = -1;
@@ -12,7 +12,7 @@ public final class NodeId {
 
     private NodeId() {}
 
-    /** The id as etcd's logs show it. */
+    /** Formats an ID as in etcd's logs. */
     public static String hex(long id) {
         return Long.toHexString(id);
     }

@@ -4,9 +4,9 @@ import io.binnacle.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A founder of a group.
+ * An initial member of a group.
  *
- * @param id its id
- * @param context what its ConfChange entry carries
+ * @param id the member ID
+ * @param context the context of its ConfChange entry
  */
 public record Peer(long id, @Nullable Bytes context) {}

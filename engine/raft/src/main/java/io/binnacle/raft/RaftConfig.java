@@ -1,20 +1,20 @@
 package io.binnacle.raft;
 
 /**
- * What one node is made with, besides its ports.
+ * A node's settings, excluding its ports.
  *
- * @param id the member's id, none of the reserved ones of {@link NodeId}
- * @param applied index that the state machine had applied before, 0: unknown, begin after the snapshot
- * @param electionTicks ticks without a leader after which a follower campaigns, at the earliest; it waits up to twice
- *     as long, with {@link RaftOptions#swiftElections} one and a half times, drawn anew each time
- * @param heartbeatTicks ticks between heartbeats
- * @param limits bounds on sizes
- * @param options behaviour
+ * @param id the member ID; must not be one of the values reserved in {@link NodeId}
+ * @param applied the last index the state machine applied, or 0 if unknown, to start after the snapshot
+ * @param electionTicks the minimum number of ticks without a leader before a follower campaigns. The actual timeout is
+ *     randomized each time, up to twice this value, or 1.5 times with {@link RaftOptions#swiftElections}
+ * @param heartbeatTicks the number of ticks between heartbeats
+ * @param limits the size limits
+ * @param options the behavioural options
  */
 public record RaftConfig(
         long id, long applied, int electionTicks, int heartbeatTicks, RaftLimits limits, RaftOptions options) {
 
-    /** Checks ids and times. */
+    /** Validates the ID and tick counts. */
     public RaftConfig {
         if (id == NodeId.NONE || NodeId.isLocalAgent(id)) throw new IllegalArgumentException("reserved id " + id);
         if (heartbeatTicks <= 0) throw new IllegalArgumentException("heartbeat tick must be greater than 0");

@@ -1,13 +1,13 @@
 package io.binnacle.raft;
 
 /**
- * Bounds on sizes. Encoded bytes are those of raftpb.Entry; at least one entry always passes.
+ * Size limits. Encoded bytes refer to raftpb.Entry. At least one entry is always allowed.
  *
- * @param messageBytesMax encoded bytes of the entries of one append
- * @param applyingBytesMax encoded bytes of committed entries given out and not yet acknowledged as applied
- * @param uncommittedBytesMax data bytes of a leader's proposals that are not committed yet
- * @param inflightMessagesMax appends on their way to one follower
- * @param inflightBytesMax data bytes on their way to one follower
+ * @param messageBytesMax encoded bytes of entries per append
+ * @param applyingBytesMax encoded bytes of committed entries handed out but not yet acknowledged as applied
+ * @param uncommittedBytesMax data bytes of a leader's uncommitted proposals
+ * @param inflightMessagesMax in-flight appends per follower
+ * @param inflightBytesMax in-flight data bytes per follower
  */
 public record RaftLimits(
         long messageBytesMax,
@@ -16,10 +16,10 @@ public record RaftLimits(
         int inflightMessagesMax,
         long inflightBytesMax) {
 
-    /** No bound. */
+    /** No limit. */
     public static final long UNLIMITED = Long.MAX_VALUE;
 
-    /** Checks that every bound lets something pass. */
+    /** Checks that every limit allows progress. */
     public RaftLimits {
         if (messageBytesMax < 0 || applyingBytesMax <= 0 || uncommittedBytesMax <= 0 || inflightMessagesMax <= 0) {
             throw new IllegalArgumentException("a limit of zero lets nothing pass");
@@ -30,7 +30,7 @@ public record RaftLimits(
         }
     }
 
-    /** What etcd sets: 1 MiB a message and a turn, 512 messages in flight. */
+    /** etcd's settings: 1 MiB per message and per apply batch, and 512 messages in flight. */
     public static RaftLimits etcd() {
         return new RaftLimits(1 << 20, 1 << 20, UNLIMITED, 512, UNLIMITED);
     }

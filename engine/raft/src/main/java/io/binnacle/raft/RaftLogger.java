@@ -1,9 +1,9 @@
 package io.binnacle.raft;
 
-/** Where the core's log lines go. Called on the consensus thread; must not block. */
+/** Receives the core's log lines. Called on the consensus thread; must not block. */
 public interface RaftLogger {
 
-    /** A port that keeps nothing. */
+    /** A logger that discards everything. */
     RaftLogger SILENT = new RaftLogger() {
         @Override
         public boolean takes(Level level) {
@@ -14,21 +14,21 @@ public interface RaftLogger {
         public void log(Level level, String line) {}
     };
 
-    /** How much a line matters. */
+    /** The severity of a line. */
     enum Level {
-        /** For who hunts an error in the core. */
+        /** Details for debugging the core. */
         DEBUG,
-        /** Elections, memberships, snapshots. */
+        /** Elections, membership changes and snapshots. */
         INFO,
-        /** Something that should not last. */
+        /** A condition that should be temporary. */
         WARN,
-        /** Something that should not be. */
+        /** A condition that should never occur. */
         ERROR
     }
 
-    /** Whether lines of this level are wanted: none is formatted otherwise. */
+    /** Whether this level is enabled, so that formatting can be skipped if it is not. */
     boolean takes(Level level);
 
-    /** Takes one line, without its end. */
+    /** Logs one line, given without a trailing newline. */
     void log(Level level, String line);
 }

@@ -1,19 +1,18 @@
 package io.binnacle.raft;
 
 /**
- * Behaviour that can be chosen.
+ * Configurable behaviour.
  *
- * @param asyncStorageWrites storage work leaves as messages and is acknowledged by messages; else {@code advance()}
- * @param checkQuorum a leader steps down when a quorum has been silent for an election timeout, and members that hear a
- *     leader ignore candidates
- * @param preVote candidates ask before they raise the term, thesis §9.6
- * @param swiftElections of two members that ask for pre-votes at the same time the one with the lower id gives up, so
- *     that they do not split the votes and leave the cluster without a leader for another election timeout; since
- *     collisions are harmless then, members wait at most one and a half election timeouts for a leader instead of two.
- *     Etcd's do neither
+ * @param asyncStorageWrites storage work is requested and acknowledged through messages rather than {@code advance()}
+ * @param checkQuorum a leader steps down after an election timeout without contact from a quorum, and members with an
+ *     active leader ignore candidates
+ * @param preVote candidates run a pre-vote before incrementing the term, thesis §9.6
+ * @param swiftElections when two members request pre-votes at the same time, the one with the lower ID backs off. This
+ *     avoids a split vote, which would leave the cluster leaderless for another election timeout. Since collisions are
+ *     then harmless, members wait at most 1.5 election timeouts for a leader instead of two. etcd does neither
  * @param readOnly how read indexes are confirmed
  * @param disableProposalForwarding followers drop proposals
- * @param disableConfChangeValidation leaders let every membership change into the log
+ * @param disableConfChangeValidation leaders accept every membership change into the log
  * @param stepDownOnRemoval a leader that applies its own removal or demotion becomes a follower
  */
 public record RaftOptions(
@@ -26,14 +25,14 @@ public record RaftOptions(
         boolean disableConfChangeValidation,
         boolean stepDownOnRemoval) {
 
-    /** Checks that a lease has what it stands on. */
+    /** Rejects lease-based reads without check-quorum. */
     public RaftOptions {
         if (readOnly == ReadOnlyOption.LEASE_BASED && !checkQuorum) {
             throw new IllegalArgumentException("reads by lease need check-quorum");
         }
     }
 
-    /** What etcd sets, with asynchronous storage writes as this project runs them and elections that take less time. */
+    /** etcd's settings, plus this project's asynchronous storage writes and faster elections. */
     public static RaftOptions production(boolean preVote) {
         return new RaftOptions(true, true, preVote, true, ReadOnlyOption.SAFE, false, false, false);
     }

@@ -1,9 +1,9 @@
 package io.binnacle.raft;
 
-/** How a leader makes sure that it still leads before it answers a read-index request, thesis §6.4. */
+/** How a leader confirms its leadership before responding to a read-index request, thesis §6.4. */
 public enum ReadOnlyOption {
     /** A round of heartbeats. */
     SAFE,
-    /** Trust in the lease that check-quorum keeps: needs it, and clocks whose drift is bounded. */
+    /** Relies on the leader lease. Requires check-quorum, which maintains the lease, and bounded clock drift. */
     LEASE_BASED
 }

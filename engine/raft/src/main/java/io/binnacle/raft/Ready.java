@@ -4,22 +4,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that the inputs so far ask of the world.
+ * The work the caller must do as a result of the inputs so far.
  *
- * <p>In synchronous mode: make {@code entries}, {@code hardState} and {@code snapshot} durable (with a sync if
+ * <p>In synchronous mode, persist {@code entries}, {@code hardState} and {@code snapshot} (with a sync if
  * {@code mustSync}), then send {@code messages}, apply {@code committedEntries}, and call {@code advance()}. A leader
- * may send before it stores. In asynchronous mode everything is in {@code messages}, among them those to
- * {@link NodeId#APPEND_THREAD} and {@link NodeId#APPLY_THREAD}, and the other fields are the same things shown again;
- * the agents send a message's {@code responses} when its work is done, those to the own id through {@code step}.
+ * may send before persisting. In asynchronous mode all work is in {@code messages}, including those addressed to
+ * {@link NodeId#APPEND_THREAD} and {@link NodeId#APPLY_THREAD}; the other fields only repeat that information. When an
+ * agent completes a message, it sends that message's {@code responses}, passing those addressed to this member to
+ * {@code step}.
  *
- * @param softState role and leader if they changed
- * @param hardState to make durable if it changed
- * @param readStates answers to read-index requests
- * @param entries to make durable
- * @param snapshot to make durable, null: none; it comes before {@code entries}
- * @param committedEntries to apply
- * @param messages to send
- * @param mustSync whether a sync must end the write: there are entries, or term or vote changed
+ * @param softState the role and leader, if changed
+ * @param hardState the hard state to persist, if changed
+ * @param readStates the results of read-index requests
+ * @param entries the entries to persist
+ * @param snapshot the snapshot to persist before {@code entries}, or null
+ * @param committedEntries the entries to apply
+ * @param messages the messages to send
+ * @param mustSync whether the write must be synced, because there are entries or the term or vote changed
  */
 public record Ready(
         @Nullable SoftState softState,

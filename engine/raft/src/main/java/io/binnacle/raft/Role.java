@@ -1,14 +1,14 @@
 package io.binnacle.raft;
 
-/** What a member is at the moment, thesis §3.3, with the pre-candidate of §9.6. */
+/** A member's current role (thesis §3.3), including the pre-candidate role of §9.6. */
 public enum Role {
-    /** Answers leaders and candidates. */
+    /** Responds to leaders and candidates. */
     FOLLOWER("StateFollower"),
     /** Asks for votes in a new term. */
     CANDIDATE("StateCandidate"),
     /** Replicates its log. */
     LEADER("StateLeader"),
-    /** Asks whether an election could be won, without touching its term. */
+    /** Checks whether it could win an election, without changing its term. */
     PRE_CANDIDATE("StatePreCandidate");
 
     private final String label;

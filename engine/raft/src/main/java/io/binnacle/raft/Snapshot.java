@@ -4,14 +4,14 @@ import io.binnacle.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine up to an entry, which replaces the log up to there.
+ * The state machine's state as of an entry, replacing the log up to that entry.
  *
- * @param meta where it stands
- * @param data the caller's own, opaque here; null where the field is absent
+ * @param meta its position in the log
+ * @param data opaque application data; null if the field is absent
  */
 public record Snapshot(SnapshotMeta meta, @Nullable Bytes data) {
 
-    /** What a storage without snapshot has. */
+    /** The placeholder for a storage that has no snapshot. */
     public static final Snapshot EMPTY = new Snapshot(new SnapshotMeta(ConfState.EMPTY, 0, 0), null);
 
     /** Last entry it covers. */

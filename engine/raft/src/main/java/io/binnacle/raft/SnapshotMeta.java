@@ -1,10 +1,10 @@
 package io.binnacle.raft;
 
 /**
- * Where in the log a snapshot stands.
+ * A snapshot's position in the log.
  *
- * @param confState membership at that entry
- * @param index last entry it covers
- * @param term term of that entry
+ * @param confState the configuration as of the last entry covered
+ * @param index the last entry covered
+ * @param term the term of that entry
  */
 public record SnapshotMeta(ConfState confState, long index, long term) {}

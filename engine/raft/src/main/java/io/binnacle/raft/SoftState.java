@@ -1,9 +1,9 @@
 package io.binnacle.raft;
 
 /**
- * What needs no disk: whom this member follows and what it is.
+ * State that is not persisted: the current leader and this member's role.
  *
- * @param leader the leader's id, 0: unknown
+ * @param leader the leader's ID, or 0 if unknown
  * @param role this member's role
  */
 public record SoftState(long leader, Role role) {}

@@ -1,14 +1,17 @@
 package io.binnacle.raft;
 
-/** How an input was taken. Anything but {@link #OK} means that it changed nothing. */
+/** The result of processing an input. Anything but {@link #OK} means the input had no effect. */
 public enum StepResult {
-    /** Taken. */
+    /** Accepted. */
     OK("ok"),
-    /** No leader, a transfer in progress, too much uncommitted, or this leader is no longer a member. */
+    /**
+     * There is no leader, a transfer is in progress, too much data is uncommitted, or this leader is no longer a
+     * member.
+     */
     PROPOSAL_DROPPED("raft proposal dropped"),
-    /** A peer sent a message that must not leave a member. */
+    /** A peer sent a local-only message. */
     LOCAL_MESSAGE("raft: cannot step raft local message"),
-    /** A response from somebody who is not a member. */
+    /** A response came from a non-member. */
     PEER_NOT_FOUND("raft: cannot step as peer not found");
 
     private final String text;
@@ -17,7 +20,7 @@ public enum StepResult {
         this.text = text;
     }
 
-    /** The error text that etcd shows. */
+    /** etcd's error message for this result. */
     public String text() {
         return text;
     }

@@ -3,46 +3,46 @@ package io.binnacle.raft;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The durable log as the core reads it. Called on the consensus thread only; answers at once, from memory.
+ * The core's view of the durable log. Called only on the consensus thread; returns immediately, from memory.
  *
- * <p>What the core has given out in a {@link Ready} appears here only once it is durable: in synchronous mode before
- * {@code advance()}, in asynchronous mode before the STORAGE_APPEND_RESP that says so is stepped.
+ * <p>Data handed out in a {@link Ready} appears here only once it is durable: before {@code advance()} in synchronous
+ * mode, and before the corresponding STORAGE_APPEND_RESP is stepped in asynchronous mode.
  */
 public interface Storage {
 
-    /** Answer of {@link #term}: the entry was compacted away. */
+    /** Returned by {@link #term} if the entry has been compacted. */
     long TERM_COMPACTED = -1;
-    /** Answer of {@link #term}: behind the last entry. */
+    /** Returned by {@link #term} if the index is past the last entry. */
     long TERM_UNAVAILABLE = -2;
 
     /**
-     * What a restart begins with.
+     * The state a node restarts from.
      *
-     * @param hardState the last one saved
-     * @param confState membership at the applied index that the configuration names
+     * @param hardState the last saved hard state
+     * @param confState the membership at the configured applied index
      */
     record InitialState(HardState hardState, ConfState confState) {}
 
-    /** Read once, when a node is made. */
+    /** Called once, when a node is created. */
     InitialState initialState();
 
     /**
-     * Entries [low, high), cut to at most {@code maxBytes} encoded bytes but never to none.
+     * Reads entries [low, high), limited to {@code maxBytes} encoded bytes but always at least one entry.
      *
-     * @return the entries (fewer than asked for if only a beginning is in memory), or why there are none
+     * @return the entries (fewer than requested if only a prefix is in memory), or the reason they are unavailable
      */
     LogRead entries(long low, long high, long maxBytes);
 
-    /** The term of an entry in [firstIndex - 1, lastIndex], or one of the two negative answers. */
+    /** The term of an entry in [firstIndex - 1, lastIndex], or one of the two negative sentinels. */
     long term(long index);
 
-    /** Index of the first entry that {@link #entries} can give; what is before it is in the snapshot. */
+    /** The index of the first entry that {@link #entries} can return; earlier entries are covered by the snapshot. */
     long firstIndex();
 
-    /** Index of the last entry, or that of the snapshot if there is none behind it. */
+    /** The index of the last entry, or of the snapshot if no entries follow it. */
     long lastIndex();
 
-    /** The newest snapshot, for a follower that is too far behind; null: none can be had at the moment. */
+    /** The latest snapshot, for a follower that is too far behind; null if temporarily unavailable. */
     @Nullable
     Snapshot snapshot();
 }

@@ -10,7 +10,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** The log in memory beside a plain map of all entries. */
+/** Compares the in-memory log with a plain map of all entries. */
 final class MemoryStorageTest {
 
     private static final long SEED = Long.getLong("test.seed", System.nanoTime());

@@ -4,12 +4,12 @@ import io.binnacle.base.Check;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where each entry's valid record lies: consecutive indexes, a segment, an offset and the checksum accumulator before
- * it, 20 bytes an entry. Bounded by {@link #dropBefore}, which follows the release of segments.
+ * Maps consecutive entry indexes to their current records: segment, offset and preceding rolling checksum, 20 bytes per
+ * entry. Kept bounded by {@link #dropBefore}, which is called as segments are released.
  */
 final class EntryPositions {
 
-    /** The index of the first one; the arrays hold {@code size} from {@code head} on. */
+    /** The index of the first entry; the arrays hold {@code size} positions starting at {@code head}. */
     private long firstIndex;
 
     private int head;
@@ -18,10 +18,13 @@ final class EntryPositions {
     private long[] offsets = new long[64];
     private int[] crcs = new int[64];
 
-    /** A place in the log. */
+    /** A record's location in the log. */
     record Position(SegmentName segment, long offset, int crcBefore) {}
 
-    /** The entry at {@code index} is now here, and none above it is valid any more; a gap below it forgets the rest. */
+    /**
+     * Records the position of the entry at {@code index} and invalidates all later ones. If this leaves a gap, earlier
+     * positions are dropped too.
+     */
     void put(long index, SegmentName segment, long offset, int crcBefore) {
         if (size == 0 || index < firstIndex || index > firstIndex + size) {
             firstIndex = index;
@@ -59,7 +62,7 @@ final class EntryPositions {
         return new Position(segments[at], offsets[at], crcs[at]);
     }
 
-    /** Forgets the entries of segments before this one. */
+    /** Drops the positions in segments before this one. */
     void dropBefore(SegmentName segment) {
         while (size > 0 && segments[head].sequence() < segment.sequence()) {
             head++;

@@ -33,12 +33,12 @@ final class FrameReader {
     private long chunkOffset;
     private long offset;
     private long frameOffset;
-    /** The accumulator: 0 accepts whatever the next checksum record says. */
+    /** The rolling checksum; if 0, the next checksum record is accepted with any value. */
     private int crc;
 
     private int crcBefore;
 
-    /** Stands at the beginning; only the last segment of a log may be torn. */
+    /** Creates a reader at the start of a segment. Only the last segment of a log may be torn. */
     FrameReader(DiskFile file, String name, boolean last, int crc) throws IOException {
         this.file = file;
         this.name = name;
@@ -50,29 +50,29 @@ final class FrameReader {
         chunk.limit(0);
     }
 
-    /** Stands at a frame in the middle, where the accumulator was {@code crc}. */
+    /** Creates a reader at a frame within the segment, where the rolling checksum is {@code crc}. */
     static FrameReader at(DiskFile file, String name, long offset, int crc) throws IOException {
         FrameReader reader = new FrameReader(file, name, false, crc);
         reader.offset = offset;
         return reader;
     }
 
-    /** Where the next frame begins: behind the last good record. */
+    /** The offset of the next frame, just after the last valid record. */
     long offset() {
         return offset;
     }
 
-    /** Where the record read last begins. */
+    /** The offset of the last record read. */
     long frameOffset() {
         return frameOffset;
     }
 
-    /** The accumulator after the record read last. */
+    /** The rolling checksum after the last record read. */
     int crc() {
         return crc;
     }
 
-    /** The accumulator before the record read last. */
+    /** The rolling checksum before the last record read. */
     int crcBefore() {
         return crcBefore;
     }
@@ -83,9 +83,9 @@ final class FrameReader {
     }
 
     /**
-     * The next record; null at the end, which is the file's or a zero length field.
+     * The next record, or null at the end of the file or at a zero length field.
      *
-     * @throws WalException UNEXPECTED_END, CRC_MISMATCH or MALFORMED; the reader then stands before the bad frame
+     * @throws WalException UNEXPECTED_END, CRC_MISMATCH or MALFORMED; the reader stays at the start of the bad frame
      */
     @Nullable
     WalRecord next() throws IOException {
@@ -123,8 +123,7 @@ final class FrameReader {
     }
 
     /**
-     * A sector is written whole or not at all, so a write that was interrupted leaves no record behind a zero in the
-     * same sector.
+     * Sector writes are atomic, so an interrupted write cannot leave a record after a zero length in the same sector.
      */
     private boolean followedInItsSector() throws IOException {
         return offset % SECTOR_BYTES <= SECTOR_BYTES - 16
@@ -132,7 +131,7 @@ final class FrameReader {
                 && load(offset + 8, 8).getLong() != 0;
     }
 
-    /** What looks like a write that was interrupted: but not if one bit of the length is all that is wrong. */
+    /** Reports an apparent torn write, or corruption if a single flipped bit in the length explains it. */
     private WalException endsEarly(long lengthField, String what) throws IOException {
         for (int bit = 0; bit < Long.SIZE; bit++) {
             long other = lengthField ^ 1L << bit;
@@ -187,7 +186,7 @@ final class FrameReader {
         return record;
     }
 
-    /** Whether a whole piece between two sector boundaries of the file is zero: a sector that was never written. */
+    /** Whether the frame's bytes within any one sector are all zero, indicating a sector that was never written. */
     private boolean torn(byte[] frame) {
         if (!last) return false;
         long at = frameOffset + 8;
@@ -201,7 +200,10 @@ final class FrameReader {
         return false;
     }
 
-    /** The buffer, standing at {@code position} with at least {@code length} bytes, which the file has. */
+    /**
+     * Returns the buffer positioned at {@code position}, with at least {@code length} bytes loaded. The file must
+     * contain those bytes.
+     */
     private ByteBuffer load(long position, int length) throws IOException {
         if (position < chunkOffset || position + length > chunkOffset + chunk.limit()) {
             chunk.clear();

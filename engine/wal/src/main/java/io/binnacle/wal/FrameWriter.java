@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes records into frames (layout: {@link FrameReader}) behind one another, with the rolling checksum. */
+/** Encodes records into consecutive frames (layout: {@link FrameReader}), maintaining the rolling checksum. */
 final class FrameWriter {
 
     private byte[] buffer;
@@ -30,29 +30,29 @@ final class FrameWriter {
         return length;
     }
 
-    /** What was encoded since the last {@link #clear}; valid until then. */
+    /** The frames encoded since the last {@link #clear}; valid until the next one. */
     ByteBuffer encoded() {
         return ByteBuffer.wrap(buffer, 0, length).slice();
     }
 
-    /** Starts over with an empty buffer; the checksum goes on. */
+    /** Empties the buffer but keeps the rolling checksum. */
     void clear() {
         length = 0;
     }
 
-    /** A checksum record, which opens a segment. */
+    /** Appends the checksum record that starts a segment. */
     void crcRecord() {
         frame(RecordType.CRC, null, 0, 0);
     }
 
-    /** A record of the writer's content. */
+    /** Appends a record with the writer's contents. */
     void record(long type, ProtoWriter data) {
         summer.update(data.array(), 0, data.length());
         crc = (int) summer.getValue();
         frame(type, data.array(), 0, data.length());
     }
 
-    /** A record of these bytes. */
+    /** Appends a record with these bytes. */
     void record(long type, Bytes data) {
         summer.update(data.array(), data.offset(), data.length());
         crc = (int) summer.getValue();

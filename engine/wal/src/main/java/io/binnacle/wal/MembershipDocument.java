@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The membership of a cluster as the JSON tree of the v2 store, which {@code .snap} files and snapshot messages carry
- * because 3.6 reads it back; 3.7 and we only write it. Layout: docs/formats/wal.md, "snap".
+ * The cluster membership as a v2 store JSON tree. It is included in {@code .snap} files and snapshot messages because
+ * 3.6 reads it; 3.7 and Binnacle only write it. Layout: docs/formats/wal.md, "snap".
  */
 public final class MembershipDocument {
 
@@ -17,7 +17,7 @@ public final class MembershipDocument {
      * A member.
      *
      * @param id unsigned
-     * @param clientUrls empty until it has published itself
+     * @param clientUrls empty until the member has published its attributes
      */
     public record Member(long id, String name, List<String> peerUrls, List<String> clientUrls, boolean learner) {
         /** Copies the lists. */
@@ -46,7 +46,7 @@ public final class MembershipDocument {
             "expireCount",
             "watchers");
 
-    /** A directory when it has children, else a file; created and modified by the same write. */
+    /** A directory if it has children, otherwise a file. Its created and modified indexes are the same. */
     private static final class Node {
         final long index;
         final @Nullable String value;
@@ -67,8 +67,8 @@ public final class MembershipDocument {
     /**
      * Builds the document.
      *
-     * @param removed ids of removed members
-     * @param clusterVersion {@code x.y.0}, or null while it is not decided
+     * @param removed the IDs of removed members
+     * @param clusterVersion {@code x.y.0}, or null if not yet decided
      */
     public static Bytes of(List<Member> members, List<Long> removed, @Nullable String clusterVersion) {
         MembershipDocument document = new MembershipDocument();

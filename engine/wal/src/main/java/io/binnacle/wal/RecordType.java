@@ -1,6 +1,6 @@
 package io.binnacle.wal;
 
-/** The numbers of record types in walpb. */
+/** The record type numbers from walpb. */
 final class RecordType {
 
     static final long METADATA = 1;

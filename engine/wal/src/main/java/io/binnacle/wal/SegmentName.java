@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The name of a log file: {@code %016x-%016x.wal}.
  *
- * @param sequence grows by one from segment to segment
- * @param index the first entry that may be in it: the last saved one's index + 1 when it was begun
+ * @param sequence increases by one with each segment
+ * @param index the first entry it may contain: the last saved index + 1 when the segment was created
  */
 record SegmentName(long sequence, long index) {
 
@@ -34,11 +34,11 @@ record SegmentName(long sequence, long index) {
             return new SegmentName(
                     Long.parseUnsignedLong(name, 0, HEX, 16), Long.parseUnsignedLong(name, HEX + 1, HEX + 1 + HEX, 16));
         } catch (NumberFormatException _) {
-            return null; // a foreign name that happens to have the shape: ignored like any other
+            return null; // an unrelated file with a similar name; ignore it
         }
     }
 
-    /** The segments among the names of a directory, which are sorted. */
+    /** Extracts the segments from a sorted directory listing. */
     static List<SegmentName> among(List<String> names) {
         List<SegmentName> segments = new ArrayList<>();
         for (String name : names) {

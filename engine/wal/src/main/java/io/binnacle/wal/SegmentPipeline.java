@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the next segment ahead of its need: a locked, preallocated {@code 0.tmp} or {@code 1.tmp}. An agent of its own,
- * so that the log writer never waits for an allocation; the two meet in one slot.
+ * Prepares the next segment in advance as a locked, preallocated {@code 0.tmp} or {@code 1.tmp}. Runs as a separate
+ * agent so that the log writer never waits for an allocation; files are handed over through a single slot.
  */
 public final class SegmentPipeline implements Agent {
 
@@ -26,7 +26,7 @@ public final class SegmentPipeline implements Agent {
     private @Nullable Prepared ready;
 
     private boolean closed;
-    /** The disk would not give the space; tried again when a segment is asked for. */
+    /** Set when space could not be allocated; retried when a segment is next requested. */
     private boolean gaveUp;
 
     private Waker waker = () -> {};
@@ -38,14 +38,14 @@ public final class SegmentPipeline implements Agent {
         this.segmentBytes = segmentBytes;
     }
 
-    /** Sets who wakes this agent when the slot has become empty. */
+    /** Sets the waker that wakes this agent when the slot is emptied. */
     public synchronized void wakenBy(Waker next) {
         waker = next;
     }
 
     /**
-     * Sets who hears, on this agent's thread, that no segment could be prepared. That alone loses nothing: the log goes
-     * on in the segment it has, and asks again when it needs the next.
+     * Sets the listener to notify, on this agent's thread, when a segment cannot be prepared. This alone loses no data:
+     * the log continues in its current segment and retries when it needs the next one.
      */
     public synchronized void troubleTo(Consumer<IOException> listener) {
         trouble = listener;
@@ -94,7 +94,7 @@ public final class SegmentPipeline implements Agent {
         } finally {
             if (!whole) {
                 try (file) {
-                    file.truncate(0); // what was taken of a full disk is given back to the log
+                    file.truncate(0); // on a full disk, free the partial allocation for the log
                 }
             }
         }

@@ -17,12 +17,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@code .snap} files of a directory: {@code %016x-%016x.snap}, term and index, each a checksummed raft snapshot.
- * Stateless but for the directory; one thread at a time writes, others may delete old ones meanwhile.
+ * Manages a directory's {@code .snap} files. Each is named {@code %016x-%016x.snap} by term and index and holds a
+ * checksummed Raft snapshot. Keeps no state besides the directory. One thread writes at a time, while others may delete
+ * old files.
  */
 public final class SnapFiles {
 
-    /** A file that is not a whole snapshot; its message names the file and what is wrong. */
+    /** Thrown for an incomplete or corrupt snapshot file. The message names the file and the problem. */
     public static final class Damaged extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -50,13 +51,13 @@ public final class SnapFiles {
     }
 
     /**
-     * Writes and syncs a snapshot under its final name, the directory included; what could not be written is removed.
+     * Writes a snapshot under its final name and syncs the file and directory. The file is removed if the write fails.
      */
     public Path write(Snapshot snapshot) throws IOException {
         return write(snapshot.metadata().term(), snapshot.metadata().index(), content(snapshot));
     }
 
-    /** What the file of a snapshot holds. */
+    /** Encodes a snapshot as file contents. */
     public static Bytes content(Snapshot snapshot) {
         Bytes data = snapshot.encoded();
         return new SnapFile(Crc32c.update(0, data), data).encoded();
@@ -81,9 +82,9 @@ public final class SnapFiles {
     }
 
     /**
-     * Reads a file by its name in the directory.
+     * Reads the named file from the directory.
      *
-     * @throws Damaged if it is empty, cut, of a zero checksum or fails its checksum
+     * @throws Damaged if it is empty or truncated, or its checksum is zero or does not match
      */
     public Snapshot read(String name) throws IOException {
         Path path = directory.resolve(name);
@@ -119,7 +120,7 @@ public final class SnapFiles {
     }
 
     /**
-     * The newest whole snapshot of which the log has a record, or null; damaged ones are renamed to {@code .broken}.
+     * The newest intact snapshot that is recorded in the log, or null. Corrupt files are renamed to {@code .broken}.
      */
     public @Nullable Snapshot newest(List<WalSnapshot> valid) throws IOException {
         for (String name : names()) {
@@ -128,7 +129,7 @@ public final class SnapFiles {
                 snapshot = read(name);
             } catch (Damaged _) {
                 disk.rename(directory.resolve(name), directory.resolve(name + ".broken"));
-                continue; // as 3.6 does: an older one will do, the log reaches back to it or says so
+                continue; // as in 3.6, try an older one; the log covers it or reports an error
             }
             for (WalSnapshot record : valid) {
                 if (record.index() == snapshot.metadata().index()
@@ -140,10 +141,7 @@ public final class SnapFiles {
         return null;
     }
 
-    /**
-     * Deletes the oldest {@code .snap} and, apart from them, {@code .snap.db} files until at most {@code max} of each
-     * are left.
-     */
+    /** Deletes the oldest {@code .snap} and {@code .snap.db} files until at most {@code max} of each kind remain. */
     public List<String> purge(int max) throws IOException {
         List<String> deleted = new ArrayList<>();
         for (String suffix : List.of(SUFFIX, DATABASE_SUFFIX)) {
@@ -163,20 +161,20 @@ public final class SnapFiles {
         return SegmentName.hex(index) + DATABASE_SUFFIX;
     }
 
-    /** Deletes received databases below an index, which no start can need any more. */
+    /** Deletes received databases below an index, since no restart can need them. */
     public void deleteDatabasesBelow(long index) throws IOException {
         for (String name : disk.list(directory)) {
             if (name.length() != HEX + DATABASE_SUFFIX.length() || !name.endsWith(DATABASE_SUFFIX)) continue;
             try {
                 if (Long.compareUnsigned(Long.parseUnsignedLong(name, 0, HEX, 16), index) >= 0) continue;
             } catch (NumberFormatException _) {
-                continue; // a foreign name
+                continue; // an unrelated file
             }
             delete(name);
         }
     }
 
-    /** False if somebody else was quicker: received databases have two reasons to go. */
+    /** Returns false if the file is already gone, since two cleanup paths delete received databases. */
     private boolean delete(String name) throws IOException {
         try {
             disk.delete(directory.resolve(name));

@@ -19,15 +19,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The write-ahead log of a running member.
  *
- * <p>Appends are encoded into a buffer, however many; {@link #flush()} then serves all of them with one write and,
- * where needed, one {@code fdatasync}. Only after it returns is anything of theirs promised. A failed write or sync is
- * final: the log cuts off what it cannot vouch for, as well as it still can, and refuses everything from then on.
+ * <p>Any number of appends are encoded into a buffer; {@link #flush()} then persists them with one write and, if
+ * needed, one {@code fdatasync}. Nothing is guaranteed until it returns. A failed write or sync is unrecoverable: the
+ * log truncates unsynced data on a best-effort basis and rejects all further operations.
  *
- * <p>Belongs to the log writer's thread; only the {@link #pipeline()} runs elsewhere.
+ * <p>Confined to the log writer's thread; only the {@link #pipeline()} runs elsewhere.
  */
 public final class Wal implements AutoCloseable {
 
-    /** When reading back, records between two entries are read through up to this distance. */
+    /** When reading entries back, gaps up to this size are read through rather than skipped with a seek. */
     private static final long SKIP_BYTES_MAX = 1 << 16;
 
     private static final long PURGE_BYTES_MAX = 8 << 20;
@@ -43,12 +43,12 @@ public final class Wal implements AutoCloseable {
     private final ProtoWriter scratch = new ProtoWriter(4096);
     /** Locked segments, oldest first; the last one is written to. */
     private final List<WalOpening.Held> held;
-    /** Where the buffer's first byte goes. Invariant: syncedOffset <= writtenOffset. */
+    /** The file offset of the buffer's first byte. Invariant: {@code syncedOffset <= writtenOffset}. */
     private long writtenOffset;
 
     private long syncedOffset;
     private long lastIndex;
-    /** Last given to append by this process; null before. */
+    /** The last hard state appended by this process, or null if none. */
     private @Nullable HardState state;
 
     private boolean mustSync;
@@ -70,9 +70,9 @@ public final class Wal implements AutoCloseable {
     }
 
     /**
-     * Makes a log in a temporary directory, renames it into place and opens it.
+     * Creates a log in a temporary directory, renames it into place and opens it.
      *
-     * @throws WalException EXISTS if the directory has segments
+     * @throws WalException EXISTS if the directory already has segments
      */
     public static Wal create(Disk disk, Path directory, Bytes metadata, WalConfig config) throws IOException {
         if (WalReading.exists(disk, directory)) {
@@ -99,30 +99,30 @@ public final class Wal implements AutoCloseable {
         return open(disk, directory, new WalSnapshot(0, 0, null), config);
     }
 
-    /** The same where nothing but the log itself tells how far it must reach. */
+    /** Opens a log when only the log itself indicates how far it must extend. */
     public static Wal open(Disk disk, Path directory, WalSnapshot at, WalConfig config) throws IOException {
         return open(disk, directory, at, 0, config);
     }
 
     /**
-     * Opens a log for writing and reads what it holds above a snapshot; a torn end is repaired once, and what is cut
-     * off is kept in a copy of the segment.
+     * Opens a log for writing and reads its contents after a snapshot. A torn tail is repaired once, and the truncated
+     * data is preserved in a copy of the segment.
      *
-     * @param reach the last entry that is known to have been in the log, which is never taken for a torn end; 0 for
+     * @param reach the last entry known to have been in the log, which is never treated as part of a torn tail; 0 for
      *     none
-     * @throws WalException if it is damaged beyond that, held by another process, or does not reach back to the
-     *     snapshot or up to {@code reach}; its files are as they were then
+     * @throws WalException if the log is otherwise corrupt, is locked by another process, or does not extend back to
+     *     the snapshot or up to {@code reach}; its files are then left unchanged
      */
     public static Wal open(Disk disk, Path directory, WalSnapshot at, long reach, WalConfig config) throws IOException {
         return new Wal(disk, directory, config, new WalOpening(disk, directory, at, reach).open());
     }
 
-    /** What was read at opening. */
+    /** The contents read when the log was opened. */
     public WalContents contents() {
         return contents;
     }
 
-    /** The agent that makes segments ahead; whoever runs the log runs it, on another thread where there is one. */
+    /** The agent that preallocates segments. The log's owner must run it, on a separate thread if available. */
     public SegmentPipeline pipeline() {
         return pipeline;
     }
@@ -133,9 +133,9 @@ public final class Wal implements AutoCloseable {
     }
 
     /**
-     * Adds entries and a hard state, in this order, to what the next flush writes.
+     * Buffers the entries and then the hard state for the next flush.
      *
-     * @param next null or all zero if it did not change
+     * @param next the hard state; null or all zero if unchanged
      */
     public void append(@Nullable HardState next, List<Entry> entries) throws IOException {
         usable();
@@ -158,7 +158,7 @@ public final class Wal implements AutoCloseable {
     }
 
     /**
-     * Whether the next flush makes something durable: entries, a new term or a new vote; not a moved commit index
+     * Whether the next flush must sync: true for new entries or a new term or vote, but not for a commit index change
      * alone.
      */
     public boolean mustSync() {
@@ -166,9 +166,9 @@ public final class Wal implements AutoCloseable {
     }
 
     /**
-     * Writes all that was appended; syncs if {@link #mustSync()}; begins a new segment when this one is full.
+     * Writes all appended records, syncs if {@link #mustSync()}, and starts a new segment if the current one is full.
      *
-     * @throws IOException if the disk failed: fatal, never retried
+     * @throws IOException on a disk failure, which is fatal and never retried
      */
     public void flush() throws IOException {
         usable();
@@ -177,7 +177,7 @@ public final class Wal implements AutoCloseable {
         if (mustSync) sync();
     }
 
-    /** Notes that a snapshot exists; durable on return, together with all appended before. */
+    /** Appends a snapshot record. On return, it and all earlier appends are durable. */
     public void snapshot(WalSnapshot snapshot) throws IOException {
         usable();
         Check.that(snapshot.index() == 0 || snapshot.confState() != null, "a snapshot record without members");
@@ -189,7 +189,7 @@ public final class Wal implements AutoCloseable {
         sync();
     }
 
-    /** Makes all that was appended durable, a moved commit index included, whether the rule asks for it or not. */
+    /** Makes all appended records durable, including commit index changes that would not normally require a sync. */
     public void persist() throws IOException {
         usable();
         write();
@@ -218,8 +218,8 @@ public final class Wal implements AutoCloseable {
     }
 
     /**
-     * Nothing behind the last sync was promised, and the kernel may show it though it never reached the disk. So that
-     * no restart takes it for stored, it is cut off, if the disk still allows that.
+     * Data after the last sync was never acknowledged, and the kernel may still serve it although it never reached the
+     * disk. Truncates it, if the disk allows, so that a restart does not mistake it for durable data.
      */
     private IOException fail(IOException why) {
         failed = why;
@@ -241,8 +241,8 @@ public final class Wal implements AutoCloseable {
     }
 
     /**
-     * Closes the full segment and goes on in the prepared one. While that is not ready writing goes on here, up to
-     * twice the length; then a segment is begun without preallocation.
+     * Finishes the full segment and switches to the prepared one. If that is not ready, writing continues in the
+     * current segment up to twice its normal size, after which a new one is started without preallocation.
      */
     private boolean cut() throws IOException {
         SegmentPipeline.Prepared prepared = pipeline.take();
@@ -287,8 +287,8 @@ public final class Wal implements AutoCloseable {
     }
 
     /**
-     * Unlocks and closes the segments that are not needed any more once a snapshot at {@code index} exists; purging may
-     * then delete them. The last segment that begins below the index stays.
+     * Unlocks and closes the segments made obsolete by a snapshot at {@code index}, so that they can be purged. The
+     * last segment that starts below the index is kept.
      */
     public void release(long index) throws IOException {
         int keep = 0;
@@ -300,12 +300,13 @@ public final class Wal implements AutoCloseable {
     }
 
     /**
-     * Reads entries back from the held segments, checksums verified.
+     * Reads entries back from the held segments, verifying their checksums.
      *
      * @param from the first index
-     * @param to the index after the last
-     * @param maxBytes stops before the entry that would exceed so many bytes of data, but gives at least one
-     * @return consecutive entries from {@code from}; empty if that one is not, or no longer, held or not yet flushed
+     * @param to the end index, exclusive
+     * @param maxBytes the limit on data bytes; the first entry is returned even if it exceeds this
+     * @return consecutive entries starting at {@code from}; empty if that entry is not in a held segment or not yet
+     *     flushed
      */
     public List<Entry> read(long from, long to, long maxBytes) throws IOException {
         List<Entry> entries = new ArrayList<>();
@@ -352,9 +353,9 @@ public final class Wal implements AutoCloseable {
     }
 
     /**
-     * Deletes the oldest segments until at most {@code max} are left, stopping at the first that somebody holds.
+     * Deletes the oldest segments until at most {@code max} remain, stopping at the first locked one.
      *
-     * @return the names deleted
+     * @return the names of the deleted segments
      */
     public static List<String> purge(Disk disk, Path directory, int max) throws IOException {
         List<SegmentName> names = SegmentName.among(disk.list(directory));
@@ -372,8 +373,8 @@ public final class Wal implements AutoCloseable {
     }
 
     /**
-     * Frees the space of a deleted file piece by piece: where a file system must tell its disk, all of it at once would
-     * hold up syncs of other files for a fifth of a second.
+     * Frees a deleted file's space incrementally. On file systems that issue discards, freeing it all at once would
+     * stall syncs of other files for a fifth of a second.
      */
     private static void giveBack(DiskFile deleted) throws IOException {
         for (long length = deleted.size() - PURGE_BYTES_MAX; length > 0; length -= PURGE_BYTES_MAX) {
@@ -382,7 +383,7 @@ public final class Wal implements AutoCloseable {
         }
     }
 
-    /** Flushes, unless the log has failed, and lets go of all files. */
+    /** Flushes, unless the log has failed, and releases all files. */
     @Override
     public void close() throws IOException {
         try {

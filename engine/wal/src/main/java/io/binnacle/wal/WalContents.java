@@ -7,15 +7,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a log holds above a snapshot.
+ * The contents of a log after a snapshot.
  *
- * @param metadata whose log it is; null if no segment read had it
+ * @param metadata identifies the log's owner; null if none of the segments read contained it
  * @param state the last hard state, or null
- * @param entries consecutive from the snapshot's index + 1, later records having replaced earlier ones; the end may be
- *     uncommitted
+ * @param entries consecutive entries from the snapshot's index + 1, with later records replacing earlier ones; the tail
+ *     may be uncommitted
  * @param lastIndex the index of the last entry or snapshot record
- * @param snapshotFound whether the log has a record of the snapshot it was read from
- * @param complete whether the log ended cleanly; false only when a torn tail was tolerated by a reader
+ * @param snapshotFound whether the log has a record of the starting snapshot
+ * @param complete whether the log ended cleanly; false only if a reader tolerated a torn tail
  * @param repaired whether the last segment was repaired before it was read
  */
 public record WalContents(

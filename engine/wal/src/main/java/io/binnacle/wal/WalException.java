@@ -2,37 +2,40 @@ package io.binnacle.wal;
 
 import java.io.IOException;
 
-/** A log that cannot be read or opened as asked; the message names file and offset, and what etcd would call it. */
+/**
+ * Thrown when a log cannot be read or opened as requested. The message includes the file, the offset and etcd's error
+ * text.
+ */
 public final class WalException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    /** What is wrong. */
+    /** The kind of failure. */
     public enum Kind {
-        /** A record's or a segment's checksum does not fit. */
+        /** A record or segment checksum does not match. */
         CRC_MISMATCH,
-        /** A segment ends within a frame, or its last record is torn: in the last segment this can be repaired. */
+        /** A segment ends mid-frame, or its last record is torn. Repairable in the last segment. */
         UNEXPECTED_END,
-        /** The log ends below an entry that is known to have been in it; nothing was changed. */
+        /** The log ends before an entry it is known to have contained. No files were changed. */
         ENTRIES_MISSING,
-        /** A frame whose content is no record, or a record that cannot be what it says. */
+        /** A frame does not contain a valid record, or a record is inconsistent with its type. */
         MALFORMED,
-        /** A record of a type that nobody knows. */
+        /** A record has an unknown type. */
         UNKNOWN_RECORD,
         /** Entries are missing between two records. */
         GAP,
-        /** Segments disagree on whose log this is. */
+        /** Segments disagree about the log's owner. */
         METADATA_CONFLICT,
-        /** The log has a snapshot of the wanted index with another term. */
+        /** The log has a snapshot at the requested index, but with a different term. */
         SNAPSHOT_MISMATCH,
-        /** The log has no record of the wanted snapshot. */
+        /** The log has no record of the requested snapshot. */
         SNAPSHOT_NOT_FOUND,
-        /** No segment reaches back to the wanted index, or one in between is gone. */
+        /** No segment goes back to the requested index, or an intermediate segment is missing. */
         MISSING_SEGMENT,
-        /** Another process holds a segment. */
+        /** Another process has locked a segment. */
         LOCKED,
-        /** There is a log already where one should be made. */
+        /** The log to be created already exists. */
         EXISTS,
-        /** A write or sync failed before; nothing can be written any more. */
+        /** An earlier write or sync failed, so no more writes are accepted. */
         FAILED
     }
 
@@ -43,7 +46,7 @@ public final class WalException extends IOException {
         this.kind = kind;
     }
 
-    /** What is wrong. */
+    /** The kind of failure. */
     public Kind kind() {
         return kind;
     }

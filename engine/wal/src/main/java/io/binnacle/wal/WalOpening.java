@@ -10,15 +10,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Opening a log for writing: lock its segments, read them, see that nothing is missing which must be there, repair a
- * torn end once, and clear what lies behind it. A log that is refused stays as it was, byte for byte.
+ * Opens a log for writing: locks and reads its segments, verifies that no required entries are missing, repairs a torn
+ * tail once, and zeroes everything after the last record. A rejected log is left byte-for-byte unchanged.
  */
 final class WalOpening {
 
     /** A segment that is held open and locked. */
     record Held(SegmentName name, DiskFile file) {}
 
-    /** An opened log; the last segment is where writing goes on. */
+    /** An opened log; writing continues in the last segment. */
     record Opened(List<Held> held, WalContents contents, EntryPositions positions, int crc, long offset) {}
 
     private static final int COPY_BYTES = 1 << 20;
@@ -33,7 +33,7 @@ final class WalOpening {
     private int crc;
     private long end;
 
-    /** Of a log above a snapshot, in which all entries up to {@code reach} must be. */
+    /** Prepares to open a log at a snapshot. The log must contain all entries up to {@code reach}. */
     WalOpening(Disk disk, Path directory, WalSnapshot at, long reach) {
         this.disk = disk;
         this.directory = directory;
@@ -53,7 +53,7 @@ final class WalOpening {
                 reading.checkReach(reach, directory, null);
             } catch (WalException torn) {
                 if (torn.kind() != WalException.Kind.UNEXPECTED_END) throw torn;
-                // what was acknowledged is no torn end, whatever it looks like
+                // never treat acknowledged entries as a torn tail
                 reading.checkReach(reach, directory, torn);
                 if (!repair()) throw torn;
                 repaired = true;
@@ -92,13 +92,16 @@ final class WalOpening {
         }
     }
 
-    /** Cuts the last segment behind its last good record, after copying it aside; false if it is not torn itself. */
+    /**
+     * Backs up the last segment, then truncates it after its last valid record. Returns false if that segment is not
+     * torn.
+     */
     private boolean repair() throws IOException {
         Held last = held.getLast();
         FrameReader reader = new FrameReader(last.file(), last.name().toString(), true, 0);
         try {
             WalReading.readAll(reader, last.name(), (_, _, _, _) -> {});
-            return false; // an earlier segment ends early: that cannot be mended
+            return false; // an earlier segment is truncated, which cannot be repaired
         } catch (WalException torn) {
             if (torn.kind() != WalException.Kind.UNEXPECTED_END) return false;
         }
@@ -119,15 +122,15 @@ final class WalOpening {
     }
 
     /**
-     * Everything behind the last record becomes zeros, durably: were remains of an unacknowledged write to come back
-     * behind new records, their checksums would make the log unreadable.
+     * Durably zeroes everything after the last record. If remnants of an unacknowledged write reappeared after new
+     * records, their checksums would make the log unreadable.
      */
     private void clearTail(long formerLength) throws IOException {
         DiskFile tail = held.getLast().file();
         tail.truncate(end);
         if (formerLength > end) tail.allocate(formerLength);
         try {
-            tail.sync(); // also makes durable what an earlier process wrote and could not sync
+            tail.sync(); // also persists a previous process's unsynced writes
         } catch (IOException failed) {
             writeAgain(tail, failed);
             throw failed;
@@ -135,8 +138,9 @@ final class WalOpening {
     }
 
     /**
-     * After a sync that failed the next one succeeds, though the cache shows what never reached the disk: the next
-     * start would go on from records that a loss of power takes away. So they are made to be written again.
+     * After a failed sync the next one succeeds, even though the page cache holds data that never reached the disk. The
+     * next start would then build on records that a power loss can erase, so they are rewritten to mark them dirty
+     * again.
      */
     private void writeAgain(DiskFile tail, IOException failed) {
         ByteBuffer buffer = ByteBuffer.allocate(COPY_BYTES);
@@ -152,7 +156,7 @@ final class WalOpening {
     }
 
     /**
-     * An earlier process may have ended between giving the log, or its last segment, its name and making that durable.
+     * A previous process may have exited after renaming the log or its last segment, but before syncing the directory.
      */
     private void nameDurably() throws IOException {
         disk.syncDirectory(directory);

@@ -15,17 +15,15 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The rules by which records become a log's contents; and the two ways to read a log without opening it for writing.
- */
+/** The rules for turning records into log contents, and the two ways to read a log without opening it for writing. */
 public final class WalReading {
 
-    /** Told of every record in order; {@code crcBefore} is the accumulator before it. */
+    /** Receives every record in order; {@code crcBefore} is the rolling checksum before the record. */
     interface RecordSink {
         void record(SegmentName segment, long offset, int crcBefore, WalRecord record) throws IOException;
     }
 
-    /** Types of entries. */
+    /** Entry types. */
     private static final long NORMAL = 0;
 
     private static final long CHANGE = 1;
@@ -39,7 +37,7 @@ public final class WalReading {
     private @Nullable HardState state;
     private long lastIndex;
     private boolean snapshotFound;
-    /** Term of the entry at the snapshot as last read, 0 if it was not. */
+    /** The term of the most recently read entry at the snapshot index, or 0 if none was read. */
     private long termAtSnapshot;
 
     WalReading(WalSnapshot at, EntryPositions positions) {
@@ -48,9 +46,9 @@ public final class WalReading {
     }
 
     /**
-     * Reads a log that is not running, above a snapshot that it has a record of. A torn end is tolerated, not repaired.
+     * Reads an offline log, starting after a snapshot recorded in it. A torn tail is tolerated but not repaired.
      *
-     * @throws WalException if it is damaged, or has no record of the snapshot
+     * @throws WalException if the log is corrupt or has no record of the snapshot
      */
     public static WalContents readOnly(Disk disk, Path directory, WalSnapshot at) throws IOException {
         List<SegmentName> names = select(SegmentName.among(disk.list(directory)), at.index(), directory);
@@ -64,7 +62,7 @@ public final class WalReading {
         return reading.contents(complete, false);
     }
 
-    /** All snapshot records, in log order, that the log's last hard state has committed. */
+    /** All snapshot records covered by the last hard state's commit index, in log order. */
     public static List<WalSnapshot> validSnapshots(Disk disk, Path directory) throws IOException {
         List<SegmentName> names = SegmentName.among(disk.list(directory));
         List<WalSnapshot> snapshots = new ArrayList<>();
@@ -85,13 +83,13 @@ public final class WalReading {
         return snapshots;
     }
 
-    /** The last of {@link #validSnapshots}, and the beginning of the log where there is none. */
+    /** The last of {@link #validSnapshots}, or the start of the log if there are none. */
     public static WalSnapshot newestSnapshot(Disk disk, Path directory) throws IOException {
         List<WalSnapshot> valid = validSnapshots(disk, directory);
         return valid.isEmpty() ? new WalSnapshot(0, 0, null) : valid.getLast();
     }
 
-    /** Whether a directory holds a log: one name that ends as a segment does is enough, as in etcd. */
+    /** Whether a directory contains a log. As in etcd, any file with the segment suffix counts. */
     public static boolean exists(Disk disk, Path directory) throws IOException {
         if (!disk.isDirectory(directory)) return false;
         for (String name : disk.list(directory)) {
@@ -100,7 +98,7 @@ public final class WalReading {
         return false;
     }
 
-    /** The segments to be read for a snapshot at an index: from the last one that begins at or below it. */
+    /** The segments to read for a snapshot index, starting with the last one that begins at or below it. */
     static List<SegmentName> select(List<SegmentName> names, long index, Path directory) throws WalException {
         int first = names.size() - 1;
         while (first >= 0 && Long.compareUnsigned(names.get(first).index(), index) > 0) first--;
@@ -121,7 +119,7 @@ public final class WalReading {
         return selected;
     }
 
-    /** Gives every record of the segments to the sink; false if the last one ended early and that is tolerated. */
+    /** Passes every record in the segments to the sink. Returns false if the last segment has a tolerated torn tail. */
     static boolean scan(Disk disk, Path directory, List<SegmentName> names, boolean tolerateTornEnd, RecordSink sink)
             throws IOException {
         int crc = 0;
@@ -149,7 +147,7 @@ public final class WalReading {
         }
     }
 
-    /** Takes one record into account. */
+    /** Processes one record. */
     void take(SegmentName segment, long offset, int crcBefore, WalRecord record) throws WalException {
         Bytes data = Objects.requireNonNullElse(record.data(), Bytes.EMPTY);
         try {
@@ -180,8 +178,8 @@ public final class WalReading {
     }
 
     /**
-     * A record's type is outside its checksum, and a hard state and an entry look alike: where one was taken for the
-     * other, terms show it. A term never goes down, and nothing is committed or voted for in term 0.
+     * The checksum does not cover a record's type, and hard states and entries have similar encodings, so terms are
+     * checked to detect a mix-up. Terms never decrease, and term 0 has no commit or vote.
      */
     private void state(SegmentName segment, long offset, HardState next) throws WalException {
         boolean later = state == null || Long.compareUnsigned(next.term(), state.term()) >= 0;
@@ -198,8 +196,8 @@ public final class WalReading {
     }
 
     /**
-     * The same the other way: an entry has a term and a known type, one that changes members has content, and terms
-     * never go down.
+     * Detects a hard state misread as an entry: an entry has a term and a known type, a membership change has data, and
+     * terms never decrease.
      */
     private void checkEntry(SegmentName segment, long offset, Entry entry) throws WalException {
         boolean known =
@@ -231,7 +229,7 @@ public final class WalReading {
                         segment,
                         offset);
             }
-            // a new leader's entries replace what was not committed
+            // a new leader's entries replace the uncommitted tail
             entries.subList((int) position, entries.size()).clear();
             entries.add(entry);
         }
@@ -250,7 +248,7 @@ public final class WalReading {
                         offset);
             }
             snapshotFound = true;
-            if (termAtSnapshot != at.term()) { // it came from another member and replaced the whole log
+            if (termAtSnapshot != at.term()) { // a snapshot from another member replaced the whole log
                 entries.clear();
                 lastIndex = at.index();
             }
@@ -258,7 +256,7 @@ public final class WalReading {
         lastIndex = Math.max(lastIndex, snapshot.index());
     }
 
-    /** Whose log it is stands at the beginning of every segment. */
+    /** Every segment must start with metadata that identifies the log's owner. */
     void checkHead(SegmentName segment) throws WalException {
         if (withMetadata == null || withMetadata.sequence() != segment.sequence()) {
             throw failure(WalException.Kind.MALFORMED, "wal: no metadata record", segment, 0);
@@ -266,10 +264,9 @@ public final class WalReading {
     }
 
     /**
-     * Whether all entries are there that must be: those up to {@code reach}, and those that the log itself says are
-     * committed.
+     * Checks that the log contains all entries up to {@code reach} and up to its own commit index.
      *
-     * @param torn where reading ended early; null if it did not
+     * @param torn the error that ended reading early, or null
      */
     void checkReach(long reach, Path directory, @Nullable WalException torn) throws WalException {
         long there = entries.isEmpty() ? at.index() : entries.getLast().index();

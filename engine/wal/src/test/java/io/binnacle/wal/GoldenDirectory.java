@@ -17,14 +17,16 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Assumptions;
 
-/** Restores real etcd's data directories, whole or damaged as a recipe says, onto any disk. */
+/** Restores data directories from real etcd onto any disk, either intact or damaged according to a recipe. */
 public final class GoldenDirectory {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private GoldenDirectory() {}
 
-    /** The folder of golden etcd data; the test is skipped where it is absent, and fails where it must not be. */
+    /**
+     * The directory of golden etcd data. If it is missing, the test is skipped, or fails where the data is required.
+     */
     public static Path root() {
         Path shared = shared();
         Path golden = shared.resolve("golden/etcd");
@@ -57,7 +59,7 @@ public final class GoldenDirectory {
         }
     }
 
-    /** A JSON file of a data directory, packed or not. */
+    /** Reads a data directory's JSON file, which may be compressed. */
     public static JsonNode json(String name, String file) throws IOException {
         return JSON.readTree(bytes(root().resolve("data").resolve(name).resolve(file)));
     }
@@ -86,7 +88,10 @@ public final class GoldenDirectory {
         }
     }
 
-    /** Restores the files whose path begins with {@code prefix} ("" for all) below {@code target}; lengths included. */
+    /**
+     * Restores the files whose path starts with {@code prefix} ("" for all) under {@code target}, with their original
+     * lengths.
+     */
     public static void restore(String name, Disk disk, Path target, String prefix) throws IOException {
         disk.createDirectories(target);
         for (JsonNode file : json(name, "manifest.json").get("files")) {
@@ -157,7 +162,7 @@ public final class GoldenDirectory {
         }
     }
 
-    /** The members of a JSON array. */
+    /** The elements of a JSON array. */
     public static List<JsonNode> list(JsonNode array) {
         List<JsonNode> nodes = new ArrayList<>();
         array.forEach(nodes::add);

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real etcd's logs and snapshot files, read record by record and written again. */
+/** Round-trips real etcd's logs and snapshot files, record by record. */
 class GoldenWalTest {
 
     private static final Map<String, Long> TYPES =
@@ -117,7 +117,7 @@ class GoldenWalTest {
         }
     }
 
-    /** Through the decoded form, so that presence is checked too. */
+    /** Decodes and re-encodes, so that field presence is checked too. */
     private static void encodeAgain(WalRecord record, FrameWriter writer) {
         Bytes data = record.data();
         switch ((int) record.type()) {
@@ -199,7 +199,7 @@ class GoldenWalTest {
         String log = verdict.get("log").toString();
         Path wal = target.resolve("member/wal");
         if (!WalReading.exists(disk, wal)) {
-            assertThat(name).isEqualTo("wal-removed"); // no log at all: what to do then is the server's to say
+            assertThat(name).isEqualTo("wal-removed"); // no log at all; handling that is up to the server
             return;
         }
         String outcome;
@@ -227,7 +227,7 @@ class GoldenWalTest {
         disk.deleteTree(target);
     }
 
-    /** 3.6, which reads {@code .snap} files back, renames the same ones aside. */
+    /** Checks that we set aside the same {@code .snap} files as 3.6, which reads them back. */
     private void checkSnapChoice(JsonNode verdict, Path target) throws IOException {
         Path snap = target.resolve("member/snap");
         new SnapFiles(disk, snap).newest(WalReading.validSnapshots(disk, target.resolve("member/wal")));
@@ -294,7 +294,7 @@ class GoldenWalTest {
         return GoldenDirectory.list(array).stream().map(JsonNode::asText).toList();
     }
 
-    /** Paths, kinds and values; indexes depend on the order of Go's maps. */
+    /** Paths, kinds and values only, since indexes depend on Go's map iteration order. */
     private static String shape(JsonNode node) {
         StringBuilder shape = new StringBuilder(node.get("Path").asText())
                 .append('=')

@@ -14,13 +14,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A log on a disk that is never synced, as {@code --unsafe-no-fsync} has it. */
+/** Tests a log on a disk that never syncs, as with {@code --unsafe-no-fsync}. */
 class UnsyncedLogTest {
 
     private static final WalSnapshot START = new WalSnapshot(0, 0, null);
 
     /**
-     * A kill takes what a process has not handed to the system; the rest is what others can read while it still runs.
+     * A kill loses only data not yet handed to the OS, so the surviving data is whatever others can read while the
+     * process runs.
      */
     @Test
     void aKillLosesNothingThatWasAcknowledged(@TempDir Path folder) throws IOException {

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** A history of appends with a crash or a fault at every write and sync of it: nothing acknowledged is ever lost. */
+/** Injects a crash or fault at every write and sync in a sequence of appends. Acknowledged data must never be lost. */
 class WalCrashTest {
 
     private static final Path DIRECTORY = Path.of("/m/wal");
@@ -30,16 +30,16 @@ class WalCrashTest {
     private final long seed = Long.getLong("test.seed", System.nanoTime());
     private final int operations = Integer.getInteger("test.count", 250);
 
-    /** What was handed to the log, and how much of it was acknowledged. */
+    /** The entries submitted to the log, and how many were acknowledged. */
     private static final class History {
-        /** The log as it should be after each flush, uncommitted tails replaced. */
+        /** The expected log after each flush, with uncommitted tails replaced. */
         private final List<Entry> submitted = new ArrayList<>();
 
         private int acked;
         private long ackedTerm;
         private long term = 1;
 
-        /** Appends a batch and flushes; acknowledged only if that returns. */
+        /** Appends and flushes a batch, which is acknowledged only if the flush returns. */
         void step(Wal wal, Random random) throws IOException {
             if (random.nextInt(20) == 0) term++;
             int count = random.nextInt(5);
@@ -57,7 +57,7 @@ class WalCrashTest {
             ackedTerm = term;
         }
 
-        /** The log is a prefix of what was submitted and holds what was acknowledged. */
+        /** Checks that the log is a prefix of the submitted entries and contains all acknowledged ones. */
         void check(WalContents contents, String context) {
             List<Entry> found = contents.entries();
             assertThat(found.size()).as("%s: acknowledged %d", context, acked).isBetween(acked, submitted.size());
@@ -77,7 +77,7 @@ class WalCrashTest {
             return copy;
         }
 
-        /** What is in the log now is what there is: the rest was never acknowledged. */
+        /** Adopts the recovered log as the expected state; any missing entries were never acknowledged. */
         void adopt(WalContents contents) {
             submitted.subList(contents.entries().size(), submitted.size()).clear();
         }
@@ -138,7 +138,7 @@ class WalCrashTest {
                 if (random.nextInt(2) == 0) wal.pipeline().doWork();
                 history.step(wal, random);
                 History after = history.copy();
-                after.acked = before.acked; // what the forks saw was submitted, but not acknowledged yet
+                after.acked = before.acked; // the forks saw this batch submitted but not yet acknowledged
                 after.ackedTerm = before.ackedTerm;
                 for (SimDisk fork : forks) {
                     crashes++;
@@ -151,7 +151,7 @@ class WalCrashTest {
         assertThat(crashes).isGreaterThan(operations);
     }
 
-    /** Loses power, perhaps loses it again while recovering, then goes on and loses it once more. */
+    /** Loses power, possibly again during recovery, then resumes and loses power once more. */
     private static void recover(SimDisk disk, History history, Random random, String context) throws IOException {
         disk.powerLoss(random);
         if (random.nextInt(2) == 0) {
@@ -160,7 +160,7 @@ class WalCrashTest {
             try (Wal wal = Wal.open(disk, DIRECTORY, START, SMALL)) {
                 history.check(wal.contents(), context + " during recovery");
             } catch (PowerLost expected) {
-                // the point of the exercise
+                // expected
             }
             disk.faults(_ -> null);
             disk.powerLoss(random);

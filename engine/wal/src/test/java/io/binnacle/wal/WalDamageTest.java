@@ -22,13 +22,13 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Damage to what was synced: it is named, and never repaired away. */
+/** Corruption of synced data is reported and never hidden by a repair. */
 class WalDamageTest {
 
     private static final Path DIRECTORY = Path.of("/m/wal");
     private static final WalSnapshot START = new WalSnapshot(0, 0, null);
     private static final WalConfig SMALL = new WalConfig(4_096, 512);
-    /** As a member writes it: two numbers. */
+    /** Two numbers, as a real member writes them. */
     private static final Bytes METADATA =
             Bytes.of(new byte[] {0x08, (byte) 0xa1, (byte) 0xb2, 0x43, 0x10, (byte) 0xc4, (byte) 0x95, 0x66});
 

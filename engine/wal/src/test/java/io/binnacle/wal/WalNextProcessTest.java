@@ -16,9 +16,7 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * A process ends at any change of its disk, the next one goes on from what the cache shows, and the power fails later.
- */
+/** A process dies at an arbitrary disk mutation, the next one resumes from the page cache, and power is lost later. */
 class WalNextProcessTest {
 
     private static final Path DIRECTORY = Path.of("/m/wal");
@@ -32,8 +30,8 @@ class WalNextProcessTest {
     private boolean struck;
 
     /**
-     * A disk that fails leaves in the cache what it never wrote; a process that is killed leaves what is still to be
-     * written.
+     * A disk failure leaves cached data that will never be written; a killed process leaves cached data that is still
+     * dirty.
      */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
@@ -67,7 +65,7 @@ class WalNextProcessTest {
         assertThat(at).isGreaterThan(STEPS);
     }
 
-    /** One process, up to its end or the change of the disk that meets the fault; whether it came to the former. */
+    /** Runs one process until it finishes or hits the injected fault, and returns whether it finished. */
     private boolean lives(SimDisk disk, DiskFault fault, int faultAt, int steps, String context) throws IOException {
         int[] changes = {0};
         disk.faults(operation -> {
@@ -83,7 +81,7 @@ class WalNextProcessTest {
             assertThat(found.size()).as(context).isBetween(acknowledged, submitted.size());
             assertThat(found).as(context).isEqualTo(submitted.subList(0, found.size()));
             submitted.subList(found.size(), submitted.size()).clear();
-            acknowledged = found.size(); // what a process finds it counts as stored
+            acknowledged = found.size(); // a process treats all recovered entries as durable
             for (int step = 0; step < steps; step++) {
                 wal.pipeline().doWork();
                 submitted.add(new Entry(0, false, 1, submitted.size() + 1, Bytes.of(new byte[1_500])));

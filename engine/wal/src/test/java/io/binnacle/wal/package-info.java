@@ -1,4 +1,6 @@
-/** Tests of the log: real etcd's files, damage, and crashes at every step; fixtures for other rooms' tests. */
+/**
+ * WAL tests covering real etcd files, corruption, and crashes at every step, plus fixtures for other modules' tests.
+ */
 @NullMarked
 package io.binnacle.wal;
 

@@ -30,7 +30,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Our proto files against the tables of etcd's messages and RPCs. */
+/** Checks our proto files against the tables of etcd's messages and RPCs. */
 class ConformanceTest {
 
     private static final List<FileDescriptor> FILES = List.of(
@@ -61,12 +61,12 @@ class ConformanceTest {
         int annotations = 0;
         for (String line : table("conformance/messages.tsv")) {
             String[] row = line.split("\t", -1);
-            if (row[0].equals("versionpb")) { // options that etcd's build reads; no message ever holds them
+            if (row[0].equals("versionpb")) { // options for etcd's build; never part of a message
                 annotations++;
                 continue;
             }
             rows++;
-            // then the number is reserved, which rows of their own say too
+            // the number is reserved, which separate rows also record
             boolean removed = row[7].endsWith("(number and name reserved)");
             String found = removed
                     ? row[4] + " " + removed(row[0] + "." + row[1], row[2], row[3])
@@ -106,7 +106,7 @@ class ConformanceTest {
         return method.isServerStreaming() ? "server-stream" : "unary";
     }
 
-    /** What stands in our files where the table has a row, in the table's words. */
+    /** Describes our definition for a table row, in the table's notation. */
     private String found(String name, String field, String number, String wanted) {
         if (wanted.equals("enum value")) {
             EnumDescriptor type = enums.get(name);

@@ -14,8 +14,8 @@ import java.util.Random;
 import java.util.random.RandomGenerator;
 
 /**
- * Encodings of a message type as nobody writes but everybody must read them: fields in any order and repeated, messages
- * in parts, oneofs given twice, unknown fields and groups, varints longer than they need be.
+ * Generates encodings that no encoder produces but every decoder must accept: reordered and repeated fields, split
+ * messages, oneofs given twice, unknown fields and groups, and overlong varints.
  */
 public final class RandomEncoding {
 
@@ -23,12 +23,12 @@ public final class RandomEncoding {
 
     private final RandomGenerator random;
     private final boolean plain;
-    /** One field in this many has a wire type that is not its own; 0 for none. */
+    /** One in this many fields gets the wrong wire type; 0 for none. */
     private final int wrongTypeOneIn;
 
     private boolean oneofsTogether;
 
-    /** Plain ones are what a client writes, apart from their order. */
+    /** Plain encodings match a client's, apart from field order. */
     public RandomEncoding(RandomGenerator random, boolean plain, int wrongTypeOneIn) {
         this.random = random;
         this.plain = plain;
@@ -36,15 +36,15 @@ public final class RandomEncoding {
     }
 
     /**
-     * Messages of one oneof stand together from now on. protobuf-java remembers the first of a, b, a when it reads the
-     * second; Go does not, and Go is what we must agree with.
+     * Keeps occurrences of the same oneof message adjacent. Given a, b, a, protobuf-java merges the first a into the
+     * second; Go does not, and we must match Go.
      */
     public RandomEncoding oneofsTogether() {
         oneofsTogether = true;
         return this;
     }
 
-    /** An encoding of this type. */
+    /** Generates an encoding of this type. */
     public Bytes of(Descriptor type) {
         return of(type, 0);
     }
@@ -105,7 +105,7 @@ public final class RandomEncoding {
         return writer.take();
     }
 
-    /** Not bytes in place of numbers that may be packed, for that is no wrong type. */
+    /** Never picks bytes for a packable numeric field, since that would be a valid wire type. */
     private int otherThan(int wireType, boolean packable) {
         int[] choices =
                 packable ? new int[] {Wire.FIXED32, Wire.FIXED64} : new int[] {Wire.VARINT, Wire.BYTES, Wire.FIXED32};
@@ -162,7 +162,7 @@ public final class RandomEncoding {
         return writer.take();
     }
 
-    /** A varint, now and then with bytes that say nothing. */
+    /** Writes a varint, occasionally padded with redundant bytes. */
     private void varint(ProtoWriter writer, long value) {
         if (plain || random.nextInt(10) != 0) {
             writer.varint(value);

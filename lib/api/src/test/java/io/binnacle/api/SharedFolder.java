@@ -8,26 +8,26 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** The folder of conformance tables and recorded data beside the repository. */
+/** The directory of conformance tables and recorded data next to the repository. */
 public final class SharedFolder {
 
     private SharedFolder() {}
 
-    /** A file of the folder. Where the folder is absent the test is skipped with a line, or fails in CI. */
+    /** Resolves a file in the directory. If it is missing, the test is skipped with a message, or fails in CI. */
     public static Path file(String name) {
         Path file = folder().resolve(name);
         if (!Files.exists(file)) absent(file + " is absent");
         return file;
     }
 
-    /** Ends the test: skipped with this line, or failed in CI. */
+    /** Skips the test with this message, or fails it in CI. */
     public static void absent(String line) {
         if ("true".equals(System.getenv("CI"))) throw new AssertionError(line);
         System.out.println("skipped: " + line);
         abort(line);
     }
 
-    /** The repository's root: the nearest directory upward that holds {@code .git} or {@code .ci}. */
+    /** The repository root: the nearest enclosing directory that contains {@code .git} or {@code .ci}. */
     public static Path repository() {
         try {
             @Nullable Path at = Path.of("").toRealPath();

@@ -1,4 +1,4 @@
-/** Tests of the wire contracts, and what they share: random encodings, the folder of recorded data. */
+/** Tests of the wire contracts, and their shared helpers: random encodings and the directory of recorded data. */
 @NullMarked
 package io.binnacle.api;
 

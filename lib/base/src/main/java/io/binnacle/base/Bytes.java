@@ -6,11 +6,11 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * An immutable slice of heap memory: keys, values, encoded messages.
+ * An immutable slice of heap memory, used for keys, values and encoded messages.
  *
- * <p>Order is that of keys in etcd: unsigned bytes, a shorter prefix first. The backing array is shared, never copied
- * behind the caller's back; whoever hands an array to {@link #of(byte[])} gives it up, and nobody writes to the result
- * of {@link #array()}. Safe to share between threads.
+ * <p>Ordered like etcd keys: by unsigned bytes, with a prefix sorting first. The backing array is shared and never
+ * copied implicitly. Passing an array to {@link #of(byte[])} transfers ownership, and the result of {@link #array()}
+ * must not be modified. Thread-safe.
  */
 public final class Bytes implements Comparable<Bytes> {
 
@@ -27,12 +27,12 @@ public final class Bytes implements Comparable<Bytes> {
         this.length = length;
     }
 
-    /** Takes over the array: the caller must not write to it again. */
+    /** Takes ownership of the array; the caller must not modify it afterwards. */
     public static Bytes of(byte[] array) {
         return array.length == 0 ? EMPTY : new Bytes(array, 0, array.length);
     }
 
-    /** Takes over a part of the array: the caller must not write to that part again. */
+    /** Takes ownership of a range of the array; the caller must not modify that range afterwards. */
     public static Bytes of(byte[] array, int offset, int length) {
         if ((offset | length | (array.length - offset - length)) < 0) {
             throw new IndexOutOfBoundsException("slice " + offset + "+" + length + " of " + array.length + " bytes");
@@ -45,14 +45,14 @@ public final class Bytes implements Comparable<Bytes> {
         return of(source.clone());
     }
 
-    /** Copies what remains in the buffer and moves its position to its limit. */
+    /** Copies the buffer's remaining bytes and advances its position to its limit. */
     public static Bytes copyOf(ByteBuffer source) {
         byte[] copy = new byte[source.remaining()];
         source.get(copy);
         return of(copy);
     }
 
-    /** The UTF-8 bytes of a text. */
+    /** Encodes a string as UTF-8. */
     public static Bytes utf8(String text) {
         return of(text.getBytes(StandardCharsets.UTF_8));
     }
@@ -62,7 +62,7 @@ public final class Bytes implements Comparable<Bytes> {
         return length;
     }
 
-    /** Whether there is no byte. */
+    /** Whether the length is zero. */
     public boolean isEmpty() {
         return length == 0;
     }
@@ -73,7 +73,7 @@ public final class Bytes implements Comparable<Bytes> {
         return array[offset + index];
     }
 
-    /** The eight bytes from an index on as one number, the highest first. */
+    /** Reads the big-endian long at the given index. */
     public long longAt(int index) {
         if (index < 0 || index > length - Long.BYTES) {
             throw new IndexOutOfBoundsException(index + " and 7 more of " + length);
@@ -103,7 +103,7 @@ public final class Bytes implements Comparable<Bytes> {
         return from == 0 && to == length ? this : of(array, offset + from, to - from);
     }
 
-    /** Copies all bytes to {@code target} from {@code targetOffset} on. */
+    /** Copies all bytes to {@code target}, starting at {@code targetOffset}. */
     public void copyTo(byte[] target, int targetOffset) {
         System.arraycopy(array, offset, target, targetOffset, length);
     }
@@ -118,12 +118,12 @@ public final class Bytes implements Comparable<Bytes> {
         return ByteBuffer.wrap(array, offset, length).slice().asReadOnlyBuffer();
     }
 
-    /** A slice that holds no more memory than its own bytes: this one, or a copy if the array is larger. */
+    /** Returns a slice that retains no extra memory: this one, or a copy if the backing array is larger. */
     public Bytes compact() {
         return array.length == length ? this : of(toByteArray());
     }
 
-    /** These bytes followed by one more. */
+    /** Returns a copy with one byte appended. */
     public Bytes append(byte last) {
         byte[] longer = Arrays.copyOfRange(array, offset, offset + length + 1);
         longer[length] = last;
@@ -160,7 +160,7 @@ public final class Bytes implements Comparable<Bytes> {
         return hash;
     }
 
-    /** The bytes read as UTF-8, malformed input replaced. */
+    /** Decodes the bytes as UTF-8, replacing malformed input. */
     public String toUtf8() {
         return new String(array, offset, length, StandardCharsets.UTF_8);
     }

@@ -5,11 +5,11 @@ import com.google.errorprone.annotations.FormatString;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Invariants that stay checked in production.
+ * Invariant checks that stay enabled in production.
  *
- * <p>A broken invariant means that the program's picture of its own state is wrong, so it is never caught and
- * handled: the agent that meets it stops, and with it the member. Bad input is not an invariant; it gets an error
- * value or an exception of its own.
+ * <p>A broken invariant means the program's view of its own state is wrong, so there is no attempt to recover: the
+ * agent that hits it stops, which stops the member. Invalid input is not a broken invariant; it gets its own error
+ * value or exception.
  */
 public final class Check {
 
@@ -21,7 +21,9 @@ public final class Check {
         if (!holds) throw new BrokenInvariant(String.format(message, arguments));
     }
 
-    /** Throws {@link BrokenInvariant} unless {@code holds}; for hot paths, since it makes no argument array. */
+    /**
+     * Throws {@link BrokenInvariant} unless {@code holds}. Intended for hot paths, since it allocates no varargs array.
+     */
     public static void that(boolean holds, String message) {
         if (!holds) throw new BrokenInvariant(message);
     }
@@ -32,11 +34,11 @@ public final class Check {
         return value;
     }
 
-    /** What {@link Check#that} throws. Never caught except to report it and stop. */
+    /** Thrown by {@link Check#that}. Never caught except to report it and stop. */
     public static final class BrokenInvariant extends IllegalStateException {
         private static final long serialVersionUID = 1L;
 
-        /** Creates the error with what was found. */
+        /** Creates the error with a description of the violation. */
         public BrokenInvariant(String message) {
             super(message);
         }

@@ -9,12 +9,12 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.util.Locale;
 
-/** Why a file or directory cannot be used. The JDK often reports that by the exception's type alone. */
+/** Describes why a file or directory cannot be used. The JDK often conveys this only through the exception type. */
 public final class FileFault {
 
     private FileFault() {}
 
-    /** The system's reason, as etcd writes it, without operation and path. */
+    /** The OS error text as etcd prints it, without the operation and path. */
     public static String reason(IOException failed) {
         return switch (failed) {
             case NoSuchFileException _ -> "no such file or directory";

@@ -2,20 +2,20 @@ package io.binnacle.base;
 
 import java.util.Locale;
 
-/** What sets etcd's JSON apart from that of common libraries: which characters are escaped, and how. */
+/** JSON string escaping as in etcd, which differs from common libraries in which characters are escaped and how. */
 public final class GoJson {
 
     private GoJson() {}
 
     /**
-     * Appends the text in quotes. Besides what JSON requires, {@code <}, {@code >}, {@code &}, U+2028 and U+2029 are
-     * escaped with lower-case digits, and so is U+FFFD, which replaces invalid text.
+     * Appends the text as a quoted string. In addition to the escapes JSON requires, {@code <}, {@code >}, {@code &},
+     * U+2028 and U+2029 are escaped with lower-case hex digits, as is U+FFFD, which replaces invalid text.
      */
     public static StringBuilder quote(StringBuilder to, String text) {
         return quote(to, text, true);
     }
 
-    /** The same for etcd's log lines, where only what JSON requires is escaped. */
+    /** Appends a quoted string with only the escapes JSON requires, as in etcd's log lines. */
     public static StringBuilder quotePlainly(StringBuilder to, String text) {
         return quote(to, text, false);
     }

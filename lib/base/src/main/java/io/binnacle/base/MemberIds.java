@@ -7,22 +7,22 @@ import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.TreeSet;
 
-/** Ids of members and of the cluster, as etcd makes them at bootstrap. */
+/** Derives member and cluster IDs as etcd does at bootstrap. */
 public final class MemberIds {
 
     private MemberIds() {}
 
-    /** A founder's id: from its peer URLs, sorted, and the cluster token. */
+    /** The ID of an initial member, derived from its sorted peer URLs and the cluster token. */
     public static long member(List<String> peerUrls, String token) {
         return firstEight((String.join("", new TreeSet<>(peerUrls)) + token).getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The id of a member added to a running cluster: from its sorted peer URLs and when it was asked for. */
+    /** The ID of a member added to a running cluster, derived from its sorted peer URLs and the time of the request. */
     public static long added(List<String> sortedPeerUrls, long unixSeconds) {
         return firstEight((String.join("", sortedPeerUrls) + unixSeconds).getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The cluster's id: from those of its founders. */
+    /** The cluster ID, derived from the IDs of the initial members. */
     public static long cluster(List<Long> members) {
         ByteBuffer ids = ByteBuffer.allocate(8 * members.size());
         members.stream().sorted(Long::compareUnsigned).forEach(ids::putLong);

@@ -7,18 +7,20 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which build of Binnacle this is.
+ * Identifies a build of Binnacle.
  *
- * @param version of the release, or {@code development}
- * @param commit that it was built from, shortened as git does, or {@code unknown}
+ * @param version the release version, or {@code development}
+ * @param commit the abbreviated git hash of the source commit, or {@code unknown}
  */
 public record Release(String version, String commit) {
-    /** The release of etcd that this one stands in for, and whose version all programs tell. */
+    /** The etcd release that Binnacle is compatible with. All programs report this version. */
     public static final String ETCD = "3.7.4";
 
     private static final int COMMIT_DIGITS = 7;
 
-    /** The one that runs: the build writes two lines beside this class, the version and the commit. */
+    /**
+     * The running build, read from a two-line resource (version and commit) that the build writes next to this class.
+     */
     public static Release running() {
         try (InputStream written = Release.class.getResourceAsStream("release")) {
             return of(written == null ? null : new String(written.readAllBytes(), StandardCharsets.US_ASCII));
@@ -35,7 +37,7 @@ public record Release(String version, String commit) {
         return new Release(lines[0], known ? commit.substring(0, COMMIT_DIGITS) : "unknown");
     }
 
-    /** Both for people, {@code 1.2.3 (commit 0123abc)}. */
+    /** The human-readable version and commit, such as {@code 1.2.3 (commit 0123abc)}. */
     @Override
     public String toString() {
         return version + " (commit " + commit + ")";

@@ -1,8 +1,8 @@
 /**
- * Leaf values that several rooms need: immutable bytes, invariant checks, the resumable CRC-32C, strings of
- * JSON as etcd writes them.
+ * Basic types shared by several modules: immutable bytes, invariant checks, the resumable CRC-32C, and etcd-style JSON
+ * strings.
  *
- * <p>Nothing here has a thread, a clock or a file, and nothing here knows another room.
+ * <p>Nothing here uses a thread, a clock or a file, or depends on another module.
  */
 @NullMarked
 package io.binnacle.base;

@@ -33,7 +33,7 @@ class FileFaultTest {
 
     @Test
     void anExceptionWithoutAMessageHasAReasonToo() {
-        // root is refused nothing
+        // root is never denied access
         assertThat(FileFault.reason(new AccessDeniedException("/data"))).isEqualTo("permission denied");
         assertThat(FileFault.reason(new FileSystemException("/data", null, "Read-only file system")))
                 .isEqualTo("read-only file system");

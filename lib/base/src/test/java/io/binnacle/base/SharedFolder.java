@@ -15,14 +15,17 @@ import java.util.List;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
-/** The folder of conformance tables and recorded data beside the repository. */
+/** The directory of conformance tables and recorded data next to the repository. */
 public final class SharedFolder {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private SharedFolder() {}
 
-    /** A file of the folder. Where the folder is absent the test is skipped with a line, or fails in CI. */
+    /**
+     * Resolves a file in the directory. If the directory is missing, the test is skipped with a message, or fails in
+     * CI.
+     */
     public static Path file(String name) {
         Path file = folder().resolve(name);
         if (!Files.exists(file)) absent(file + " is absent");
@@ -52,19 +55,19 @@ public final class SharedFolder {
         }
     }
 
-    /** A JSON document of the folder. */
+    /** Reads a JSON document from the directory. */
     public static JsonNode json(Path file) throws IOException {
         return JSON.readTree(file.toFile());
     }
 
-    /** A file of one JSON object a line. */
+    /** Reads a file with one JSON object per line. */
     public static List<JsonNode> jsonLines(String name) throws IOException {
         List<JsonNode> rows = new ArrayList<>();
         for (String line : Files.readAllLines(file(name))) rows.add(JSON.readTree(line));
         return rows;
     }
 
-    /** The rows of a tab-separated table without its head. */
+    /** The rows of a tab-separated table, without the header. */
     public static List<String[]> table(String name) throws IOException {
         List<String[]> rows = new ArrayList<>();
         List<String> lines = Files.readAllLines(file(name));
@@ -81,7 +84,10 @@ public final class SharedFolder {
         }
     }
 
-    /** Restores the files of a recorded data directory below a path; only those whose path begins so. */
+    /**
+     * Restores the files of a recorded data directory under the target path, limited to those whose path starts with
+     * the prefix.
+     */
     public static void restore(Path recorded, String prefix, Path target) throws IOException {
         for (JsonNode file : json(recorded.resolve("manifest.json")).get("files")) {
             String path = file.get("path").asText();

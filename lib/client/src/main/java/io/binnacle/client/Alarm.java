@@ -5,8 +5,8 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Something that happens after a time, and then each second, until this is closed: a thread that writes to a socket
- * cannot look at the clock.
+ * Runs an action after a delay and then every second until closed. Needed because a thread blocked in a socket write
+ * cannot check its deadline.
  */
 final class Alarm implements AutoCloseable {
     private static final long AGAIN_NANOS = TimeUnit.SECONDS.toNanos(1);

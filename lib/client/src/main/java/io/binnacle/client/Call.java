@@ -5,30 +5,30 @@ import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One call. One thread takes the replies; any thread may send, one at a time. */
+/** One call. A single thread receives the responses; any thread may send, one at a time. */
 public final class Call {
-    /** How many bytes a server may send that nobody has taken yet, unless one message alone is longer. */
+    /** The maximum number of unconsumed bytes a server may send, unless a single message is larger. */
     static final int WINDOW_BYTES = 4 << 20;
     /** No deadline. */
     public static final long FOREVER = Long.MAX_VALUE;
 
     private static final int PREFIX_BYTES = 5;
-    private static final int BODY_BYTES_AT_ONCE = 1 << 20; // a length is only believed as far as bytes follow
+    private static final int BODY_BYTES_AT_ONCE = 1 << 20; // a declared length is trusted only as data arrives
 
     private final @Nullable Connection connection;
     private final int id;
     private final long deadline;
     private final int messageBytesMax;
-    // What follows is guarded by this.
+    // The following fields are guarded by this.
     private final ArrayDeque<byte[]> messages = new ArrayDeque<>();
     private final byte[] prefix = new byte[PREFIX_BYTES];
     private int prefixBytes;
     private byte[] body = new byte[0];
     private int bodyBytes;
     private int bodyLength = -1;
-    /** Bytes of messages that wait here whole. */
+    /** The total size of the complete messages in the queue. */
     private long waitingBytes;
-    /** Bytes that came and that the server has not been allowed anew; never less than those that wait. */
+    /** Bytes received but not yet returned to the server's window; never less than the queued bytes. */
     private long owedBytes;
 
     private long sendBytes;
@@ -43,7 +43,7 @@ public final class Call {
         this.messageBytesMax = messageBytesMax;
     }
 
-    /** A call that did not get as far as a server. */
+    /** Creates a call that failed before reaching a server. */
     Call(Status status) {
         this.connection = null;
         this.id = 0;
@@ -60,17 +60,17 @@ public final class Call {
         return deadline;
     }
 
-    /** The way that the call takes; null where it takes none. */
+    /** The peer of the call's connection, or null if it has no connection. */
     public @Nullable Peer peer() {
         return connection == null ? null : connection.peer();
     }
 
-    /** Sends a message; where the call is over nothing happens. {@code last} says that no other follows. */
+    /** Sends a message; does nothing if the call has ended. {@code last} marks the final message. */
     public void send(byte[] message, boolean last) throws InterruptedException {
         if (connection != null) connection.send(this, message, last);
     }
 
-    /** Says that nothing more will be sent. */
+    /** Signals that no more messages will be sent. */
     public void halfClose() {
         if (connection != null) connection.halfClose(this);
     }
@@ -78,7 +78,7 @@ public final class Call {
     /**
      * Waits for the next message.
      *
-     * @return null at the end, which {@link #status} explains; the deadline is an end too
+     * @return null once the call has ended, including by deadline; {@link #status} gives the reason
      */
     public byte @Nullable [] take() throws InterruptedException {
         byte[] message;
@@ -102,7 +102,7 @@ public final class Call {
         return message;
     }
 
-    /** Waits until there is a message or the end, but not past a time; says which. */
+    /** Waits up to the given time for a message or the end of the call. Returns false on timeout. */
     public synchronized boolean await(long nanos) throws InterruptedException {
         return awaitNews(System.nanoTime() + nanos);
     }
@@ -120,12 +120,12 @@ public final class Call {
         return true;
     }
 
-    /** How it ended; null while it goes on. */
+    /** The final status, or null while the call is in progress. */
     public synchronized @Nullable Status status() {
         return status;
     }
 
-    /** Ends it from this side. */
+    /** Cancels the call. */
     public void cancel() {
         cancel(Status.CANCELED);
     }
@@ -134,9 +134,9 @@ public final class Call {
         if (end(why) && connection != null) connection.reset(this);
     }
 
-    // ---- what the connection tells
+    // ---- called by the connection
 
-    /** Ends the call, once. */
+    /** Ends the call unless it has already ended. */
     synchronized boolean end(Status how) {
         if (status != null) return false;
         status = how;
@@ -144,7 +144,7 @@ public final class Call {
         return true;
     }
 
-    /** Whether the fields of an answer have come, and those at the end are next. */
+    /** Whether the response headers have arrived, so that the next header block is the trailers. */
     synchronized boolean answered() {
         return answered;
     }
@@ -159,7 +159,7 @@ public final class Call {
         notifyAll();
     }
 
-    /** Waits until some bytes may be sent, and takes as many as it wants of them; 0 where the call has ended. */
+    /** Waits for send window and reserves up to the requested number of bytes. Returns 0 if the call has ended. */
     int reserve(int wanted) throws InterruptedException {
         synchronized (this) {
             while (status == null && sendBytes <= 0) {
@@ -179,10 +179,10 @@ public final class Call {
     }
 
     /**
-     * Takes what a frame brought.
+     * Processes a frame's data.
      *
-     * @param frameBytes what it counts for the flow, padding with it
-     * @return how many bytes the server is allowed anew; 0 for none yet
+     * @param frameBytes the frame's flow-controlled size, including padding
+     * @return the number of bytes to return to the server's window; 0 for none yet
      */
     synchronized int received(byte[] bytes, int offset, int length, int frameBytes) {
         owedBytes += frameBytes;
@@ -229,7 +229,7 @@ public final class Call {
         if (bodyBytes + count > body.length) {
             try {
                 body = Arrays.copyOf(body, (int) Math.min(bodyLength, Math.max(2L * body.length, bodyBytes + count)));
-            } catch (OutOfMemoryError e) { // another attempt would need as much
+            } catch (OutOfMemoryError e) { // a retry would need just as much
                 end(new Status(
                         Code.RESOURCE_EXHAUSTED, "grpc: no memory for a received message of " + bodyLength + " bytes"));
                 return end - at;
@@ -240,7 +240,7 @@ public final class Call {
         return count;
     }
 
-    /** What belongs to no message that waits is allowed anew, in large pieces. */
+    /** Returns window credit, in large increments, for bytes that are not part of a queued message. */
     private int allowance() {
         long free = owedBytes - waitingBytes;
         if (status != null || free < WINDOW_BYTES / 4) return 0;

@@ -11,11 +11,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls to servers that are as good as each other. Each call goes to the next one in turn; connections are opened when
- * first needed, kept, and opened again after a growing pause; what does not answer is passed over. Any thread.
+ * Distributes calls round-robin over interchangeable servers. Connections are opened on first use, kept open, and
+ * reopened with increasing backoff. Unresponsive servers are skipped. Thread-safe.
  */
 public final class Channel implements AutoCloseable {
-    /** How long a call waits for one server before it looks at the next as well. */
+    /** How long a call waits for one server before also trying the next. */
     private static final long STAGGER_NANOS = 50_000_000;
 
     private static final int CONNECTING_MAX = 16;
@@ -33,28 +33,28 @@ public final class Channel implements AutoCloseable {
     private boolean closed;
     private int keepaliveMillis;
 
-    /** Connects to nobody yet. */
+    /** Creates a channel without connecting. */
     public Channel(ChannelSettings settings) {
         this(settings, Connection.LAST_ID);
     }
 
-    /** With connections that take new calls up to this stream number. */
+    /** Creates a channel whose connections accept new calls up to the given stream id. */
     Channel(ChannelSettings settings, int lastId) {
         this.settings = settings;
         this.lastId = lastId;
         this.keepaliveMillis = settings.keepaliveMillis();
         for (Endpoint endpoint : settings.endpoints()) seats.add(new Seat(endpoint));
-        // Not the first one for everybody; anything that differs between runs will do.
+        // Avoid having every client start with the first endpoint; any value that varies between runs will do.
         this.turn = Math.floorMod(System.nanoTime() / 1_000, seats.size());
     }
 
     /**
-     * Begins a call, once there is a connection. Where there is none before the deadline, the call that is given has
-     * already ended.
+     * Starts a call once a connection is available. If none is available before the deadline, returns a call that has
+     * already failed.
      *
      * @param path {@code /package.Service/Method}
-     * @param metadata fields of the request, in ASCII
-     * @param deadline of the whole call on {@link System#nanoTime}, or {@link Call#FOREVER}
+     * @param metadata the request metadata, in ASCII
+     * @param deadline the deadline for the whole call on the {@link System#nanoTime} clock, or {@link Call#FOREVER}
      */
     public Call start(String path, Map<String, String> metadata, long deadline) throws InterruptedException {
         Call call = start(path, metadata, deadline, deadline);
@@ -62,10 +62,11 @@ public final class Channel implements AutoCloseable {
     }
 
     /**
-     * The same for callers who look up between times.
+     * Starts a call with a separate limit on the wait for a connection, for callers that need to regain control
+     * periodically.
      *
-     * @param until when to stop waiting for a connection, on {@link System#nanoTime}, or {@link Call#FOREVER}
-     * @return null if there was none by then
+     * @param until when to stop waiting for a connection, on the {@link System#nanoTime} clock, or {@link Call#FOREVER}
+     * @return null if no connection was available by then
      */
     public @Nullable Call start(String path, Map<String, String> metadata, long deadline, long until)
             throws InterruptedException {
@@ -82,9 +83,9 @@ public final class Channel implements AutoCloseable {
     }
 
     /**
-     * Says where the servers are from now on, at least one. Calls to others go on to their end.
+     * Replaces the endpoints, of which there must be at least one. Calls to removed endpoints run to completion.
      *
-     * @return whether that is anything new
+     * @return whether the endpoints changed
      */
     public synchronized boolean move(List<Endpoint> endpoints) {
         List<Endpoint> before = seats.stream().map(seat -> seat.endpoint).toList();
@@ -101,10 +102,10 @@ public final class Channel implements AutoCloseable {
     }
 
     /**
-     * Connects to all servers ahead of the first call, and waits for one connection.
+     * Connects to all servers ahead of the first call and waits for one connection.
      *
-     * @param until when to stop waiting, on {@link System#nanoTime}
-     * @return whether there is one; false once all servers have failed, or the time is up
+     * @param until when to stop waiting, on the {@link System#nanoTime} clock
+     * @return true if connected; false if all servers failed or the wait timed out
      */
     public synchronized boolean connect(long until) throws InterruptedException {
         while (!closed) {
@@ -139,7 +140,7 @@ public final class Channel implements AutoCloseable {
         return block.toByteArray();
     }
 
-    /** A time in the form of gRPC's header: at most eight digits and a unit. */
+    /** Formats a timeout for the gRPC header: at most eight digits and a unit. */
     static String timeout(long nanos) {
         long left = Math.max(1, nanos);
         if (left < 100_000_000L) return left + "n";
@@ -153,7 +154,7 @@ public final class Channel implements AutoCloseable {
         int at = turn % seats.size();
         turn = at + 1;
         while (!closed) {
-            at %= seats.size(); // there may be fewer than before
+            at %= seats.size(); // the list may have shrunk
             Seat seat = seats.get(at);
             seat.connect();
             Seat usable = usable(at);
@@ -170,7 +171,7 @@ public final class Channel implements AutoCloseable {
         return null;
     }
 
-    /** The first one with a connection, from a place on; null where there is none. */
+    /** The first server with a usable connection, starting at the given index; null if there is none. */
     private @Nullable Seat usable(int from) {
         for (int i = 0; i < seats.size(); i++) {
             Seat seat = seats.get((from + i) % seats.size());
@@ -179,7 +180,7 @@ public final class Channel implements AutoCloseable {
         return null;
     }
 
-    /** Why there is no connection, where there is none. */
+    /** The status explaining why no connection is available. */
     public synchronized Status overdue() {
         for (Seat seat : seats) {
             if (!seat.trouble.isEmpty()) {
@@ -212,21 +213,21 @@ public final class Channel implements AutoCloseable {
         private int failures;
         private long dueNanos = System.nanoTime();
         private String trouble = "";
-        /** Whether calls go elsewhere now. */
+        /** Whether this endpoint has been removed from the channel. */
         private boolean retired;
 
         Seat(Endpoint endpoint) {
             this.endpoint = endpoint;
         }
 
-        /** Takes no new calls. */
+        /** Stops accepting new calls. */
         void retire() {
             retired = true;
             Connection open = connection;
             if (open != null) open.retire();
         }
 
-        /** Begins to connect, where there is no connection and it is time. */
+        /** Starts connecting if there is no connection and the backoff has elapsed. */
         void connect() {
             boolean none = connection == null || !connection.usable();
             if (none && !connecting && Channel.this.connecting < CONNECTING_MAX && System.nanoTime() - dueNanos >= 0) {
@@ -245,7 +246,7 @@ public final class Channel implements AutoCloseable {
                 made = greeted(link);
             } catch (IOException e) {
                 why = Dialer.trouble(endpoint, e);
-            } catch (IllegalArgumentException e) { // a host or path that is none
+            } catch (IllegalArgumentException e) { // invalid host or path
                 why = "transport: Error while dialing: " + e.getMessage();
             }
             if (entered(made, why)) {

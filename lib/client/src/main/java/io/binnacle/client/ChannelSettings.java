@@ -7,18 +7,18 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How to reach servers that are as good as each other.
+ * Settings for connecting to a set of interchangeable servers.
  *
- * @param endpoints where they are, at least one
- * @param tls how connections are secured; null for not at all
- * @param namesChecked whether a certificate must be for the name that was asked for
- * @param serverName that name; empty for the endpoint's host
- * @param userAgent what the program calls itself
- * @param messageBytesMax longest reply
- * @param keepaliveMillis silence after which a connection with calls is probed; 0 for never
- * @param keepaliveTimeoutMillis how long a probe may stay unanswered
- * @param keepaliveIdle whether a connection without calls is probed as well
- * @param threads makes the thread of each connection
+ * @param endpoints the server endpoints, at least one
+ * @param tls the TLS context; null for plaintext
+ * @param namesChecked whether the server's certificate must match the expected name
+ * @param serverName the expected name; empty for the endpoint's host
+ * @param userAgent the program's user agent
+ * @param messageBytesMax the maximum response size
+ * @param keepaliveMillis the idle time after which a connection with open calls is pinged; 0 disables pings
+ * @param keepaliveTimeoutMillis how long to wait for a ping response
+ * @param keepaliveIdle whether connections without calls are pinged too
+ * @param threads creates each connection's thread
  */
 public record ChannelSettings(
         List<Endpoint> endpoints,
@@ -31,7 +31,7 @@ public record ChannelSettings(
         int keepaliveTimeoutMillis,
         boolean keepaliveIdle,
         ThreadFactory threads) {
-    /** Servers take pings that come faster for an attack. */
+    /** Servers treat more frequent pings as an attack. */
     private static final long KEEPALIVE_NANOS_MIN = TimeUnit.SECONDS.toNanos(10);
 
     /** Copies the list. */
@@ -40,8 +40,8 @@ public record ChannelSettings(
     }
 
     /**
-     * What to make of the time between probes that a user gave: never for 0, and not so soon that servers end the
-     * connection for it.
+     * Normalizes a user-supplied keepalive interval: 0 disables pings, and short intervals are raised so that servers
+     * do not close the connection.
      */
     public static int keepaliveMillis(long nanos) {
         return nanos <= 0
@@ -50,7 +50,7 @@ public record ChannelSettings(
                         Integer.MAX_VALUE, TimeUnit.NANOSECONDS.toMillis(Math.max(nanos, KEEPALIVE_NANOS_MIN)));
     }
 
-    /** The name of the server at an endpoint, as requests and certificates have it. */
+    /** The server name for an endpoint, as used in requests and certificates. */
     String authority(Endpoint endpoint) {
         if (!serverName.isEmpty()) return serverName;
         return endpoint.socketFile() ? "localhost" : endpoint.target();

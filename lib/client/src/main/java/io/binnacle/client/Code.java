@@ -1,6 +1,6 @@
 package io.binnacle.client;
 
-/** gRPC's status codes in the order of their numbers. */
+/** The gRPC status codes, in numeric order. */
 public enum Code {
     /** 0. */
     OK("OK"),
@@ -49,7 +49,7 @@ public enum Code {
         return shown;
     }
 
-    /** The code of a number as trailers hold it; what is not one of them is {@link #UNKNOWN}. */
+    /** Parses the status number from the trailers; anything unrecognized is {@link #UNKNOWN}. */
     static Code of(String number) {
         int value = 0;
         for (int i = 0; i < number.length(); i++) {

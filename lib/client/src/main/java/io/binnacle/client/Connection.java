@@ -13,9 +13,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One HTTP/2 connection (RFC 9113). The thread that {@link #run}s it reads and tells the calls what came; callers
- * write. Locks are taken one at a time, except that the writer's is held while a call is entered: streams must begin in
- * the order of their numbers.
+ * One HTTP/2 connection (RFC 9113). The thread that calls {@link #run} reads frames and dispatches them to calls;
+ * callers do the writing. Only one lock is held at a time, except that the writer's lock is held while a call is
+ * registered, because streams must start in id order.
  */
 final class Connection implements AutoCloseable {
     private static final int SETTING_TABLE = 1;
@@ -29,12 +29,9 @@ final class Connection implements AutoCloseable {
     private static final int HEADER_BYTES_MAX = 1 << 18;
     private static final int RESET_CANCEL = 8;
     private static final int ENHANCE_YOUR_CALM = 11;
-    /**
-     * Of the stream numbers there are: past it new calls go to a new connection, and those that are open have all the
-     * time they want.
-     */
+    /** The stream id after which new calls use a new connection. Open calls can still take as long as they need. */
     static final int LAST_ID = Integer.MAX_VALUE / 4 * 3;
-    /** As much the system takes at once, whether or not anybody is there. */
+    /** The kernel accepts this many bytes without blocking, even if the peer is gone. */
     private static final int QUICK_BYTES = 1 << 14;
 
     private static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -50,7 +47,7 @@ final class Connection implements AutoCloseable {
     private final FrameReader reader;
     private final FrameWriter writer;
 
-    /** What was sent since the other end was last heard of. */
+    /** Bytes sent since anything was last received from the peer. */
     private final AtomicLong unheardBytes = new AtomicLong();
 
     // Owned by the reading thread.
@@ -83,14 +80,14 @@ final class Connection implements AutoCloseable {
         return link.peer();
     }
 
-    /** Says hello and waits for the server's settings, which come first. */
+    /** Sends the preface and waits for the server's settings, which must be its first frame. */
     void greet() throws IOException {
         link.socket().setSoTimeout(Dialer.STEP_MILLIS_MAX);
         try {
             writer.preface(SETTING_TABLE, 0, SETTING_PUSH, 0, SETTING_WINDOW, Call.WINDOW_BYTES);
             writer.numberFrame(FrameWriter.WINDOW_UPDATE, 0, WINDOW_BYTES - DEFAULT_WINDOW_BYTES);
         } catch (IOException e) {
-            reader.next(); // a server that hung up has said why: it wants a certificate, for instance
+            reader.next(); // surfaces the server's reason for closing, e.g. a missing certificate
             throw e;
         }
         reader.next();
@@ -122,7 +119,8 @@ final class Connection implements AutoCloseable {
     }
 
     /**
-     * Nothing has come for a while: asks whether the server is there, if anybody waits for it or wants to know anyhow.
+     * Called when nothing has been received for a while. Pings the server if calls are open or idle keepalive is
+     * enabled.
      */
     private void silent() throws IOException {
         if (!greeted || probed) throw new SocketTimeoutException("keepalive ping failed to receive ACK within timeout");
@@ -133,7 +131,7 @@ final class Connection implements AutoCloseable {
         if (waited) {
             probed = true;
             link.socket().setSoTimeout(keepaliveTimeoutMillis);
-            // others may be stuck in writing
+            // other threads may be stuck writing
             try (Alarm _ = new Alarm(TimeUnit.MILLISECONDS.toNanos(keepaliveTimeoutMillis), link::cut)) {
                 writer.frameNow(FrameWriter.PING, 0, 0, PROBE, 0, PROBE.length);
             }
@@ -142,17 +140,20 @@ final class Connection implements AutoCloseable {
 
     // ---- calls
 
-    /** Whether the server has ended the connection for being pinged too often. */
+    /** Whether the server closed the connection because of too many pings. */
     synchronized boolean toldToPingLess() {
         return toldToPingLess;
     }
 
-    /** Whether new calls may go this way. */
+    /** Whether this connection accepts new calls. */
     synchronized boolean usable() {
         return !closing;
     }
 
-    /** Begins a call with these header fields; null if the connection takes none any more, or not until some time. */
+    /**
+     * Starts a call with these header fields. Returns null if the connection is closing or no stream becomes available
+     * in time.
+     */
     @Nullable
     Call open(byte[] fields, long deadline, long until) throws InterruptedException {
         while (true) {
@@ -170,7 +171,7 @@ final class Connection implements AutoCloseable {
                 try {
                     writer.frame(FrameWriter.HEADERS, FrameWriter.END_HEADERS, call.id(), fields, 0, fields.length);
                 } catch (IOException e) {
-                    link.close(); // the reader sees it and ends the calls
+                    link.close(); // the reader notices and fails the calls
                 }
                 return call;
             }
@@ -186,7 +187,7 @@ final class Connection implements AutoCloseable {
         return !closing;
     }
 
-    /** Sends a message as the server's windows allow it. */
+    /** Sends a message, subject to the server's flow control windows. */
     void send(Call call, byte[] message, boolean last) throws InterruptedException {
         byte[] before = {
             0,
@@ -195,7 +196,7 @@ final class Connection implements AutoCloseable {
             (byte) (message.length >>> 8),
             (byte) message.length
         };
-        int at = -before.length; // what comes before the message counts as bytes of it
+        int at = -before.length; // negative offsets address the message prefix
         while (at < message.length) {
             int bytes = reserve(call, message.length - at);
             if (bytes <= 0) {
@@ -209,18 +210,18 @@ final class Connection implements AutoCloseable {
             boolean quick = unheardBytes.addAndGet(bytes) <= QUICK_BYTES || call.deadline() == Call.FOREVER;
             try (Alarm _ = quick ? null : new Alarm(call.deadline() - System.nanoTime(), () -> overdue(call))) {
                 writer.data(flags, call.id(), head, message, from, bytes - ahead);
-                writer.flush(); // the server opens its window for what it has seen
+                writer.flush(); // the server only replenishes the window for data it has received
                 at += bytes;
             } catch (IOException e) {
-                link.close(); // the reader sees it and ends the calls
+                link.close(); // the reader notices and fails the calls
                 return;
             }
         }
     }
 
     /**
-     * The time of a call is over while it is being sent. Where the other end has vanished, nothing but the end of the
-     * connection helps.
+     * Called when a call's deadline expires during a write. If the peer has vanished, only closing the connection
+     * unblocks the write.
      */
     private void overdue(Call call) {
         if (writer.stuck(STUCK_NANOS)) {
@@ -229,7 +230,9 @@ final class Connection implements AutoCloseable {
         }
     }
 
-    /** How many bytes of a call may go into the next frame; waits for it. 0 where the call is over. */
+    /**
+     * Waits for send window and returns how many of the call's bytes may go in the next frame; 0 if the call has ended.
+     */
     private int reserve(Call call, int wanted) throws InterruptedException {
         int mine = call.reserve(wanted);
         int bytes = 0;
@@ -250,7 +253,7 @@ final class Connection implements AutoCloseable {
         write(FrameWriter.DATA, FrameWriter.END_STREAM, call.id(), NOTHING);
     }
 
-    /** Tells the server that nobody waits for the call any more. */
+    /** Notifies the server that the call was cancelled. */
     void reset(Call call) {
         boolean known;
         synchronized (this) {
@@ -263,7 +266,7 @@ final class Connection implements AutoCloseable {
         }
     }
 
-    /** Takes no new calls; ends with the last one that there is. */
+    /** Stops accepting new calls and closes once the last open call ends. */
     void retire() {
         synchronized (this) {
             closing = true;
@@ -280,7 +283,7 @@ final class Connection implements AutoCloseable {
         if (done) link.close();
     }
 
-    /** Lets the server send more of a call. */
+    /** Sends a window update for a call. */
     void allow(Call call, int bytes) {
         try {
             writer.numberFrame(FrameWriter.WINDOW_UPDATE, call.id(), bytes);
@@ -293,7 +296,7 @@ final class Connection implements AutoCloseable {
         try {
             writer.frameNow(type, flags, stream, payload, 0, payload.length);
         } catch (IOException e) {
-            link.close(); // the reader sees it and ends the calls
+            link.close(); // the reader notices and fails the calls
         }
     }
 
@@ -308,7 +311,7 @@ final class Connection implements AutoCloseable {
         wake();
     }
 
-    /** Lets whoever waits for room or for the server's windows look again. */
+    /** Wakes threads waiting for a free stream or for send window. */
     private synchronized void wake() {
         notifyAll();
     }
@@ -319,7 +322,7 @@ final class Connection implements AutoCloseable {
         link.close();
     }
 
-    // ---- what comes in
+    // ---- inbound frames
 
     private void handle() throws IOException {
         switch (reader.type()) {
@@ -342,7 +345,7 @@ final class Connection implements AutoCloseable {
             case FrameWriter.WINDOW_UPDATE -> windowUpdate(reader.numberAt(0) & Integer.MAX_VALUE);
             case FrameWriter.PUSH_PROMISE, FrameWriter.CONTINUATION ->
                 throw new Malformed("a frame of type " + reader.type() + " out of place");
-            default -> {} // extensions are to be ignored
+            default -> {} // extension frames must be ignored
         }
     }
 
@@ -376,7 +379,7 @@ final class Connection implements AutoCloseable {
         }
         Call call = call(reader.stream());
         if (call == null) {
-            return; // it was given up here
+            return; // cancelled locally
         }
         int skip = padding == 0 ? 0 : 1;
         int allowed =
@@ -418,7 +421,7 @@ final class Connection implements AutoCloseable {
         String status = fields.getOrDefault(":status", "");
         if (last) {
             end(stream, Status.of(fields));
-        } else if (!call.answered() && !status.startsWith("1")) { // 1xx: the answer is still to come
+        } else if (!call.answered() && !status.startsWith("1")) { // 1xx: the final response is still to come
             boolean grpc = fields.getOrDefault("content-type", "").startsWith("application/grpc");
             if (!status.equals("200") || !grpc) {
                 call.end(
@@ -446,7 +449,7 @@ final class Connection implements AutoCloseable {
                         open = new ArrayList<>(calls.values());
                     }
                     case SETTING_FRAME -> frameBytesMax = Math.max(DEFAULT_FRAME_BYTES, value);
-                    default -> {} // nothing that matters to this side
+                    default -> {} // irrelevant to this client
                 }
             }
             notifyAll();
@@ -467,7 +470,7 @@ final class Connection implements AutoCloseable {
         if (call != null) call.sendMore(bytes);
     }
 
-    /** The server takes no new calls; those behind {@code last} it has not looked at. */
+    /** Handles GOAWAY: the server accepts no new calls and has not processed those after {@code last}. */
     private void goAway(int last, int why) {
         List<Call> untouched;
         synchronized (this) {

@@ -18,16 +18,16 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSocket;
 
-/** Opens sockets to endpoints, secured where that is asked for. Any thread; blocks. */
+/** Opens sockets to endpoints, with TLS if configured. Thread-safe and blocking. */
 final class Dialer {
-    /** How long one attempt to connect, and then each step of greeting, may take. */
+    /** The timeout for one connection attempt, and for each handshake step after it. */
     static final int STEP_MILLIS_MAX = 20_000;
 
     private static final String[] PROTOCOLS = {"h2"};
     /**
-     * For key exchange, in order. The JDK offers a key of the first group and one of the next that is of another kind.
-     * Were that a curve of NIST's, its tables alone would take a quarter of a second in a JVM so young; as it is, a
-     * server without X25519 asks for it.
+     * Key exchange groups in order of preference. The JDK sends a key share for the first group and for the next group
+     * of a different type. If that were a NIST curve, building its tables alone would take a quarter of a second in a
+     * cold JVM. With this order, a server without X25519 requests such a curve instead.
      */
     private static final String[] GROUPS = {"x25519", "ffdhe2048", "secp256r1", "secp384r1", "secp521r1"};
 
@@ -37,9 +37,9 @@ final class Dialer {
     private Dialer() {}
 
     /**
-     * Connects.
+     * Connects to an endpoint.
      *
-     * @throws IllegalArgumentException if the endpoint is not an address, in the words of Go's client
+     * @throws IllegalArgumentException with the Go client's error message, if the endpoint is not a valid address
      */
     static Link dial(Endpoint endpoint, ChannelSettings settings) throws IOException {
         String flaw = endpoint.flaw();
@@ -85,8 +85,8 @@ final class Dialer {
     }
 
     /**
-     * By Go's rules, before anything is sent. The JDK's own check takes a common name for a host's where there is no
-     * other.
+     * Verifies the host name by Go's rules, before anything is sent. The JDK's own check falls back to the common name
+     * if there are no other names.
      */
     private static void checkName(SSLSocket secured, String name) throws SSLException {
         String flaw = HostNames.mismatch((X509Certificate) secured.getSession().getPeerCertificates()[0], name);
@@ -98,14 +98,14 @@ final class Dialer {
         return text.substring(text.lastIndexOf('/') + 1);
     }
 
-    /** Why an attempt failed, in the words that Go's client has for it. */
+    /** Describes a failed connection attempt, using the Go client's wording. */
     static String trouble(Endpoint endpoint, IOException e) {
         String target = endpoint.socketFile() ? "unix " + endpoint.target() : "tcp " + endpoint.target();
         String what = String.valueOf(e.getMessage());
         if (e instanceof UnknownHostException) {
             return "transport: Error while dialing: dial tcp: lookup " + endpoint.host() + ": no such host";
         }
-        if (what.contains("certificate_required")) { // the only refusal that comes after the handshake
+        if (what.contains("certificate_required")) { // the only rejection that arrives after the handshake
             return "error reading server preface: remote error: tls: certificate required";
         }
         if (e instanceof SSLException) return "transport: authentication handshake failed: " + refusal(e);
@@ -115,7 +115,7 @@ final class Dialer {
         return "error reading server preface: " + what;
     }
 
-    /** Why a handshake failed: what is wrong with the server's certificate, or what the server said. */
+    /** Describes a failed handshake: the problem with the server's certificate, or the error the server sent. */
     private static String refusal(IOException failure) {
         Throwable cause = failure;
         for (int depth = 0; cause != null && depth < CAUSES_MAX; depth++) {

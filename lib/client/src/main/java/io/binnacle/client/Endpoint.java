@@ -4,18 +4,18 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Where a member listens for clients.
+ * An address on which a member listens for clients.
  *
- * @param text as it was given
+ * @param text the original text
  * @param scheme {@code http}, {@code https}, {@code unix}, {@code unixs} or empty
- * @param target {@code host:port} or the path of a socket
+ * @param target {@code host:port} or a socket path
  */
 public record Endpoint(String text, String scheme, String target) {
     private static final int PORT_MAX = 65_535;
 
     /**
-     * Reads one from the command line. Of a URL only the scheme and what follows it count: users, paths and queries say
-     * nothing to gRPC. What is neither a URL nor {@code host:port} is found wanting when it is dialled ({@link #flaw}).
+     * Parses an endpoint from the command line. Only a URL's scheme and address are used; user info, path and query
+     * mean nothing to gRPC. Text that is neither a URL nor {@code host:port} is rejected at dial time ({@link #flaw}).
      */
     public static Endpoint of(String text) {
         String given = text.strip();
@@ -29,7 +29,7 @@ public record Endpoint(String text, String scheme, String target) {
                 : new Endpoint(text, "", given);
     }
 
-    /** Host and port of a URL of whatever scheme; the text itself where it is none. */
+    /** Returns the host and port of a URL with any scheme, or the text unchanged if it is not a URL. */
     public static String address(String url) {
         int scheme = url.indexOf("://");
         if (scheme < 0) return url;
@@ -45,13 +45,13 @@ public record Endpoint(String text, String scheme, String target) {
         return text.substring(0, end);
     }
 
-    /** Where the port's colon is; the end where there is no port. */
+    /** The index of the colon before the port, or the last index if there is no port. */
     private static int portColon(String target) {
         int colon = target.lastIndexOf(':');
         return colon < 0 || colon < target.lastIndexOf(']') ? target.length() - 1 : colon;
     }
 
-    /** Whether there is a colon before the port's that is not in brackets. */
+    /** Whether there is an unbracketed colon before the port separator. */
     private static boolean crowded(String target) {
         int colon = target.lastIndexOf(':');
         return target.indexOf(':') < colon && !target.startsWith("[");
@@ -66,7 +66,7 @@ public record Endpoint(String text, String scheme, String target) {
         return scheme.startsWith("unix");
     }
 
-    /** Whether the connection is secured, given whether anything was said about TLS. */
+    /** Whether the connection uses TLS, given whether any TLS options were configured. */
     public boolean secured(boolean tlsConfigured) {
         return switch (scheme) {
             case "https", "unixs" -> true;
@@ -75,7 +75,7 @@ public record Endpoint(String text, String scheme, String target) {
         };
     }
 
-    /** Why nobody can be dialled there, in the words of Go's package net; empty where somebody can. */
+    /** The reason this endpoint cannot be dialled, worded as in Go's net package; empty if it is valid. */
     String flaw() {
         if (target.isEmpty()) return "missing address";
         if (socketFile()) return "";
@@ -96,7 +96,7 @@ public record Endpoint(String text, String scheme, String target) {
         return host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
     }
 
-    /** The port; 0 where none can be read. */
+    /** The port; 0 if it is missing or invalid. */
     public int port() {
         int colon = target.lastIndexOf(':');
         String port = colon < 0 ? "" : target.substring(colon + 1);

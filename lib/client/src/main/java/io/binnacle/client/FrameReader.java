@@ -5,16 +5,16 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.SocketTimeoutException;
 
-/** Reads HTTP/2's frames from a stream into one buffer. One thread. */
+/** Reads HTTP/2 frames from a stream into a single buffer. Not thread-safe. */
 final class FrameReader {
-    /** What may be done when nothing has come for a while. */
+    /** Handles read timeouts. */
     @FunctionalInterface
     interface Silence {
-        /** Called when a read has waited its time; ends the reading by throwing. */
+        /** Called when a read times out. Throw to stop reading. */
         void broken() throws IOException;
     }
 
-    /** The longest payload that a server may send; this side never allows more. */
+    /** The maximum frame payload a server may send; this client never allows more. */
     static final int PAYLOAD_BYTES_MAX = 1 << 14;
 
     private static final int HEAD_BYTES = 9;
@@ -34,7 +34,7 @@ final class FrameReader {
         this.silence = silence;
     }
 
-    /** Reads the next frame; what it is can be asked until the next call. */
+    /** Reads the next frame. The accessors describe it until the next call. */
     void next() throws IOException {
         from += length;
         length = 0;
@@ -87,7 +87,7 @@ final class FrameReader {
         return stream;
     }
 
-    /** Where the payload lies; valid until the next frame is read. */
+    /** The buffer containing the payload; valid until the next frame is read. */
     byte[] buffer() {
         return buffer;
     }

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** Writes HTTP/2's frames. Any thread; who writes several that belong together holds the monitor. */
+/** Writes HTTP/2 frames. Thread-safe; hold the monitor to write several frames as a unit. */
 final class FrameWriter {
     static final int DATA = 0;
     static final int HEADERS = 1;
@@ -18,9 +18,9 @@ final class FrameWriter {
     static final int WINDOW_UPDATE = 8;
     static final int CONTINUATION = 9;
 
-    /** Of data and headers. */
+    /** Flag for DATA and HEADERS frames. */
     static final int END_STREAM = 1;
-    /** Of settings and pings. */
+    /** Flag for SETTINGS and PING frames. */
     static final int ACK = 1;
 
     static final int END_HEADERS = 4;
@@ -34,7 +34,7 @@ final class FrameWriter {
     private static final int BUFFER_BYTES = 1 << 15;
 
     private final OutputStream out;
-    /** When the piece that the system takes now was given to it; 0 while there is none. */
+    /** When the current socket write started; 0 if none is in progress. */
     private volatile long givenNanos;
 
     FrameWriter(OutputStream out) {
@@ -54,13 +54,13 @@ final class FrameWriter {
         }
     }
 
-    /** Whether the system has taken nothing for this long. */
+    /** Whether a socket write has been blocked for at least this long. */
     boolean stuck(long nanos) {
         long given = givenNanos;
         return given != 0 && System.nanoTime() - given >= nanos;
     }
 
-    /** What a client says first: pairs of a setting and its value. */
+    /** Writes the client preface and settings, given as id and value pairs. */
     synchronized void preface(int... settings) throws IOException {
         out.write(PREFACE);
         head(settings.length * 3, SETTINGS, 0, 0);
@@ -77,21 +77,21 @@ final class FrameWriter {
         out.write(payload, offset, length);
     }
 
-    /** A frame whose payload is one number, on its way at once. */
+    /** Writes and flushes a frame whose payload is a single number. */
     synchronized void numberFrame(int type, int stream, int value) throws IOException {
         head(4, type, 0, stream);
         number(value);
         out.flush();
     }
 
-    /** A frame on its way at once. */
+    /** Writes and flushes a frame. */
     synchronized void frameNow(int type, int flags, int stream, byte[] payload, int offset, int length)
             throws IOException {
         frame(type, flags, stream, payload, offset, length);
         out.flush();
     }
 
-    /** A piece of a message: up to five bytes before it, then some of it. */
+    /** Writes a DATA frame with up to five prefix bytes followed by part of a message. */
     synchronized void data(int flags, int stream, byte[] before, byte[] payload, int offset, int length)
             throws IOException {
         head(before.length + length, DATA, flags, stream);

@@ -6,11 +6,11 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Header fields in HPACK's form (RFC 7541) without a dynamic table: this side puts nothing into the server's, and its
- * settings allow the server none. Pure functions.
+ * HPACK header coding (RFC 7541) without dynamic tables: this client adds nothing to the server's table, and its
+ * settings forbid the server from using one. Pure functions.
  */
 final class HeaderFields {
-    /** The static table from index 1 on; a value stands behind the name where the table has one. */
+    /** The static table, starting at index 1. An entry's value, if any, follows its name. */
     private static final String[] TABLE = {
         ":authority",
         ":method GET",
@@ -87,7 +87,7 @@ final class HeaderFields {
         this.end = end;
     }
 
-    /** Appends a field as it is, to be kept by nobody. */
+    /** Appends a literal field without indexing. */
     static void append(ByteArrayOutputStream block, String name, String value) {
         block.write(0); // literal without indexing, new name
         text(block, name);
@@ -107,7 +107,7 @@ final class HeaderFields {
         block.write(bytes, 0, bytes.length);
     }
 
-    /** The fields of a block; of a name that comes again the last value counts. */
+    /** Decodes a header block. If a name repeats, the last value wins. */
     static Map<String, String> decode(byte[] block, int length) throws Malformed {
         HeaderFields fields = new HeaderFields(block, length);
         Map<String, String> all = HashMap.newHashMap(8);
@@ -121,9 +121,9 @@ final class HeaderFields {
             String entry = entry(number(0x7f));
             int blank = entry.indexOf(' ');
             all.put(blank < 0 ? entry : entry.substring(0, blank), blank < 0 ? "" : entry.substring(blank + 1));
-        } else if ((first & 0xe0) == 0x20) { // the size of the dynamic table
+        } else if ((first & 0xe0) == 0x20) { // dynamic table size update
             if (number(0x1f) != 0) throw new Malformed("a dynamic table that was not allowed");
-        } else { // literal: with, without, or never to be indexed
+        } else { // literal: with indexing, without, or never indexed
             int index = number((first & 0x40) != 0 ? 0x3f : 0x0f);
             String name;
             if (index == 0) {

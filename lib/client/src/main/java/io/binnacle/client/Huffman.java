@@ -3,11 +3,11 @@ package io.binnacle.client;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** The Huffman code of header fields (RFC 7541, appendix B), one way: servers use it, this client does not. */
+/** Decodes the Huffman code for header fields (RFC 7541, appendix B). Servers encode with it; this client does not. */
 final class Huffman {
     /**
-     * Bits of the code of each byte, then of the end mark, as letters: A is 5. The code is canonical, so the lengths
-     * are all of it.
+     * The code length in bits for each byte value and then EOS, as letters with A = 5. The code is canonical, so the
+     * lengths define it completely.
      */
     private static final String BITS =
             "ISXXXXXXXTZXXZXXXXXXXXZXXXXXXXXXBFFHIBDGFFDGDBBBAAABBBBBBBCDKBHFIBCCCCCCCCCCCCCCCCCCCCCCDCDIOIJBKABABABBBACCBBBABCBAABCCCCCKGJI"
@@ -37,9 +37,9 @@ final class Huffman {
     private Huffman() {}
 
     /**
-     * The text of these bytes.
+     * Decodes the given bytes.
      *
-     * @throws Malformed if they hold the end mark; padding is not looked at
+     * @throws Malformed if they contain the EOS symbol; padding is not validated
      */
     static String decode(byte[] bytes, int from, int to) throws Malformed {
         ByteArrayOutputStream text = new ByteArrayOutputStream((to - from) * 2);

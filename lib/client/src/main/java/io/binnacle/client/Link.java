@@ -4,14 +4,14 @@ import java.io.IOException;
 import java.net.Socket;
 
 /**
- * An open way to a server.
+ * An open connection to a server.
  *
- * @param socket what it goes through
- * @param wire the same without encryption
- * @param peer its ends
+ * @param socket the socket used for I/O
+ * @param wire the underlying socket, below any TLS layer
+ * @param peer the addresses of both ends
  */
 record Link(Socket socket, Socket wire, Peer peer) implements AutoCloseable {
-    /** Ends it although somebody is writing to it, for whom the end of an encrypted one would wait. */
+    /** Closes the connection even during a write, which closing the TLS socket would wait for. */
     void cut() {
         end(wire);
     }
@@ -25,7 +25,7 @@ record Link(Socket socket, Socket wire, Peer peer) implements AutoCloseable {
         try {
             socket.close();
         } catch (IOException e) {
-            return; // it was of no use any more
+            return; // the socket is being discarded anyway
         }
     }
 }

@@ -2,7 +2,7 @@ package io.binnacle.client;
 
 import java.io.IOException;
 
-/** Bytes that HTTP/2 does not allow; the connection is of no more use. */
+/** An HTTP/2 protocol violation, which makes the connection unusable. */
 final class Malformed extends IOException {
     private static final long serialVersionUID = 1;
 

@@ -5,17 +5,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /**
- * How a call ended.
+ * The final status of a call.
  *
- * @param code what kind of end
- * @param description the server's words, or Go's for what the client finds itself; may be empty
- * @param untouched whether the server has certainly not begun with the call
+ * @param code the status code
+ * @param description the server's message, or Go's wording for errors the client detects; may be empty
+ * @param untouched whether the server has definitely not started processing the call
  */
 public record Status(Code code, String description, boolean untouched) {
     static final Status DEADLINE = new Status(Code.DEADLINE_EXCEEDED, "context deadline exceeded");
     static final Status CANCELED = new Status(Code.CANCELLED, "context canceled");
 
-    /** The names of HTTP/2's error codes in the order of their numbers. */
+    /** The names of the HTTP/2 error codes, in numeric order. */
     private static final String[] RESETS = {
         "NO_ERROR", "PROTOCOL_ERROR", "INTERNAL_ERROR", "FLOW_CONTROL_ERROR", "SETTINGS_TIMEOUT", "STREAM_CLOSED",
                 "FRAME_SIZE_ERROR",
@@ -23,24 +23,24 @@ public record Status(Code code, String description, boolean untouched) {
                 "HTTP_1_1_REQUIRED",
     };
 
-    /** One that the server may have begun with. */
+    /** Creates a status for a call that the server may have started processing. */
     public Status(Code code, String description) {
         this(code, description, false);
     }
 
-    /** Whether the call went well. */
+    /** Whether the call succeeded. */
     public boolean ok() {
         return code == Code.OK;
     }
 
-    /** Of the fields at the end of a call. */
+    /** The status given by a call's trailers. */
     static Status of(Map<String, String> trailers) {
         String number = trailers.get("grpc-status");
         if (number == null) return ofHttp(trailers.getOrDefault(":status", ""));
         return new Status(Code.of(number), decoded(trailers.getOrDefault("grpc-message", "")));
     }
 
-    /** Of an answer that is none of gRPC's. */
+    /** The status for a non-gRPC response. */
     static Status ofHttp(String status) {
         Code code = switch (status) {
             case "200", "400" -> Code.INTERNAL;
@@ -57,7 +57,7 @@ public record Status(Code code, String description, boolean untouched) {
                         : "unexpected HTTP status code received from server: " + status);
     }
 
-    /** Of a stream that the server has reset. */
+    /** The status for a stream that the server reset. */
     static Status ofReset(int reset) {
         Code code = switch (reset) {
             case 3, 11 -> Code.RESOURCE_EXHAUSTED;
@@ -72,7 +72,7 @@ public record Status(Code code, String description, boolean untouched) {
         return new Status(code, "stream terminated by RST_STREAM with error code: " + name, reset == 7);
     }
 
-    /** Undoes the percent encoding of a message; what is not such an encoding stays. */
+    /** Percent-decodes a message, leaving invalid escapes unchanged. */
     private static String decoded(String text) {
         if (text.indexOf('%') < 0) return text;
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(text.length());

@@ -8,15 +8,16 @@ import java.net.StandardSocketOptions;
 import java.net.UnknownHostException;
 import jdk.net.ExtendedSocketOptions;
 
-/**
- * Opens TCP connections, and has the kernel find out whether the other end of a silent one is still there. Any thread.
- */
+/** Opens TCP connections with keep-alive enabled, so that the kernel detects dead peers. Thread-safe. */
 public final class TcpDialer {
-    private static final int PROBE_SECONDS = 15; // of silence, and again, as Go's sockets have it
+    private static final int PROBE_SECONDS = 15; // idle time and probe interval, as in Go
 
     private TcpDialer() {}
 
-    /** Connects to the first of a name's addresses that accepts a connection; each gets this many milliseconds. */
+    /**
+     * Connects to the first of the host's addresses that accepts. The timeout, in milliseconds, applies to each
+     * address.
+     */
     public static Socket dial(String host, int port, int millisMax) throws IOException {
         return dial(host, InetAddress.getAllByName(host), port, millisMax);
     }
@@ -41,10 +42,7 @@ public final class TcpDialer {
         throw failure;
     }
 
-    /**
-     * Has a connection probed while it is silent, so that what has vanished is noticed, and nobody on the way forgets
-     * what is there.
-     */
+    /** Enables TCP keep-alive, so that a dead peer is detected and middleboxes do not drop an idle connection. */
     public static void probe(Socket socket) throws IOException {
         socket.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
         if (socket.supportedOptions().contains(ExtendedSocketOptions.TCP_KEEPIDLE)) {

@@ -8,8 +8,8 @@ import java.net.ServerSocket;
 import java.net.Socket;
 
 /**
- * A server on a loopback port that gives every call the same answer: as much of one as the training of the cache of
- * classes needs. One daemon thread, one connection after the other.
+ * A minimal loopback server that gives every call the same response, just enough for training the class cache. Serves
+ * connections sequentially on one daemon thread.
  */
 public final class TrainingServer implements AutoCloseable {
     private static final int READ_MILLIS_MAX = 10_000;
@@ -17,12 +17,12 @@ public final class TrainingServer implements AutoCloseable {
     private final ServerSocket listener;
     private volatile byte[] reply = {};
 
-    /** Listens at once, in plain text. */
+    /** Starts listening immediately, in plaintext. */
     public TrainingServer() throws IOException {
         this(new ServerSocket(0, 16, InetAddress.getLoopbackAddress()));
     }
 
-    /** Serves who connects here; the socket is closed with this. */
+    /** Serves connections on the given socket, which is closed with this server. */
     public TrainingServer(ServerSocket listener) {
         this.listener = listener;
         Thread thread = new Thread(this::serve, "training");
@@ -35,12 +35,12 @@ public final class TrainingServer implements AutoCloseable {
         return "127.0.0.1:" + port();
     }
 
-    /** The port alone. */
+    /** The listening port. */
     public int port() {
         return listener.getLocalPort();
     }
 
-    /** Sets what the next calls are answered. */
+    /** Sets the response for subsequent calls. */
     public void answer(byte[] message) {
         reply = message.clone();
     }
@@ -52,7 +52,7 @@ public final class TrainingServer implements AutoCloseable {
                 socket.setSoTimeout(READ_MILLIS_MAX);
                 talk(socket);
             } catch (IOException e) {
-                // the client has what it wanted, or this is closed
+                // the client is done, or this server was closed
             }
         }
     }

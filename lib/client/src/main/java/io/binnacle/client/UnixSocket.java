@@ -11,8 +11,8 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 
 /**
- * A Unix socket in the shape of the JDK's sockets, which TLS wants. Reads wait without a bound: a peer on this machine
- * does not get lost.
+ * Adapts a Unix socket to the JDK's socket API, which TLS requires. Reads have no timeout, since a local peer cannot
+ * vanish silently.
  */
 final class UnixSocket extends Socket {
     private final SocketChannel channel;
@@ -55,7 +55,7 @@ final class UnixSocket extends Socket {
 
     @Override
     public void setSoTimeout(int millis) {
-        // there is no bound, see above
+        // no timeout; see the class comment
     }
 
     @Override

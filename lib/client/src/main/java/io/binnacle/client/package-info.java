@@ -1,10 +1,11 @@
 /**
- * The client side of gRPC over HTTP/2, small, on blocking sockets and without a library, since loading one takes longer
- * than most commands of a tool run (docs/adr/0014-tools-client.md): calls of any kind, deadlines, flow control,
- * keepalive, TLS, Unix sockets, and several endpoints taken in turn.
+ * A small gRPC client over HTTP/2, built on blocking sockets. It uses no library, since loading one takes longer than
+ * most tool commands take to run (docs/adr/0014-tools-client.md). Supports all call kinds, deadlines, flow control,
+ * keepalive, TLS, Unix sockets and round-robin over several endpoints.
  *
- * <p>Entry point: {@link io.binnacle.client.Channel}. Owning threads: one per connection, which connects and then
- * reads; callers write, and wait for what it hands them. Must not know: etcd's messages, what is asked again.
+ * <p>Entry point: {@link io.binnacle.client.Channel}. Threading: each connection has one thread, which connects and
+ * then reads; callers write and wait for that thread to deliver responses. This package must not know about etcd's
+ * messages or retry policy.
  */
 @NullMarked
 package io.binnacle.client;

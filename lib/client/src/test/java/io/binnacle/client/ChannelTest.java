@@ -18,7 +18,7 @@ import jdk.net.ExtendedSocketOptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Calls over connections that behave as a server may, and as one may not. */
+/** Tests calls against both well-behaved and misbehaving servers. */
 @Timeout(60)
 final class ChannelTest {
     private static final String PATH = "/etcdserverpb.KV/Range";
@@ -54,7 +54,7 @@ final class ChannelTest {
 
     private static Status end(Call call) throws InterruptedException {
         while (call.take() != null) {
-            // only the end is of interest
+            // only the final status matters
         }
         return java.util.Objects.requireNonNull(call.status());
     }
@@ -249,7 +249,7 @@ final class ChannelTest {
         try (ScriptedServer server = new ScriptedServer((in, out, socket) -> {
                     ScriptedServer.settings(out);
                     while (true) {
-                        in.next(); // and not even a ping is answered
+                        in.next(); // never responds, not even to pings
                     }
                 });
                 Channel channel = channel(Integer.MAX_VALUE, 100, List.of(server.address()))) {
@@ -291,7 +291,7 @@ final class ChannelTest {
         try (ScriptedServer one = answering();
                 ScriptedServer two = answering();
                 Channel channel = channel("127.0.0.1:1", one.address(), two.address())) {
-            // Calls do not wait for the second server while the first one is connected already.
+            // Calls do not wait for the second server once the first is connected.
             for (int i = 0; i < 30 || one.connections() == 0 || two.connections() == 0; i++) {
                 assertThat(i).as("calls to one server alone").isLessThan(100_000);
                 assertThat(ask(channel, HELLO, in(30_000)).take()).isEqualTo(HELLO);

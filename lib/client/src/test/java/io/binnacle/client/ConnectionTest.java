@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class ConnectionTest {
 
-    /** As a secured connection is whose server wants a certificate, said so and hung up. */
+    /** Behaves like a TLS connection whose server demanded a certificate and then closed. */
     private static final class Refused extends Socket {
         @Override
         public OutputStream getOutputStream() {

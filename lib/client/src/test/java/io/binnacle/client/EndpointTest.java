@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Endpoints are read as by etcdctl 3.7.3: where it connects to, and why it does not. */
+/** Endpoints are parsed as in etcdctl 3.7.3, with the same targets and the same errors. */
 class EndpointTest {
 
     private static String read(String text) {

@@ -15,10 +15,10 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Header fields as Netty writes and reads them; garbage is refused and never more than that. */
+/** Header coding is compatible with Netty's, and garbage causes nothing worse than a rejection. */
 final class HeaderFieldsTest {
     private static final int ROUNDS = Integer.getInteger("test.count", 2_000);
-    private static final int HEADERS_BYTES_MAX = 1 << 20; // several long ones may come together
+    private static final int HEADERS_BYTES_MAX = 1 << 20; // a block may have several long fields
     private static final String[] NAMES = {
         ":status", "content-type", "grpc-status", "grpc-message", "server", "x-a", "date"
     };

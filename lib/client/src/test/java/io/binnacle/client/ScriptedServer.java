@@ -9,9 +9,9 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A server whose every connection is handled by a script of the test, on a daemon thread. */
+/** A server that handles each connection with a test-supplied script, on a daemon thread. */
 final class ScriptedServer implements AutoCloseable {
-    /** What one connection does. */
+    /** The behaviour of one connection. */
     interface Script {
         void run(FrameReader in, FrameWriter out, Socket socket) throws IOException;
     }
@@ -46,14 +46,14 @@ final class ScriptedServer implements AutoCloseable {
                     new FrameReader(socket.getInputStream(), () -> {}),
                     new FrameWriter(socket.getOutputStream()),
                     socket);
-            socket.shutdownOutput(); // and what still comes is read, else the system would take back what was sent
+            socket.shutdownOutput(); // then drain input, or a reset could discard the sent data
             socket.getInputStream().transferTo(OutputStream.nullOutputStream());
         } catch (IOException e) {
             return; // the client went away
         }
     }
 
-    /** A server that is done with its settings and answers calls; how is up to the script. */
+    /** Sends the server's settings so that calls can start; the script decides how to respond to them. */
     static void settings(FrameWriter out, int... settings) throws IOException {
         ByteArrayOutputStream payload = new ByteArrayOutputStream();
         for (int i = 0; i < settings.length; i += 2) {
@@ -79,7 +79,7 @@ final class ScriptedServer implements AutoCloseable {
                 FrameWriter.HEADERS, flags | FrameWriter.END_HEADERS, stream, block.toByteArray(), 0, block.size());
     }
 
-    /** Waits for the end of a request and gives its stream. */
+    /** Waits for the end of a request and returns its stream id. */
     static int request(FrameReader in) throws IOException {
         do {
             in.next();

@@ -10,11 +10,11 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Servers that allow everything and then take nothing, as a host does that has vanished. */
+/** Tests servers that grant huge windows and then stop reading, like a host that has vanished. */
 @Timeout(30)
 class StuckWriteTest {
     private static final int WINDOW = 1 << 30;
-    private static final byte[] MESSAGE = new byte[64 << 20]; // far more than the system keeps for a socket
+    private static final byte[] MESSAGE = new byte[64 << 20]; // far more than the kernel's socket buffers
 
     private static Status end(int keepaliveMillis, long deadlineMillis) throws Exception {
         CountDownLatch done = new CountDownLatch(1);

@@ -1,8 +1,8 @@
 package io.binnacle.io;
 
 /**
- * A single-threaded duty cycle. Whether it has a thread of its own, shares one or is driven by a simulator is decided
- * outside it; one thread at a time calls it.
+ * A single-threaded duty cycle. Its owner decides whether it gets its own thread, shares one or is driven by a
+ * simulator. Called by one thread at a time.
  */
 public interface Agent {
 
@@ -10,19 +10,22 @@ public interface Agent {
     String name();
 
     /**
-     * One turn: takes what waits, bounded, and handles it.
+     * Runs one cycle, processing a bounded amount of pending work.
      *
-     * @return amount of work done; 0 means that there was nothing to do and the caller may idle until woken or until
+     * @return the amount of work done; 0 means there was nothing to do, and the caller may idle until woken or until
      *     {@link #nextDeadlineNanos()}
-     * @throws Exception when the agent cannot go on; the caller stops the member and says why
+     * @throws Exception if the agent cannot continue; the caller stops the member and reports the cause
      */
     int doWork() throws Exception;
 
-    /** When the next turn is due even without a wake-up, on {@link Clock#nanoTime()}; {@link Long#MAX_VALUE}: never. */
+    /**
+     * The {@link Clock#nanoTime()} at which the next cycle is due even without a wake-up, or {@link Long#MAX_VALUE} for
+     * never.
+     */
     default long nextDeadlineNanos() {
         return Long.MAX_VALUE;
     }
 
-    /** Called once, on the agent's thread, when it is to end. */
+    /** Called once, on the agent's thread, when the agent stops. */
     default void onClose() throws Exception {}
 }

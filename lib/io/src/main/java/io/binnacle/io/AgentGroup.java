@@ -2,7 +2,7 @@ package io.binnacle.io;
 
 import java.util.List;
 
-/** Several agents as one: each takes a turn, in the given order, whenever the group does. */
+/** Runs several agents as one. Each cycle of the group runs every agent once, in the given order. */
 public final class AgentGroup implements Agent {
 
     private final String name;
@@ -33,7 +33,7 @@ public final class AgentGroup implements Agent {
         return earliest;
     }
 
-    /** Closes all, in reverse order; the first failure is thrown after every agent had its turn. */
+    /** Closes all agents in reverse order, then throws the first failure, if any. */
     @Override
     public void onClose() throws Exception {
         Exception first = null;

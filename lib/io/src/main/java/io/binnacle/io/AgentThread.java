@@ -8,24 +8,24 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Gives an agent a thread: turn after turn while there is work, then a bounded spin, then parked until woken or until
- * the agent's deadline. What the agent throws ends the thread and goes to the fatal handler; {@link Agent#onClose()}
- * is called on the thread in every case.
+ * Runs an agent on its own thread. The thread loops while there is work, spins a bounded number of times, then parks
+ * until woken or until the agent's deadline. Anything the agent throws stops the thread and goes to the fatal handler.
+ * {@link Agent#onClose()} is always called on the thread.
  */
 public final class AgentThread implements Waker, AutoCloseable {
 
-    /** Told why an agent stopped working; runs on the agent's thread. */
+    /** Notified when an agent fails; runs on the agent's thread. */
     @FunctionalInterface
     public interface FatalHandler {
-        /** The agent cannot go on, and so the member cannot. */
+        /** Reports that the agent, and therefore the member, cannot continue. */
         void fatal(Agent agent, Throwable why);
     }
 
-    /** In a turn, or about to look at its queues once more before parking. */
+    /** Working, or about to check its queues once more before parking. */
     private static final int RUNNING = 0;
-    /** Parked, or about to: whoever wakes it must unpark. */
+    /** Parked or about to park; the waker must unpark it. */
     private static final int PARKED = 1;
-    /** Another turn is certain; waking again costs nothing. */
+    /** Another cycle is guaranteed, so further wake-ups are free. */
     private static final int WOKEN = 2;
 
     private final Agent agent;
@@ -37,9 +37,9 @@ public final class AgentThread implements Waker, AutoCloseable {
     private volatile boolean stopping;
 
     /**
-     * Prepares the thread; {@link #start()} starts it.
+     * Creates the thread; {@link #start()} starts it.
      *
-     * @param spins how often the idle thread looks for a wake-up before it parks; 0 on machines with few cores
+     * @param spins how many times the idle thread polls for a wake-up before parking; 0 on machines with few cores
      */
     public AgentThread(Agent agent, Clock clock, FatalHandler fatalHandler, int spins) {
         this.agent = agent;
@@ -49,7 +49,7 @@ public final class AgentThread implements Waker, AutoCloseable {
         this.thread = Thread.ofPlatform().name(agent.name()).unstarted(this::run);
     }
 
-    /** Starts the duty cycle; once. */
+    /** Starts the duty cycle. Call only once. */
     public AgentThread start() {
         thread.start();
         return this;
@@ -57,7 +57,7 @@ public final class AgentThread implements Waker, AutoCloseable {
 
     @Override
     public void wake() {
-        VarHandle.fullFence(); // what was put in the agent's queue is visible before the state is looked at
+        VarHandle.fullFence(); // makes queued work visible before the state is read
         if (state.get() != WOKEN && state.getAndSet(WOKEN) == PARKED) LockSupport.unpark(thread);
     }
 
@@ -66,7 +66,7 @@ public final class AgentThread implements Waker, AutoCloseable {
         return Thread.currentThread() == thread;
     }
 
-    /** Whether the duty cycle is going. */
+    /** Whether the duty cycle is running. */
     public boolean isAlive() {
         return thread.isAlive();
     }
@@ -74,10 +74,10 @@ public final class AgentThread implements Waker, AutoCloseable {
     private void run() {
         try {
             while (!stopping) {
-                state.getAndSet(RUNNING); // before the queues are looked at: a wake-up from here on is not missed
+                state.getAndSet(RUNNING); // before polling the queues, so later wake-ups are not lost
                 if (agent.doWork() == 0) idle();
             }
-        } catch (Throwable failed) { // an agent that failed must not die in silence, whatever it was
+        } catch (Throwable failed) { // an agent must never fail silently
             fatalHandler.fatal(agent, failed);
         } finally {
             try {
@@ -106,17 +106,17 @@ public final class AgentThread implements Waker, AutoCloseable {
         }
     }
 
-    /** Asks the agent to end after its current turn; does not wait. */
+    /** Asks the agent to stop after its current cycle; does not wait. */
     public void stop() {
         stopping = true;
         wake();
     }
 
     /**
-     * Ends the agents one after the other, whether or not those before end in time.
+     * Stops the agents in order, continuing even if one times out.
      *
-     * @param eachNanosMax how long each may take for the turn that it is in, and for its end
-     * @return the names of those that are still at it
+     * @param eachNanosMax how long each agent may take to finish its current cycle and close
+     * @return the names of the agents that are still running
      */
     public static List<String> end(List<AgentThread> threads, long eachNanosMax) {
         List<String> late = new ArrayList<>();
@@ -127,9 +127,9 @@ public final class AgentThread implements Waker, AutoCloseable {
     }
 
     /**
-     * Ends the agent and waits for its thread, unless called on it.
+     * Stops the agent and joins its thread, unless called on that thread.
      *
-     * @throws IllegalStateException if the agent's turn does not end within 60 s
+     * @throws IllegalStateException if the agent's cycle does not finish within 60 s
      */
     @Override
     public void close() {
@@ -147,7 +147,7 @@ public final class AgentThread implements Waker, AutoCloseable {
             try {
                 thread.join(TimeUnit.NANOSECONDS.toMillis(deadline - clock.nanoTime()) + 1);
             } catch (InterruptedException _) {
-                interrupted = true; // the agent's files must not be left open behind it; told to the caller below
+                interrupted = true; // keep waiting so the agent's files get closed; restored below
             }
         }
         if (interrupted) Thread.currentThread().interrupt();

@@ -1,11 +1,11 @@
 package io.binnacle.io;
 
-/** Time as a member sees it. Both faces are virtual in the simulator. Safe for all threads. */
+/** A member's monotonic and wall clocks. Both are virtual in the simulator. Thread-safe. */
 public interface Clock {
 
-    /** Nanoseconds from an arbitrary origin, never going back: for durations and deadlines. */
+    /** Monotonic nanoseconds from an arbitrary origin, for durations and deadlines. */
     long nanoTime();
 
-    /** Milliseconds since 1970-01-01 UTC; may jump: only for what is shown or stored as a date. */
+    /** Milliseconds since 1970-01-01 UTC. May jump, so use it only for displayed or stored dates. */
     long wallMillis();
 }

@@ -6,16 +6,16 @@ import java.util.List;
 
 /**
  * The files and directories of one member. Paths are absolute. Every failure is an {@link IOException} that names the
- * path and the operation. Safe for all threads; each {@link DiskFile} has rules of its own.
+ * path and the operation. Thread-safe; each {@link DiskFile} has its own threading rules.
  *
- * <p>Nothing is durable before it was synced: file contents by {@link DiskFile#datasync()}, the existence and the name
- * of a file by {@link #syncDirectory(Path)}.
+ * <p>Nothing is durable until it is synced: file contents by {@link DiskFile#datasync()}, and a file's existence and
+ * name by {@link #syncDirectory(Path)}.
  */
 public interface Disk {
 
-    /** How {@link #open} treats presence and absence. */
+    /** How {@link #open} treats existing and missing files. */
     enum Open {
-        /** Must exist; writing through the result fails. */
+        /** Must exist; opened read-only. */
         READ,
         /** Must exist. */
         WRITE,
@@ -23,7 +23,7 @@ public interface Disk {
         CREATE_NEW,
         /** Opened as it is, or created empty with mode 0600. */
         CREATE_OR_OPEN,
-        /** Emptied, or created empty with mode 0600. */
+        /** Truncated, or created empty with mode 0600. */
         CREATE_OR_TRUNCATE
     }
 
@@ -44,16 +44,16 @@ public interface Disk {
     /** Length of a file in bytes. */
     long size(Path path) throws IOException;
 
-    /** What tells a file from all others that exist or are open, whatever its name: equal for the same file only. */
+    /** A key that uniquely identifies the file among all existing or open files, regardless of its name. */
     Object fileKey(Path path) throws IOException;
 
     /** Names in a directory, sorted by their bytes. */
     List<String> list(Path directory) throws IOException;
 
-    /** Makes a directory and its missing parents with mode 0700; one that exists is left as it is. */
+    /** Creates a directory and any missing parents with mode 0700. Existing directories are left unchanged. */
     void createDirectories(Path directory) throws IOException;
 
-    /** Gives a file or directory the permission bits {@code mode}, as in {@code 0644}. */
+    /** Sets the permission bits of a file or directory to {@code mode}, such as {@code 0644}. */
     void chmod(Path path, int mode) throws IOException;
 
     /** Renames within one file system, replacing a target file atomically. */
@@ -62,7 +62,7 @@ public interface Disk {
     /** Removes a file or an empty directory. */
     void delete(Path path) throws IOException;
 
-    /** Removes a directory with all in it; one that is absent is no error. */
+    /** Removes a directory recursively. A missing directory is not an error. */
     void deleteTree(Path directory) throws IOException;
 
     /** Makes creations, renames and removals in a directory durable. */

@@ -5,22 +5,22 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
 /**
- * One open file, read and written at given positions. Reads may come from any thread; writes, truncation and syncs
- * from one at a time.
+ * An open file with positional reads and writes. Any thread may read; only one thread at a time may write, truncate or
+ * sync.
  */
 public interface DiskFile extends AutoCloseable {
 
-    /** What {@link #tryLock} takes. Locks are released by {@link #close()}. */
+    /** The lock types for {@link #tryLock}. Locks are released by {@link #close()}. */
     enum Lock {
-        /** {@code fcntl(F_OFD_SETLK)}, exclusive, whole file: what etcd holds on log segments. */
+        /** {@code fcntl(F_OFD_SETLK)}, exclusive, on the whole file: the lock etcd holds on log segments. */
         OFD_EXCLUSIVE,
-        /** {@code flock(LOCK_EX)}: what bbolt's writer holds. */
+        /** {@code flock(LOCK_EX)}: the lock bbolt holds when writing. */
         FLOCK_EXCLUSIVE,
-        /** {@code flock(LOCK_SH)}: what bbolt's read-only openers hold. */
+        /** {@code flock(LOCK_SH)}: the lock bbolt holds in read-only mode. */
         FLOCK_SHARED
     }
 
-    /** The path it was opened by. */
+    /** The path used to open the file. */
     Path path();
 
     /** Length in bytes. */
@@ -33,25 +33,25 @@ public interface DiskFile extends AutoCloseable {
      */
     int read(long position, ByteBuffer target) throws IOException;
 
-    /** Writes all that remains in the buffer, growing the file as needed. Not durable before a sync. */
+    /** Writes the buffer's remaining bytes, growing the file as needed. Not durable until synced. */
     void write(long position, ByteBuffer source) throws IOException;
 
     /**
-     * {@code fdatasync}: contents and length are durable afterwards. A failure is final: the kernel may have dropped
-     * pages.
+     * {@code fdatasync}: makes the contents and length durable. A failure is unrecoverable, since the kernel may have
+     * dropped pages.
      */
     void datasync() throws IOException;
 
     /** {@code fsync}. */
     void sync() throws IOException;
 
-    /** Sets the length, cutting off or extending with zeros. */
+    /** Sets the length, truncating the file or extending it with zeros. */
     void truncate(long length) throws IOException;
 
-    /** Reserves space up to {@code length} ({@code fallocate}); extends the file with zeros where it is shorter. */
+    /** Reserves space up to {@code length} ({@code fallocate}), extending the file with zeros if it is shorter. */
     void allocate(long length) throws IOException;
 
-    /** Takes a lock without waiting; false if another holder is in the way. */
+    /** Acquires a lock without blocking; returns false if a conflicting lock is held. */
     boolean tryLock(Lock lock) throws IOException;
 
     /** Opens this file's pages for reading. The source must be closed before the file. */

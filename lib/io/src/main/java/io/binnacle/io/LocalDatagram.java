@@ -4,8 +4,7 @@ import java.io.IOException;
 import java.util.Locale;
 
 /**
- * Datagrams to local sockets ({@code AF_UNIX}), as init systems and journals take them. Linux only; safe for all
- * threads.
+ * Sends datagrams to local ({@code AF_UNIX}) sockets, as used by init systems and journals. Linux only. Thread-safe.
  */
 public final class LocalDatagram {
 
@@ -14,15 +13,15 @@ public final class LocalDatagram {
     /**
      * Sends one message.
      *
-     * @param address the socket's path; {@code @} at its beginning stands for an abstract name
-     * @throws IOException with Go's text if nobody listens there, or does not take it
+     * @param address the socket path; a leading {@code @} denotes an abstract name
+     * @throws IOException with Go's error message if there is no listener or the message is not accepted
      */
     public static void send(String address, byte[] message) throws IOException {
         try {
             NativeFiles.sendDatagram(address, message);
         } catch (IOException refused) {
             String text = String.valueOf(refused.getMessage());
-            int reason = text.lastIndexOf(": ") + 2; // C writes the reason with a capital, Go does not
+            int reason = text.lastIndexOf(": ") + 2; // C capitalizes the reason; Go does not
             throw new IOException(
                     text.substring(0, reason) + text.substring(reason).toLowerCase(Locale.ROOT), refused);
         }

@@ -5,10 +5,10 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 
 /**
- * Pages of a mapped file. The mapping reaches past the end of the file, so a file that grows needs no new one until
- * the reserve is used up; then a larger mapping is made and the old one stays, because readers may hold parts of it,
- * until {@link #close()} removes them all together. A part used after that throws {@link IllegalStateException}
- * instead of touching foreign memory.
+ * Pages of a memory-mapped file. The mapping extends past the end of the file, so the file can grow without remapping
+ * until that reserve is exhausted. A larger mapping is then created, and the old one is kept because readers may hold
+ * slices of it. {@link #close()} unmaps them all; using a slice afterwards throws {@link IllegalStateException} instead
+ * of touching unrelated memory.
  */
 final class MappedPages implements PageSource {
 
@@ -19,7 +19,7 @@ final class MappedPages implements PageSource {
     private final Arena arena = Arena.ofShared();
     /** Never longer than the mapping, and never past the end of the file. */
     private volatile long committed;
-    /** Written before the committed length that needs it is. */
+    /** Updated before any committed length that requires it. */
     private volatile MemorySegment mapping;
 
     private boolean scattered;
@@ -36,7 +36,7 @@ final class MappedPages implements PageSource {
         }
     }
 
-    /** Asks for all of {@code wanted}; where the process may not have that much address space, for less. */
+    /** Tries to map {@code wanted} bytes, falling back to less if the process cannot get that much address space. */
     private MemorySegment mapAtLeast(long needed, long wanted) throws IOException {
         long length = rounded(wanted);
         while (true) {
@@ -55,7 +55,7 @@ final class MappedPages implements PageSource {
 
     @Override
     public MemorySegment read(long offset, long length) throws IOException {
-        long end = committed; // read before the mapping, which is never shorter than a length seen
+        long end = committed; // read before the mapping, which covers any length already seen
         if (offset < 0 || length < 0 || offset > end - length) throw outside(offset, length, end);
         return mapping.asSlice(offset, length);
     }

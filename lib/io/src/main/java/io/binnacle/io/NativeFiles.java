@@ -15,12 +15,11 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
- * The file calls of Linux that Java does not offer: open-file-description locks, {@code flock}, {@code fallocate},
- * mappings larger than their file, datagrams to local sockets, and what becomes of signals. The only class that calls
- * native code. Numbers are those of linux/x86-64 and linux/aarch64, where they are the same. Stateless; safe for all
- * threads.
+ * The Linux calls that Java does not expose: open-file-description locks, {@code flock}, {@code fallocate}, mappings
+ * larger than their file, datagrams to local sockets, and signal dispositions. This is the only class that calls native
+ * code. Constants are for linux/x86-64 and linux/aarch64, which share the same values. Stateless and thread-safe.
  */
-@SuppressWarnings("restricted") // native access is this class's reason; the launcher grants it
+@SuppressWarnings("restricted") // this class exists for native access; the launcher grants it
 final class NativeFiles {
 
     /** Error numbers, asm-generic/errno-base.h and errno.h. */
@@ -65,11 +64,10 @@ final class NativeFiles {
     private static final VarHandle ERRNO = STATE.varHandle(MemoryLayout.PathElement.groupElement("errno"));
     private static final Linker.Option CAPTURE = Linker.Option.captureCallState("errno");
 
-    // Each shape of call costs tens of milliseconds of start-up, each further call of the same shape nothing. So there
-    // is one shape: an integer or pointer takes one register whatever its width, and registers that a function does not
-    // read do no harm (System V AMD64 ABI §3.2.3, AAPCS64 §6.8). A result of type int is in the lower half. That open
-    // and fcntl take a variable number of arguments makes a difference on both systems for floating-point numbers
-    // alone.
+    // Each distinct call signature adds tens of milliseconds to startup, while reusing one is free, so all calls share
+    // a single signature. An integer or pointer takes one register regardless of width, and registers that a function
+    // does not read are harmless (System V AMD64 ABI §3.2.3, AAPCS64 §6.8). An int result is in the lower half. open
+    // and fcntl are variadic, but on both platforms that affects only floating-point arguments.
     private static final FunctionDescriptor SIX_WORDS = FunctionDescriptor.of(LONG, LONG, LONG, LONG, LONG, LONG, LONG);
 
     private static final MethodHandle OPEN = function("open");
@@ -94,7 +92,7 @@ final class NativeFiles {
         return (long) function.invokeExact(state, first, second, third, fourth, 0L, 0L);
     }
 
-    /** {@code open(2)} with close-on-exec; the descriptor is the caller's to {@link #close}. */
+    /** {@code open(2)} with close-on-exec. The caller must {@link #close} the descriptor. */
     static int open(Path path, int flags, int mode) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = arena.allocate(STATE);
@@ -117,7 +115,7 @@ final class NativeFiles {
     static void close(int descriptor, Path path) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = arena.allocate(STATE);
-            // Linux has released the descriptor whatever close answers, so it is never called twice.
+            // Linux releases the descriptor regardless of the result, so close is never retried.
             if ((int) call(CLOSE, state, descriptor, 0, 0, 0) != 0 && errno(state) != EINTR) {
                 throw failure("close", path, errno(state));
             }
@@ -126,7 +124,7 @@ final class NativeFiles {
         }
     }
 
-    /** Takes a lock without waiting; false when another description holds it. */
+    /** Acquires a lock without blocking; returns false if another open file description holds it. */
     static boolean tryLock(int descriptor, DiskFile.Lock lock, Path path) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = arena.allocate(STATE);
@@ -134,7 +132,7 @@ final class NativeFiles {
             do {
                 result = switch (lock) {
                     case OFD_EXCLUSIVE -> {
-                        MemorySegment whole = arena.allocate(FLOCK_BYTES, 8); // start 0, length 0: all of the file
+                        MemorySegment whole = arena.allocate(FLOCK_BYTES, 8); // start 0, length 0: the whole file
                         whole.set(ValueLayout.JAVA_SHORT, 0, F_WRLCK);
                         whole.set(ValueLayout.JAVA_SHORT, 2, SEEK_SET);
                         yield (int) call(FCNTL, state, descriptor, F_OFD_SETLK, whole.address(), 0);
@@ -151,7 +149,9 @@ final class NativeFiles {
         }
     }
 
-    /** Reserves blocks up to {@code length}, extending the file; false where the file system has no such call. */
+    /**
+     * Reserves blocks up to {@code length}, extending the file; returns false if the file system does not support this.
+     */
     static boolean allocate(int descriptor, long length, Path path) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = arena.allocate(STATE);
@@ -168,8 +168,8 @@ final class NativeFiles {
     }
 
     /**
-     * Maps {@code length} bytes of the file for reading, more than it may have now: pages past its end become
-     * readable when it grows, and fault until then. Unmapped when the arena is closed.
+     * Maps {@code length} bytes of the file read-only, which may exceed its current size. Pages past the end fault
+     * until the file grows to cover them. Unmapped when the arena is closed.
      */
     static MemorySegment map(int descriptor, long length, Arena arena, Path path) throws IOException {
         try (Arena scratch = Arena.ofConfined()) {
@@ -185,10 +185,7 @@ final class NativeFiles {
         }
     }
 
-    /**
-     * Tells the system not to read ahead in a mapping. It is advice: a system that does not take it serves as well,
-     * only slower.
-     */
+    /** Advises the OS not to read ahead in a mapping. If the advice is ignored, only performance suffers. */
     static void scattered(MemorySegment mapping) {
         try (Arena scratch = Arena.ofConfined()) {
             call(MADVISE, scratch.allocate(STATE), mapping.address(), mapping.byteSize(), MADV_RANDOM, 0);
@@ -259,7 +256,7 @@ final class NativeFiles {
         }
     }
 
-    /** Looked up only where signals are handled. */
+    /** Looked up only when signals are handled. */
     private static final class Signals {
         private static final long SIG_DFL = 0;
         private static final long SIG_IGN = 1;
@@ -270,30 +267,30 @@ final class NativeFiles {
         private Signals() {}
     }
 
-    /** Has the system drop a signal from now on. */
+    /** Makes the process ignore a signal. */
     static void ignoreSignal(int signal) {
         call(Signals.SIGNAL, signal, Signals.SIG_IGN);
     }
 
-    /** Leaves a signal to the system's default again. */
+    /** Restores a signal's default disposition. */
     static void defaultSignal(int signal) {
         call(Signals.SIGNAL, signal, Signals.SIG_DFL);
     }
 
-    /** Has the process end by a signal once everything else that {@code exit(3)} waits for is done. */
+    /** Makes the process terminate by a signal once the rest of {@code exit(3)} processing has finished. */
     static void endBySignal(int signal) {
         defaultSignal(signal);
         atExit("raise", signal);
     }
 
-    /** Has the process end with this status, whatever {@code exit(3)} is given. */
+    /** Makes the process exit with this status, regardless of the argument to {@code exit(3)}. */
     static void endWith(int status) {
         atExit("_exit", status);
     }
 
     /**
-     * The C library calls the function with that argument, on the thread that ends the process; Java runs no more by
-     * then.
+     * Registers a function that the C library calls with this argument on the exiting thread, after Java code has
+     * stopped running.
      */
     private static void atExit(String function, int argument) {
         call(Signals.AT_EXIT, LINKER.defaultLookup().findOrThrow(function).address(), argument);
@@ -324,7 +321,7 @@ final class NativeFiles {
         }
     }
 
-    /** A method handle may declare anything; what these calls really throw is an IOException or unchecked. */
+    /** Method handles declare Throwable, but these calls throw only IOException or unchecked exceptions. */
     private static IOException rethrown(Throwable thrown) {
         if (thrown instanceof IOException io) return io;
         throw unexpected(thrown);

@@ -1,23 +1,20 @@
 package io.binnacle.io;
 
-/**
- * Runs what may take long or block (password hashing, name look-ups, reading a whole database) off every agent's
- * thread.
- */
+/** Runs slow or blocking work (password hashing, DNS lookups, reading a whole database) off the agent threads. */
 @FunctionalInterface
 public interface Offload {
 
     /**
-     * Runs the work on some other thread; in a simulator, at some later step. What it throws ends the member, as with
-     * an agent; work for a single request passes that on to the request's loop instead.
+     * Runs the work on another thread or, in a simulator, at a later step. As with an agent, an uncaught exception
+     * stops the member; work for a single request forwards its exceptions to that request's loop instead.
      */
     void run(Runnable work);
 
     /**
-     * Lets other off-loaded work run. To be called every few milliseconds by work that computes for long: virtual
-     * threads share the processors only where they wait or say so.
+     * Lets other offloaded work run. Long computations should call this every few milliseconds, since virtual threads
+     * give up the CPU only when they block or yield.
      */
-    // no guess at the scheduler: to yield is what takes a virtual thread off its carrier
+    // not just a scheduler hint: yielding unmounts a virtual thread
     @SuppressWarnings("ThreadPriorityCheck")
     static void pause() {
         Thread.yield();

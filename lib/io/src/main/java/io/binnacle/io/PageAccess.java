@@ -1,10 +1,11 @@
 package io.binnacle.io;
 
-/** How a {@link SystemDisk} gives access to pages; docs/adr/0006-pages.md says why there are two ways. */
+/** How a {@link SystemDisk} accesses pages; docs/adr/0006-pages.md explains why there are two ways. */
 public sealed interface PageAccess {
 
     /**
-     * Maps the file with as much address space ahead of its end as is given, in bytes; it is remapped when outgrown.
+     * Maps the file, reserving the given number of bytes of address space for growth. The file is remapped when it
+     * outgrows them.
      */
     record Mapped(long reserveBytes) implements PageAccess {
         /** Checks the size. */
@@ -13,9 +14,11 @@ public sealed interface PageAccess {
         }
     }
 
-    /** Reads at positions, keeping at most {@code cacheBytes} of heap per open file in blocks of {@code blockBytes}. */
+    /**
+     * Uses positional reads, caching at most {@code cacheBytes} of heap per open file in blocks of {@code blockBytes}.
+     */
     record Positional(long cacheBytes, int blockBytes) implements PageAccess {
-        /** Checks the sizes: blocks are a power of two of at least 512 bytes. */
+        /** Validates the sizes: the block size must be a power of two and at least 512 bytes. */
         public Positional {
             if (blockBytes < 512 || Integer.bitCount(blockBytes) != 1) {
                 throw new IllegalArgumentException("blockBytes " + blockBytes);
@@ -24,6 +27,6 @@ public sealed interface PageAccess {
         }
     }
 
-    /** Address space for what etcd maps at first (10 GiB) and some growth; it costs no memory. */
+    /** Enough address space for etcd's initial mapping (10 GiB) plus some growth; it uses no memory. */
     PageAccess DEFAULT = new Mapped(16L << 30);
 }

@@ -11,12 +11,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pages read at their positions and kept in a bounded cache of heap blocks, least recently used out first. A read
- * within one block is a part of the cached block; a longer one is read into memory of its own and not kept. What was
- * handed out is collected by the garbage collector, so nothing is ever taken from under a reader.
+ * Pages loaded by positional reads into a bounded LRU cache of heap blocks. A read within one block returns a slice of
+ * the cached block; a longer read gets its own buffer and is not cached. Returned memory is garbage collected, so it is
+ * never freed while a reader uses it.
  *
- * <p>The file reports its own changes through {@link #changed}. A block that was being read while the file changed is
- * used for that one read, whose page its pin protects from rewriting, and is not kept.
+ * <p>The file reports its changes through {@link #changed}. A block that was loading while the file changed is not
+ * cached. It serves only that one read, whose pin protects its page from being rewritten.
  */
 final class PositionalPages implements PageSource {
 
@@ -26,7 +26,7 @@ final class PositionalPages implements PageSource {
     private final int blockBytes;
     private final Stripe[] stripes = new Stripe[STRIPES];
     private final Consumer<PositionalPages> onClose;
-    /** Counts changes; raised before the blocks are dropped. */
+    /** Counts changes; incremented before the blocks are evicted. */
     private final AtomicLong changes = new AtomicLong();
 
     private volatile long committed;
@@ -63,7 +63,8 @@ final class PositionalPages implements PageSource {
     }
 
     /**
-     * Reads up to {@code length} bytes, of which {@code needed} must be there: the last block may be cut by the end.
+     * Reads up to {@code length} bytes and requires at least {@code needed}, since the last block of the file may be
+     * partial.
      */
     private MemorySegment load(long offset, long length, long needed) throws IOException {
         if (length > Integer.MAX_VALUE - 8) {
@@ -78,7 +79,7 @@ final class PositionalPages implements PageSource {
         return MemorySegment.ofArray(bytes).asSlice(0, read).asReadOnly();
     }
 
-    /** The file's bytes [offset, offset + length) are no longer what they were. */
+    /** Invalidates the file's bytes [offset, offset + length) after a change. */
     void changed(long offset, long length) {
         changes.incrementAndGet();
         if (length <= 0) return;
@@ -113,7 +114,7 @@ final class PositionalPages implements PageSource {
         changed(0, Long.MAX_VALUE);
     }
 
-    /** One part of the cache; the lock is held for a map access only, never for a read from the disk. */
+    /** One stripe of the cache. Its lock is held only for map access, never during a disk read. */
     private static final class Stripe {
         private final LinkedHashMap<Long, MemorySegment> blocks;
 

@@ -2,10 +2,10 @@ package io.binnacle.io;
 
 import java.util.function.Consumer;
 
-/** How a long reading and what becomes of it share the machine: by turns on one thread, or side by side. */
+/** Determines how a long read and its consumer are scheduled: alternating on one thread, or concurrently. */
 public interface ReadAhead {
 
-    /** By turns on the calling thread: for simulators, tests and short readings. */
+    /** Alternates on the calling thread; for simulators, tests and short reads. */
     ReadAhead BY_TURNS = new ReadAhead() {
         @Override
         public <T> void run(Reading<T> reading, Consumer<T> into) {
@@ -16,23 +16,23 @@ public interface ReadAhead {
         }
     };
 
-    /** Takes items. */
+    /** Consumes items. */
     @FunctionalInterface
     interface Sink<T> {
-        /** Takes one; false if no more is wanted. */
+        /** Accepts an item; returns false to stop reading. */
         boolean take(T item);
     }
 
     /** Reads items in order. */
     @FunctionalInterface
     interface Reading<T> {
-        /** Hands on one item after the other until there is none or the sink wants no more. */
+        /** Passes items to the sink until they run out or the sink returns false. */
         void read(Sink<T> sink);
     }
 
     /**
-     * Reads all items and gives them to {@code into}, in order, on the calling thread. When it returns or throws,
-     * nothing of it runs any more. What either of the two throws is thrown here.
+     * Reads all items and passes them to {@code into}, in order, on the calling thread. No work is left running once
+     * this returns or throws. Exceptions from the reader or the consumer propagate to the caller.
      */
     <T> void run(Reading<T> reading, Consumer<T> into);
 }

@@ -8,16 +8,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The signals that ask this process to end; numbers are Linux's. Safe for all threads. */
+/** The signals that ask this process to terminate, with their Linux numbers. Thread-safe. */
 public enum Signal {
-    /** The terminal is gone. */
+    /** The terminal was closed. */
     HANGUP(1, "SIGHUP"),
     /** From the keyboard. */
     INTERRUPT(2, "SIGINT"),
-    /** From an init system, an orchestrator, {@code kill}. */
+    /** From an init system, an orchestrator or {@code kill}. */
     TERMINATED(15, "SIGTERM");
 
-    /** SIGUSR1, SIGALRM, SIGXCPU, SIGVTALRM, SIGPROF, SIGIO, SIGPWR: Linux would end the process without a word. */
+    /**
+     * SIGUSR1, SIGALRM, SIGXCPU, SIGVTALRM, SIGPROF, SIGIO, SIGPWR: by default, Linux would silently terminate the
+     * process.
+     */
     private static final List<Integer> STRAY = List.of(10, 14, 24, 26, 27, 29, 30);
 
     private final int number;
@@ -30,14 +33,14 @@ public enum Signal {
         this.handler = name + " handler";
     }
 
-    /** From now on signals that ask for nothing do nothing, as in a program written in Go. */
+    /** Ignores signals that have no meaning to this process, as a Go program does. */
     public static void ignoreStray() {
         STRAY.forEach(NativeFiles::ignoreSignal);
     }
 
     /**
-     * Has the process end on SIGINT and SIGTERM even if whoever started it had them ignored, as a script does with
-     * SIGINT for what it starts in the background: the JVM leaves such a signal alone, programs written in Go do not.
+     * Makes the process exit on SIGINT and SIGTERM even if its parent set them to be ignored, as a script does with
+     * SIGINT for background jobs. The JVM leaves such signals ignored, whereas Go programs do not.
      */
     public static void heedIgnored() {
         long ignored = ignored();
@@ -48,7 +51,7 @@ public enum Signal {
         }
     }
 
-    /** The signals that are ignored, a bit each. */
+    /** The bit mask of ignored signals. */
     private static long ignored() {
         String prefix = "SigIgn:";
         try (Stream<String> lines = Files.lines(Path.of("/proc/self/status"))) {
@@ -58,14 +61,14 @@ public enum Signal {
                     .findFirst()
                     .orElse(0);
         } catch (IOException _) {
-            return 0; // no Linux: signals stay as they are
+            return 0; // not Linux: leave signals unchanged
         }
     }
 
-    /** The JVM begins its shutdown on this signal, as it does by itself on one that was not ignored. */
+    /** Makes this signal trigger JVM shutdown, as it would by default had it not been ignored. */
     private void endJvm() {
         try {
-            // By their names: the compiler warns of any other use.
+            // Uses reflection, since direct use causes a compiler warning.
             Class<?> signal = Class.forName("sun.misc.Signal");
             Class<?> handler = Class.forName("sun.misc.SignalHandler");
             Object end = Proxy.newProxyInstance(handler.getClassLoader(), new Class<?>[] {handler}, (_, _, _) -> {
@@ -80,7 +83,7 @@ public enum Signal {
     }
 
     /**
-     * The signal that the JVM is ending for; for shutdown hooks, which the JVM runs from a thread that is named after
+     * The signal that triggered JVM shutdown. Intended for shutdown hooks, which the JVM runs from a thread named after
      * the signal.
      */
     public static Optional<Signal> received() {
@@ -93,9 +96,8 @@ public enum Signal {
     }
 
     /**
-     * Has the process, which is ending, end by this signal, as its parent expects of a program that was asked to end,
-     * and not with the JVM's exit code for it. The system does not let the first process of a container do so; that one
-     * ends with 0.
+     * Makes the exiting process terminate by this signal, as its parent expects, rather than with the JVM's exit code
+     * for the signal. The OS does not allow this for a container's PID 1, which exits with 0 instead.
      */
     public void endProcess() {
         if (ProcessHandle.current().pid() == 1) {

@@ -23,9 +23,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The machine's file system (Linux). Holds no state; safe for all threads.
+ * The real file system (Linux). Stateless and thread-safe.
  *
- * <p>Modes are those of etcd: files 0600, directories 0700, both under the process's umask.
+ * <p>Modes match etcd's: 0600 for files and 0700 for directories, both subject to the process's umask.
  */
 public final class SystemDisk implements Disk {
 
@@ -51,7 +51,7 @@ public final class SystemDisk implements Disk {
         this(PageAccess.DEFAULT);
     }
 
-    /** A disk whose {@link DiskFile#pages()} are reached in the given way. */
+    /** A disk whose {@link DiskFile#pages()} use the given access method. */
     public SystemDisk(PageAccess pageAccess) {
         this(pageAccess, true);
     }
@@ -61,7 +61,7 @@ public final class SystemDisk implements Disk {
         this.syncs = syncs;
     }
 
-    /** A disk that never syncs: what it is told to make durable is lost with the power. */
+    /** A disk that never syncs, so supposedly durable data is lost on power failure. */
     public static SystemDisk unsynced() {
         return new SystemDisk(PageAccess.DEFAULT, false);
     }
@@ -101,7 +101,7 @@ public final class SystemDisk implements Disk {
     public Object fileKey(Path path) throws IOException {
         try {
             Object key = Files.readAttributes(path, BasicFileAttributes.class).fileKey();
-            return key == null ? new Object() : key; // a system that knows none: every file is another
+            return key == null ? new Object() : key; // no file keys on this system: treat every file as distinct
         } catch (IOException failed) {
             throw named("stat", path, failed);
         }
@@ -182,7 +182,10 @@ public final class SystemDisk implements Disk {
         }
     }
 
-    /** The same failure with path and operation in its message, its kind kept where callers tell kinds apart. */
+    /**
+     * Wraps a failure with the path and operation in its message, preserving the exception types that callers
+     * distinguish.
+     */
     static IOException named(String operation, Path path, IOException failed) {
         IOException named = switch (failed) {
             case NoSuchFileException _ ->

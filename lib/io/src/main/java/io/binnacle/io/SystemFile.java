@@ -10,13 +10,13 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * A file of the machine: a channel for reading and writing and, beside it, a native descriptor for what channels do not
- * offer (locks, allocation, mapping). Threads as in {@link DiskFile}; a thread that uses it must not be interrupted,
+ * A real file: a channel for reading and writing, plus a native descriptor for features that channels lack (locks,
+ * allocation, mapping). The threading rules of {@link DiskFile} apply. A thread using the file must not be interrupted,
  * since that closes the channel.
  */
 final class SystemFile implements DiskFile {
 
-    /** Heap buffers go through a direct buffer that the JDK keeps per thread; pieces keep that one small. */
+    /** The JDK copies heap buffers through a per-thread direct buffer; chunking keeps that buffer small. */
     private static final int PIECE_BYTES = 1 << 20;
 
     private final Path path;
@@ -24,7 +24,7 @@ final class SystemFile implements DiskFile {
     private final FileChannel channel;
     private final PageAccess pageAccess;
     private final boolean syncs;
-    /** Page caches over this file, told of every change. */
+    /** This file's page caches, notified of every change. */
     private final List<PositionalPages> caches = new CopyOnWriteArrayList<>();
 
     private boolean closed;
@@ -40,7 +40,8 @@ final class SystemFile implements DiskFile {
     static SystemFile open(Path path, int flags, int mode, PageAccess pageAccess, boolean syncs) throws IOException {
         int descriptor = NativeFiles.open(path, flags, mode);
         try {
-            // The channel is opened through the descriptor, so that both mean one file whatever happens to its name.
+            // Open the channel through the descriptor, so that both refer to the same file whatever happens to its
+            // name.
             Path same = Path.of("/proc/self/fd/" + descriptor);
             Set<StandardOpenOption> options = (flags & NativeFiles.O_RDWR) != 0
                     ? Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE)
@@ -137,7 +138,7 @@ final class SystemFile implements DiskFile {
         }
     }
 
-    /** Channels cannot extend with a hole by themselves: one zero at the new end does. */
+    /** Channels have no call for extending a file with a hole, so this writes one zero byte at the new end. */
     private void extend(long before, long length) throws IOException {
         channel.write(ByteBuffer.wrap(new byte[1]), length - 1);
         for (PositionalPages cache : caches) cache.changed(before, length - before);

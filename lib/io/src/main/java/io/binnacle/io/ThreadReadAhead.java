@@ -5,19 +5,17 @@ import java.util.concurrent.BlockingQueue;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads on a thread of its own, ahead by a bounded number of items. Safe for all threads; each call has its own thread.
- */
+/** Reads a bounded number of items ahead on a separate thread. Thread-safe; each call gets its own thread. */
 public final class ThreadReadAhead implements ReadAhead {
 
     private final String name;
     private final int itemsMax;
 
     /**
-     * Makes it.
+     * Creates an instance.
      *
-     * @param name of the threads
-     * @param itemsMax how many items may wait
+     * @param name the name of the reader threads
+     * @param itemsMax the maximum number of queued items
      */
     public ThreadReadAhead(String name, int itemsMax) {
         this.name = name;
@@ -36,7 +34,7 @@ public final class ThreadReadAhead implements ReadAhead {
         }
     }
 
-    /** Waits for the thread; what it still hands over is dropped, so that it comes to see that nothing is wanted. */
+    /** Joins the thread, discarding its remaining items so that it unblocks and notices the cancellation. */
     private static void end(Course<?> course, Thread thread) {
         boolean interrupted = false;
         while (thread.isAlive()) {
@@ -50,7 +48,7 @@ public final class ThreadReadAhead implements ReadAhead {
         if (interrupted) Thread.currentThread().interrupt();
     }
 
-    /** An item; none after the last, with what ended the reading if that was a failure. */
+    /** An item, or null at the end, together with the failure that ended the read, if any. */
     private record Next<T>(@Nullable T item, @Nullable Throwable failure) {}
 
     private static final class Course<T> implements Runnable {
@@ -68,12 +66,12 @@ public final class ThreadReadAhead implements ReadAhead {
             try {
                 reading.read(item -> put(new Next<>(item, null)));
                 put(new Next<>(null, null));
-            } catch (RuntimeException | Error failed) { // a page that cannot be read is an InternalError
+            } catch (RuntimeException | Error failed) { // an unreadable page raises InternalError
                 put(new Next<>(null, failed));
             }
         }
 
-        /** Nobody interrupts this thread: that would close the files that it reads. */
+        /** This thread is never interrupted, since that would close the files it reads. */
         private boolean put(Next<T> next) {
             try {
                 read.put(next);

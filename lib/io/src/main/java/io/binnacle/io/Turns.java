@@ -5,15 +5,15 @@ import java.util.ArrayDeque;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Bounds how much long work of one kind goes on at a time; the rest waits in line. Safe for all threads. */
+/** Limits how many long-running tasks of one kind run concurrently, and queues the rest. Thread-safe. */
 public final class Turns {
 
     private final int atOnceMax;
     private final int waitingMax;
-    private final ArrayDeque<Consumer<Runnable>> waiting = new ArrayDeque<>(); // guarded by itself, with running
+    private final ArrayDeque<Consumer<Runnable>> waiting = new ArrayDeque<>(); // its monitor guards both it and running
     private int running;
 
-    /** Bounds how many run at a time, at least one, and how many more may wait. */
+    /** Sets the maximum number of running tasks (at least one) and of queued tasks. */
     public Turns(int atOnceMax, int waitingMax) {
         Check.that(atOnceMax >= 1 && waitingMax >= 0, "%d turns at once, %d waiting", atOnceMax, waitingMax);
         this.atOnceMax = atOnceMax;
@@ -21,11 +21,11 @@ public final class Turns {
     }
 
     /**
-     * Begins some work as soon as it has its turn.
+     * Starts a task as soon as a slot is free.
      *
-     * @param begin called once, on this thread or on one that ends a turn; must not block. It is given what ends its
-     *     own turn, to be called once, by any thread
-     * @return false if too many wait; then nothing will be called
+     * @param begin called once, on this thread or on one that releases a slot; must not block. It receives a callback
+     *     that releases its slot, which must be called once, from any thread
+     * @return false if the queue is full, in which case nothing is called
      */
     public boolean take(Consumer<Runnable> begin) {
         synchronized (waiting) {

@@ -2,21 +2,20 @@ package io.binnacle.io;
 
 import java.util.function.Consumer;
 
-/** Runs each piece of off-loaded work on a virtual thread of its own, named for stack dumps. Safe for all threads. */
+/** Runs each offloaded task on its own virtual thread, named for stack dumps. Thread-safe. */
 public final class VirtualThreadOffload implements Offload {
 
     private final Thread.Builder.OfVirtual threads;
 
     /**
-     * An off-load whose threads are called {@code name}-0 and so on; {@code fatal} is told, on such a thread, what work
-     * has thrown.
+     * Threads are named {@code name}-0 and so on. {@code fatal} receives anything a task throws, on that task's thread.
      */
     public VirtualThreadOffload(String name, Consumer<Throwable> fatal) {
         threads = Thread.ofVirtual().name(name + "-", 0).uncaughtExceptionHandler((_, thrown) -> fatal.accept(thrown));
     }
 
     @Override
-    public synchronized void run(Runnable work) { // a builder that counts is not safe for several threads
+    public synchronized void run(Runnable work) { // a builder with a name counter is not thread-safe
         threads.start(work);
     }
 }

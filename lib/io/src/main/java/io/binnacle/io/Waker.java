@@ -1,9 +1,9 @@
 package io.binnacle.io;
 
-/** Wakes one idle agent; cheap when it is not idle. Safe for all threads. */
+/** Wakes an idle agent; cheap if the agent is busy. Thread-safe. */
 @FunctionalInterface
 public interface Waker {
 
-    /** Makes sure that the agent takes another turn soon. */
+    /** Ensures that the agent runs another cycle soon. */
     void wake();
 }

@@ -1,8 +1,9 @@
 /**
- * The world outside a member's logic: files, mapped pages, clock, agents and off-loaded work, as interfaces with a
- * real and a fault-injecting version each. This is the only room that opens files of a data directory or maps memory.
+ * A member's interfaces to the outside world: files, mapped pages, the clock, agents and offloaded work, each with a
+ * real and a fault-injecting implementation. This is the only module that opens files in a data directory or maps
+ * memory.
  *
- * <p>Chance is passed around as {@link java.util.random.RandomGenerator}; nobody seeds one for himself.
+ * <p>Randomness is passed in as a {@link java.util.random.RandomGenerator}; no component seeds its own.
  */
 @NullMarked
 package io.binnacle.io;

@@ -7,10 +7,10 @@ import java.io.File;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What the parent of a process sees when signals end it. */
+/** Tests how termination by a signal appears to the parent process. */
 class SignalTest {
 
-    /** Java cannot tell an end by a signal from an exit code. */
+    /** Java cannot distinguish termination by a signal from an exit code. */
     private static final String PARENT = """
         import os, signal, subprocess, sys
         for each in (signal.SIGHUP, signal.SIGINT, signal.SIGTERM): signal.signal(each, signal.SIG_DFL) # whatever nohup and others ignore
@@ -23,7 +23,7 @@ class SignalTest {
         print(run.wait(30))
         """;
 
-    /** Says that it runs, and what ends it. */
+    /** Reports that it is running, and then which signal stops it. */
     static final class Child {
         private Child() {}
 

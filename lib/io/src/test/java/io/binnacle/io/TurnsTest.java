@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Long work waits in line. */
+/** Tests the queueing of long-running tasks. */
 class TurnsTest {
 
     private final Turns turns = new Turns(2, 3);

@@ -5,11 +5,10 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 
 /**
- * One gRPC call, seen by the service. Every method is called on {@link #loop()}, except the constant facts
+ * One gRPC call, as seen by the service. Call every method on {@link #loop()}, except the immutable properties
  * {@link #loop}, {@link #path}, {@link #headers}, {@link #deadlineNanos}, {@link #remoteAddress},
- * {@link #localAddress}, {@link #secure} and {@link #peerCertificates}, which any thread may ask. Once the call has
- * ended, sending is without effect (a body handed over is closed): the client may leave at any moment, so that is no
- * error.
+ * {@link #localAddress}, {@link #secure} and {@link #peerCertificates}, which are thread-safe. Once the call has ended,
+ * sending is a no-op (any body passed in is closed). That is not an error, since the client may disconnect at any time.
  */
 public interface Call {
 
@@ -19,26 +18,21 @@ public interface Call {
     /** The request's metadata. */
     Metadata headers();
 
-    /** When the client stops waiting, on {@link Loop#nanoTime}; {@link Long#MAX_VALUE} for never. */
+    /** The client's deadline on the {@link Loop#nanoTime} clock; {@link Long#MAX_VALUE} if there is none. */
     long deadlineNanos();
 
-    /**
-     * The loop that owns this call. What a task throws that was given to it through this view ends the call with code
-     * INTERNAL.
-     */
+    /** The loop that owns this call. If a task submitted through this view throws, the call fails with INTERNAL. */
     Loop loop();
 
     /** Address and port of the client, such as {@code 127.0.0.1:40312}. */
     String remoteAddress();
 
-    /**
-     * The address and port of ours that the client has reached, in the same form; empty where there is no connection.
-     */
+    /** The local address and port that the client connected to, in the same format; empty if there is no connection. */
     default String localAddress() {
         return "";
     }
 
-    /** Who hears of the work that the call causes. */
+    /** The trace that records the work done for this call. */
     default CallTrace trace() {
         return CallTrace.NONE;
     }
@@ -46,46 +40,46 @@ public interface Call {
     /** Whether the connection is encrypted. */
     boolean secure();
 
-    /** The client's verified certificate chain, its own first; empty without one. */
+    /** The client's verified certificate chain, leaf first; empty if there is none. */
     List<X509Certificate> peerCertificates();
 
-    /** Sets the metadata of the response headers; without effect on the client once the first message was sent. */
+    /** Sets the response header metadata. Has no effect on the client once the first message has been sent. */
     void responseHeaders(Metadata headers);
 
     /** Sends the response headers now, before the first message: for streams whose clients wait for them. */
     void sendHeaders();
 
     /**
-     * Sends a message. It is queued when the client's window is closed, so streams must look at {@link #writable}
-     * first; a message sent nevertheless is never dropped. The bytes belong to the transport until they are written
-     * and, being immutable, may be shared by many calls.
+     * Sends a message. It is queued if the client's flow control window is closed, so streams must check
+     * {@link #writable} first; a message sent regardless is never dropped. The transport holds the bytes until they are
+     * written. They are immutable and may be shared by many calls.
      */
     void send(Bytes message);
 
     /**
-     * Sends one message of a known length that is pulled piece by piece as the client drains, so that it is never in
-     * memory whole. Only {@link #finish} may follow before it is pulled up. The body is closed in any case, on the
-     * loop; if it yields fewer or more bytes than promised the call ends with code INTERNAL.
+     * Sends one message of known length, pulled in chunks as the client consumes it so that it is never entirely in
+     * memory. Until it has been fully pulled, only {@link #finish} may follow. The body is always closed, on the loop.
+     * If it yields fewer or more bytes than declared, the call fails with INTERNAL.
      *
-     * @param length the message's length in bytes, 0 to 2^32-1
+     * @param length the message length in bytes, 0 to 2^32-1
      */
     void send(long length, MessageBody body);
 
-    /** False while more than the high-water mark of bytes waits for this client; see {@link CallReceiver#writable}. */
+    /** False while the bytes queued for this client exceed the high-water mark; see {@link CallReceiver#writable}. */
     boolean writable();
 
-    /** Allows that many more messages of the client; bytes beyond them stay within the flow control window. */
+    /** Requests this many more messages from the client. Any data beyond them stays within the flow control window. */
     void request(int messages);
 
-    /** Ends the call: after all that was sent, the status and the trailers. */
+    /** Ends the call, sending the status and trailers after all earlier messages. */
     void finish(Status status, Metadata trailers);
 
-    /** Ends the call without trailers of its own. */
+    /** Ends the call without custom trailers. */
     default void finish(Status status) {
         finish(status, Metadata.EMPTY);
     }
 
-    /** The only response and success: what a unary call does. */
+    /** Sends a single response and ends the call successfully, as a unary call does. */
     default void reply(Bytes message) {
         send(message);
         finish(Status.OK, Metadata.EMPTY);

@@ -1,12 +1,13 @@
 package io.binnacle.rpc;
 
-/** The service's side of one method. */
+/** The service's implementation of one method. */
 @FunctionalInterface
 public interface CallHandler {
 
     /**
-     * A call begins: its headers have arrived, its first message may not have. Runs on the call's loop and must not
-     * block. The call may be answered or ended at once; the receiver then hears nothing more.
+     * Called when a call's headers have arrived, possibly before its first message. Runs on the call's loop and must
+     * not block. The handler may reply to or end the call immediately, in which case the receiver gets no further
+     * callbacks.
      */
     CallReceiver start(Call call);
 }

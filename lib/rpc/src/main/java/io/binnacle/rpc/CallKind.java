@@ -19,12 +19,12 @@ public enum CallKind {
         this.serverStreams = serverStreams;
     }
 
-    /** Whether the client may send other than exactly one message. */
+    /** Whether the client may send any number of messages rather than exactly one. */
     public boolean clientStreams() {
         return clientStreams;
     }
 
-    /** Whether the server may send other than exactly one message. */
+    /** Whether the server may send any number of messages rather than exactly one. */
     public boolean serverStreams() {
         return serverStreams;
     }

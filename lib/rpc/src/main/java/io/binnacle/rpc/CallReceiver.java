@@ -3,24 +3,25 @@ package io.binnacle.rpc;
 import io.binnacle.base.Bytes;
 
 /**
- * What the service hears of one call, always on the call's loop. After {@link Call#finish} or {@link #cancelled}
- * nothing more is heard.
+ * The service's listener for one call, always invoked on the call's loop. There are no callbacks after
+ * {@link Call#finish} or {@link #cancelled}.
  */
 public interface CallReceiver {
 
     /**
-     * A whole message of the client, decompressed. For {@link CallKind#UNARY} and {@link CallKind#SERVER_STREAM} it
-     * comes exactly once, without being requested, and {@link #halfClose} is not called; a client that ends such a
-     * call without a message is answered by the transport. Otherwise at most as many come as were requested.
+     * Delivers a complete, decompressed client message. For {@link CallKind#UNARY} and {@link CallKind#SERVER_STREAM},
+     * it is called exactly once without being requested, and {@link #halfClose} is not called; if the client ends such
+     * a call without a message, the transport responds itself. For other kinds, at most the requested number of
+     * messages is delivered.
      */
     void message(Bytes message);
 
-    /** The client of a client-streaming call sends no more messages; all requested ones have been delivered. */
+    /** The client of a client-streaming call has finished sending, and all requested messages have been delivered. */
     default void halfClose() {}
 
     /**
-     * The call is over before the service finished it: the client cancelled or left, the deadline passed, or the
-     * server stops. Nothing can be sent any more. Called at most once.
+     * The call ended before the service finished it: the client cancelled or disconnected, the deadline passed, or the
+     * server is stopping. Nothing more can be sent. Called at most once.
      */
     void cancelled(Status why);
 

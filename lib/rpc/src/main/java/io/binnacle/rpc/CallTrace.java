@@ -2,23 +2,18 @@ package io.binnacle.rpc;
 
 import io.binnacle.base.Bytes;
 
-/**
- * What a service tells of the work that a call causes, for who follows calls through several systems. On the call's
- * loop.
- */
+/** Lets a service report the work done for a call, for distributed tracing. Use on the call's loop. */
 public interface CallTrace {
 
-    /** Nobody follows the call. */
+    /** Used when the call is not traced. */
     CallTrace NONE = new CallTrace() {};
 
-    /**
-     * The checks are behind the call and work begins; several pieces may be open, one within the other or side by side.
-     */
+    /** Starts a span of work, after the call has passed its checks. Several spans may be open, nested or concurrent. */
     default void begins(String work, Bytes request) {}
 
-    /** The piece of work that began last has come so far; without one, the call has. */
+    /** Records a step on the most recently started span, or on the call if no span is open. */
     default void reaches(String step) {}
 
-    /** The piece of work that began last is done. The end of the call ends what is left. */
+    /** Ends the most recently started span. Any remaining spans end with the call. */
     default void ends() {}
 }

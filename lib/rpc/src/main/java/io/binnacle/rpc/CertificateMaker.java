@@ -27,8 +27,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes X.509 certificates (RFC 5280) with keys on an elliptic curve, signed by themselves or by another one: what a
- * server needs that has been given none. The JDK can only read them.
+ * Generates X.509 certificates (RFC 5280) with elliptic curve keys, either self-signed or signed by another
+ * certificate, for servers that have no certificate configured. The JDK can only read certificates.
  */
 public final class CertificateMaker {
 
@@ -55,20 +55,20 @@ public final class CertificateMaker {
     }
 
     /**
-     * What a certificate is to say.
+     * The contents of a certificate.
      *
-     * @param organization of the subject; empty for none
-     * @param commonName of the subject; empty for none
-     * @param hosts names and addresses that it is valid for
-     * @param authority whether it is an authority; one without extended usages may sign others
-     * @param usages dotted identifiers of extended key usages, such as {@link #SERVER}
+     * @param organization the subject's organization; empty for none
+     * @param commonName the subject's common name; empty for none
+     * @param hosts the host names and addresses it is valid for
+     * @param authority whether it is a CA; a CA without extended key usages may sign other certificates
+     * @param usages dotted OIDs of extended key usages, such as {@link #SERVER}
      */
     public record Subject(
             String organization, String commonName, List<String> hosts, boolean authority, List<String> usages) {
 
-        /** The extended usage of a server's certificate. */
+        /** The extended key usage for server certificates. */
         public static final String SERVER = "1.3.6.1.5.5.7.3.1";
-        /** The extended usage of a client's certificate. */
+        /** The extended key usage for client certificates. */
         public static final String CLIENT = "1.3.6.1.5.5.7.3.2";
 
         /** Copies the lists. */
@@ -78,7 +78,10 @@ public final class CertificateMaker {
         }
     }
 
-    /** The digest that fits the length of a signing key, as others expect it, and ASN.1's name of ECDSA with it. */
+    /**
+     * The digest that other implementations expect for a signing key's size, and the ASN.1 OID of ECDSA with that
+     * digest.
+     */
     private enum Signing {
         SHA256("1.2.840.10045.4.3.2"),
         SHA384("1.2.840.10045.4.3.3"),
@@ -101,10 +104,10 @@ public final class CertificateMaker {
     }
 
     /**
-     * Makes a key and its certificate.
+     * Generates a key and its certificate.
      *
-     * @param curve the curve's name, such as {@code secp521r1}
-     * @param issuer who signs; null for the certificate itself
+     * @param curve the curve name, such as {@code secp521r1}
+     * @param issuer the signer; null for a self-signed certificate
      */
     public static Made make(
             Subject subject, String curve, Instant from, Instant to, @Nullable Made issuer, SecureRandom random)
@@ -156,8 +159,8 @@ public final class CertificateMaker {
 
     private static byte[] extensions(Subject subject) throws GeneralSecurityException {
         List<byte[]> all = new ArrayList<>();
-        // digitalSignature, keyEncipherment and, for an authority, cRLSign; keyCertSign if it signs others instead of
-        // serving itself
+        // digitalSignature, keyEncipherment and, for a CA, cRLSign; keyCertSign if it signs other certificates rather
+        // than being used directly
         byte usage = (byte) (!subject.authority ? 0xa0 : subject.usages.isEmpty() ? 0xa6 : 0xa2);
         all.add(extension("2.5.29.15", true, Der.of(Der.BIT_STRING, new byte[] {1, usage})));
         if (!subject.usages.isEmpty()) {
@@ -183,7 +186,7 @@ public final class CertificateMaker {
     private static byte[] alternative(String host) throws GeneralSecurityException {
         if (!IP.matcher(host).matches()) return Der.text(0x82, host);
         try {
-            return Der.of(0x87, InetAddress.getByName(host).getAddress()); // digits: nothing is looked up
+            return Der.of(0x87, InetAddress.getByName(host).getAddress()); // an IP literal, so no DNS lookup
         } catch (UnknownHostException malformed) {
             throw new GeneralSecurityException("no address: " + host, malformed);
         }

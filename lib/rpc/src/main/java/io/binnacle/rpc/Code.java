@@ -1,40 +1,40 @@
 package io.binnacle.rpc;
 
-/** The status codes of gRPC; {@link #number()} is what stands in {@code grpc-status}. */
+/** The gRPC status codes; {@link #number()} is the value of {@code grpc-status}. */
 public enum Code {
     /** Success. */
     OK(0, "OK"),
-    /** The caller gave up. */
+    /** The caller cancelled the call. */
     CANCELLED(1, "Canceled"),
-    /** An error without a code of its own. */
+    /** An error with no more specific code. */
     UNKNOWN(2, "Unknown"),
-    /** The request itself is wrong, whatever the state. */
+    /** The request is invalid regardless of the system's state. */
     INVALID_ARGUMENT(3, "InvalidArgument"),
-    /** The time given by the caller is over. */
+    /** The caller's deadline has passed. */
     DEADLINE_EXCEEDED(4, "DeadlineExceeded"),
-    /** What was asked for is not there. */
+    /** The requested entity was not found. */
     NOT_FOUND(5, "NotFound"),
-    /** What should be made is there already. */
+    /** The entity to be created already exists. */
     ALREADY_EXISTS(6, "AlreadyExists"),
-    /** The caller is known and may not. */
+    /** The caller is authenticated but lacks permission. */
     PERMISSION_DENIED(7, "PermissionDenied"),
-    /** A quota or a size limit. */
+    /** A quota or size limit was exceeded. */
     RESOURCE_EXHAUSTED(8, "ResourceExhausted"),
-    /** The state does not allow it. */
+    /** The current state does not allow the operation. */
     FAILED_PRECONDITION(9, "FailedPrecondition"),
-    /** A conflict; trying again from further up may help. */
+    /** A conflict; retrying at a higher level may help. */
     ABORTED(10, "Aborted"),
-    /** Past the end of what there is. */
+    /** The request is past the valid range. */
     OUT_OF_RANGE(11, "OutOfRange"),
     /** No such method. */
     UNIMPLEMENTED(12, "Unimplemented"),
-    /** A broken protocol or a broken invariant. */
+    /** A protocol violation or a broken invariant. */
     INTERNAL(13, "Internal"),
-    /** Not now; trying again may help. */
+    /** Temporarily unavailable; retrying may help. */
     UNAVAILABLE(14, "Unavailable"),
-    /** Data is lost for good. */
+    /** Unrecoverable data loss. */
     DATA_LOSS(15, "DataLoss"),
-    /** The caller is not known. */
+    /** The caller is not authenticated. */
     UNAUTHENTICATED(16, "Unauthenticated");
 
     private static final Code[] ALL = values();
@@ -52,7 +52,7 @@ public enum Code {
         return number;
     }
 
-    /** The name as metrics and logs of gRPC servers write it, such as {@code InvalidArgument}. */
+    /** The name used in the metrics and logs of gRPC servers, such as {@code InvalidArgument}. */
     public String title() {
         return title;
     }

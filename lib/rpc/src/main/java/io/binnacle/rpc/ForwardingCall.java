@@ -5,12 +5,12 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 
 /**
- * A call that stands for another one: whatever is not overridden is asked of that. {@link #finish(Status)} and
- * {@link #reply} are made of the other methods of this call, so that an overridden one hears of them.
+ * A call that forwards every method that is not overridden to a delegate. {@link #finish(Status)} and {@link #reply}
+ * are implemented in terms of this call's other methods, so overrides apply to them too.
  */
 public interface ForwardingCall extends Call {
 
-    /** The call behind this one; always the same. */
+    /** The underlying call; always the same instance. */
     Call delegate();
 
     @Override

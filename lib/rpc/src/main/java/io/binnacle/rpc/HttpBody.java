@@ -10,10 +10,10 @@ public interface HttpBody {
     void chunk(Bytes bytes);
 
     /**
-     * The next bytes, never empty, in the memory that they were received in: for who hands on a lot. All others get a
-     * copy by {@link #chunk(Bytes)}.
+     * Delivers the next bytes, never empty, in the buffer they were received in. Override this to forward large
+     * volumes; by default a copy is passed to {@link #chunk(Bytes)}.
      *
-     * @param release gives the memory back; once, on any thread
+     * @param release releases the buffer; call once, from any thread
      */
     default void chunk(ByteBuffer bytes, Runnable release) {
         Bytes copy;

@@ -1,18 +1,18 @@
 package io.binnacle.rpc;
 
-/** Makes HTTP/1.1 requests to other servers. Safe for all threads. */
+/** Makes HTTP/1.1 requests to other servers. Thread-safe. */
 public interface HttpClient {
 
     /**
-     * Opens a connection, or takes an idle one, and sends a request's head. The receiver hears of everything on
-     * {@code loop}, in this order: head, chunks, and in the end exactly one of end and failed.
+     * Opens a connection, or reuses an idle one, and sends the request head. The receiver is called on {@code loop} in
+     * this order: head, chunks, and finally exactly one of end or failed.
      *
-     * @param target whom to ask
-     * @param method such as {@code GET}
+     * @param target the server to send the request to
+     * @param method the HTTP method, such as {@code GET}
      * @param path path and query
-     * @param headers further header fields; Host is set here
-     * @param bodyBytes length of the body that will be written, 0 for none, negative for one of unknown length
-     * @param connectNanos within how many nanoseconds a connection must stand
+     * @param headers additional header fields; Host is set automatically
+     * @param bodyBytes the length of the body to be written; 0 for no body, negative if unknown
+     * @param connectNanos the connect timeout in nanoseconds
      */
     HttpClientCall open(
             Loop loop,

@@ -3,34 +3,34 @@ package io.binnacle.rpc;
 import io.binnacle.base.Bytes;
 import java.nio.ByteBuffer;
 
-/** A request that is under way. On its loop; after the end all of it is without effect. */
+/** An in-flight request. Use on its loop. All methods are no-ops once the request has ended. */
 public interface HttpClientCall {
 
     /**
-     * The next bytes of the body. They may be written before the connection stands, within the bound of
+     * Writes the next bytes of the body. May be called before the connection is established, subject to
      * {@link #writable}.
      */
     void write(Bytes bytes);
 
     /**
-     * The next bytes of the body, sent from where they lie if that is outside the heap.
+     * Writes the next bytes of the body, without copying if the buffer is off-heap.
      *
-     * @param sent runs when they may be changed again, which they may as well after the call's end
+     * @param sent runs when the buffer may be reused; it may also be reused once the call has ended
      */
     void write(ByteBuffer bytes, Runnable sent);
 
-    /** False while more than the high-water mark of bytes waits for the server. */
+    /** False while the bytes queued for the server exceed the high-water mark. */
     boolean writable();
 
     /** Called each time {@link #writable} becomes true again. */
     void onWritable(Runnable resumed);
 
-    /** The body is complete. */
+    /** Marks the body as complete. */
     void endBody();
 
-    /** Stops reading the answer from the socket until called with false. */
+    /** Stops reading the response from the socket until called with false. */
     void pause(boolean paused);
 
-    /** Closes the connection at once; the receiver hears nothing more. */
+    /** Closes the connection immediately. The receiver gets no further callbacks. */
     void abort();
 }

@@ -2,7 +2,7 @@ package io.binnacle.rpc;
 
 import io.binnacle.base.Bytes;
 
-/** Hears the answer to a request; on the request's loop. */
+/** Receives the response to a request. Called on the request's loop. */
 public interface HttpClientReceiver {
 
     /** Status and header fields. */
@@ -11,9 +11,11 @@ public interface HttpClientReceiver {
     /** The next bytes of the body, never empty. */
     void chunk(Bytes bytes);
 
-    /** The answer is complete. */
+    /** The response is complete. */
     void end();
 
-    /** There will be no (more) answer: no connection, a broken one, or no HTTP. */
+    /**
+     * The response is missing or incomplete: connecting failed, the connection broke, or the reply was not valid HTTP.
+     */
     void failed(String why);
 }

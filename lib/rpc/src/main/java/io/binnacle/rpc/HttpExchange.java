@@ -7,8 +7,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One HTTP/1.x request and its answer. All methods are called on {@link #loop()}; after the client has left, writing is
- * without effect.
+ * One HTTP/1.x request and its response. Call all methods on {@link #loop()}. Writes are no-ops once the client has
+ * disconnected.
  */
 public interface HttpExchange {
 
@@ -32,13 +32,16 @@ public interface HttpExchange {
         return question < 0 ? target.substring(from) : target.substring(from, question);
     }
 
-    /** What follows the first question mark of the target; null without one. */
+    /** The part of the target after the first question mark, or null if there is no question mark. */
     default @Nullable String query() {
         int question = target().indexOf('?');
         return question < 0 ? null : target().substring(question + 1);
     }
 
-    /** Whether the request is HTTP/1.0: no chunked answers, closed afterwards unless asked otherwise. */
+    /**
+     * Whether the request is HTTP/1.0, which means no chunked responses and a closed connection afterwards unless the
+     * client requests otherwise.
+     */
     boolean http10();
 
     /** The request's header fields, names as sent. */
@@ -53,66 +56,62 @@ public interface HttpExchange {
     /** Whether the connection is encrypted. */
     boolean secure();
 
-    /** The client's verified certificate chain, its own first; empty without one. */
+    /** The client's verified certificate chain, leaf first; empty if there is none. */
     List<X509Certificate> peerCertificates();
 
     /**
-     * Reads the whole body, which is then handed over in one piece; sends {@code 100 Continue} if the client waits for
-     * it.
+     * Reads the whole body and delivers it in one piece. Sends {@code 100 Continue} if the client expects it.
      *
-     * @param bytesMax the longest body accepted; a longer one calls {@code tooLong} instead, once, and the connection
-     *     is closed after the answer
+     * @param bytesMax the maximum body size; if it is exceeded, {@code tooLong} is called once instead and the
+     *     connection is closed after the response
      */
     void readAll(int bytesMax, Consumer<Bytes> whole, Runnable tooLong);
 
-    /**
-     * Reads the body as it arrives; bytes are taken from the socket only while {@link #pauseBody} has not been called.
-     */
+    /** Reads the body as it arrives, except while paused by {@link #pauseBody}. */
     void read(HttpBody body);
 
     /** Stops reading the body from the socket until called with false. */
     void pauseBody(boolean paused);
 
     /**
-     * Fields that the answer will have besides those it is given; without effect once it has started, and on
-     * {@link #upgrade}.
+     * Adds extra header fields to the response. Has no effect once the response has started, or on {@link #upgrade}.
      */
     void addToAnswer(Metadata fields);
 
-    /** A whole answer; sets Content-Length. To a HEAD request the body is left out. */
+    /** Sends a complete response and sets Content-Length. The body is omitted for a HEAD request. */
     void respond(int status, Metadata headers, Bytes body);
 
     /**
-     * Starts an answer of unknown length: chunked, or until the connection closes for HTTP/1.0. A Content-Length among
-     * the headers is obeyed and nothing is chunked then.
+     * Starts a response of unknown length: chunked or, for HTTP/1.0, terminated by closing the connection. If the
+     * headers include Content-Length, it is honoured and the response is not chunked.
      */
     void start(int status, Metadata headers);
 
-    /** The next bytes of a started answer, flushed at the end of this turn of the loop. */
+    /** Writes the next bytes of a started response. They are flushed at the end of the current loop iteration. */
     void write(Bytes bytes);
 
-    /** False while more than the high-water mark of bytes waits for the client. */
+    /** False while the bytes queued for the client exceed the high-water mark. */
     boolean writable();
 
     /** Called each time {@link #writable} becomes true again. */
     void onWritable(Runnable resumed);
 
-    /** The end of a started answer. */
+    /** Ends a started response. */
     void end();
 
-    /** Called once if the client leaves, or closes its sending side, before the answer has ended. */
+    /** Sets a callback that runs once if the client disconnects or half-closes before the response has ended. */
     void onClosed(Runnable gone);
 
-    /** Whether the answer has ended or the client has left. */
+    /** Whether the response has ended or the client has disconnected. */
     boolean ended();
 
-    /** Closes the connection at once, dropping what was not sent. */
+    /** Closes the connection immediately, discarding unsent data. */
     void abort();
 
     /**
-     * Answers {@code 101 Switching Protocols} with these headers and turns the connection into a plain stream of bytes:
-     * {@link HttpBody#chunk} for what arrives, {@link HttpBody#end} when the client ends its side, {@link #write} for
-     * what is sent, {@link #pauseBody} to stop reading, {@link #end} to close.
+     * Responds with {@code 101 Switching Protocols} and these headers, then turns the connection into a raw byte
+     * stream. {@link HttpBody#chunk} delivers incoming data and {@link HttpBody#end} signals that the client closed its
+     * side. Use {@link #write} to send, {@link #pauseBody} to stop reading and {@link #end} to close.
      */
     void upgrade(Metadata headers, HttpBody received);
 }

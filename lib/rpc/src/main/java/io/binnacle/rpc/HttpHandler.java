@@ -1,17 +1,17 @@
 package io.binnacle.rpc;
 
-/** Answers HTTP/1.1 requests. */
+/** Handles HTTP/1.1 requests. */
 @FunctionalInterface
 public interface HttpHandler {
 
     /**
-     * A request's head has arrived. Runs on the exchange's loop and must not block. The handler reads the body if it
-     * wants one, and answers now or later; pipelined requests wait until this one is answered.
+     * Called when a request head has arrived. Runs on the exchange's loop and must not block. The handler reads the
+     * body if it needs it and responds immediately or later; pipelined requests wait for that response.
      */
     void handle(HttpExchange exchange);
 
     /**
-     * Whether requests to this path come here even if they call themselves gRPC's, on a connection that carries both.
+     * Whether this handler gets requests for the path even if they claim to be gRPC, on a connection that carries both.
      */
     default boolean claims(String path) {
         return false;

@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Chooses a handler by path: an exact one, else the longest prefix, else the one for everything. Immutable. */
+/** Selects a handler by path: an exact match, then the longest prefix, then the fallback. Immutable. */
 public final class HttpRoutes implements HttpHandler {
 
     private final Map<String, HttpHandler> exact;
@@ -17,7 +17,7 @@ public final class HttpRoutes implements HttpHandler {
         otherwise = builder.otherwise;
     }
 
-    /** Starts a table whose last resort is {@code otherwise}. */
+    /** Starts building a routing table with {@code otherwise} as the fallback. */
     public static Builder builder(HttpHandler otherwise) {
         return new Builder(otherwise);
     }
@@ -31,8 +31,8 @@ public final class HttpRoutes implements HttpHandler {
     public HttpHandler find(String path) {
         HttpHandler handler = exact.get(path);
         if (handler != null) return handler;
-        // Any prefix of the path is at or below it in order; a smaller key that is none bounds the next look by what
-        // both share, so each step is shorter than the one before.
+        // Every prefix of the path sorts at or below it. If the floor key is not a prefix, the next lookup uses the
+        // prefix it shares with the path, so the bound gets shorter at each step.
         String bound = path;
         Map.Entry<String, HttpHandler> below = prefixes.floorEntry(bound);
         while (below != null) {
@@ -51,7 +51,7 @@ public final class HttpRoutes implements HttpHandler {
         return at;
     }
 
-    /** Collects routes; owned by one thread. */
+    /** Collects routes. Not thread-safe. */
     public static final class Builder {
         private final Map<String, HttpHandler> exact = new HashMap<>();
         private final TreeMap<String, HttpHandler> prefixes = new TreeMap<>();
@@ -67,13 +67,13 @@ public final class HttpRoutes implements HttpHandler {
             return this;
         }
 
-        /** Routes every path that begins so. */
+        /** Routes every path that starts with the prefix. */
         public Builder prefix(String prefix, HttpHandler handler) {
             prefixes.put(prefix, handler);
             return this;
         }
 
-        /** The table. */
+        /** Builds the routing table. */
         public HttpRoutes build() {
             return new HttpRoutes(this);
         }

@@ -1,10 +1,10 @@
 package io.binnacle.rpc;
 
 /**
- * A server to make requests to.
+ * A server to send requests to.
  *
- * @param secure whether over TLS
- * @param host name or address, an IPv6 address without brackets; the path of a Unix socket
+ * @param secure whether to use TLS
+ * @param host a host name, an IP address (IPv6 without brackets), or the path of a Unix socket
  * @param socketFile whether it is a Unix socket, which has no port
  */
 public record HttpTarget(boolean secure, String host, int port, boolean socketFile) {

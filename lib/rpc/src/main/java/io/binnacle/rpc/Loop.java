@@ -4,9 +4,8 @@ package io.binnacle.rpc;
 public interface Loop {
 
     /**
-     * Runs a task on the loop, soon and in the order given by this thread. May be called from any thread, costs a
-     * queue slot and at most one wake: the tasks that have gathered are run in one go and what they write is flushed
-     * together.
+     * Runs a task on the loop soon, preserving the calling thread's submission order. Thread-safe. Costs one queue slot
+     * and at most one wakeup: queued tasks run as a batch and their writes are flushed together.
      */
     void execute(Runnable task);
 
@@ -14,27 +13,27 @@ public interface Loop {
     boolean inLoop();
 
     /**
-     * Runs a task on the loop once a time has passed. On the loop only.
+     * Runs a task on the loop after a delay. Call only on the loop.
      *
-     * @param delayNanos nanoseconds; the timer may be late by some milliseconds, never early
+     * @param delayNanos the delay in nanoseconds; the timer may fire a few milliseconds late, but never early
      */
     Timer schedule(Runnable task, long delayNanos);
 
-    /** This loop's number, 0 to {@link #count} - 1; fixed, so it can choose a shard. */
+    /** This loop's index, 0 to {@link #count} - 1. It never changes, so it can be used to select a shard. */
     int index();
 
-    /** The number of loops of the same server. */
+    /** The number of loops in this loop's server. */
     int count();
 
     /**
-     * The same work, for another thread: what it throws there is thrown here instead, as by a task of this loop. So
-     * work that is done for a request on some other thread ends no more than that request.
+     * Wraps work for another thread so that anything it throws is rethrown as a task on this loop. A failure in work
+     * offloaded for a request therefore fails only that request.
      */
     default Runnable elsewhere(Runnable work) {
         return () -> {
             try {
                 work.run();
-            } catch (RuntimeException | Error thrown) { // the owner of this loop decides
+            } catch (RuntimeException | Error thrown) { // handled by this loop's owner
                 execute(() -> {
                     throw thrown;
                 });
@@ -42,12 +41,12 @@ public interface Loop {
         };
     }
 
-    /** The monotonic clock of deadlines and timers, in nanoseconds; comparable by subtraction. Any thread. */
+    /** The monotonic clock for deadlines and timers, in nanoseconds. Compare values by subtraction. Thread-safe. */
     long nanoTime();
 
     /** A scheduled task. */
     interface Timer {
-        /** Prevents the task unless it has run; on the loop only. */
+        /** Cancels the task if it has not run yet. Call only on the loop. */
         void cancel();
     }
 }

@@ -2,17 +2,18 @@ package io.binnacle.rpc;
 
 import io.binnacle.base.Bytes;
 
-/** The bytes of one long message, made when they are wanted. Owned by the loop of the call it was handed to. */
+/** The bytes of one large message, produced on demand. Owned by the loop of the call it was passed to. */
 public interface MessageBody extends AutoCloseable {
 
     /**
-     * The next bytes: at least one and at most {@code maxBytes}, unless all have been given.
+     * The next bytes: between one and {@code maxBytes}, unless the body is exhausted.
      *
-     * @throws RuntimeException if they can't be made; the call then ends with code INTERNAL and the text
+     * @throws RuntimeException if they cannot be produced; the call then fails with INTERNAL and the exception's
+     *     message
      */
     Bytes next(int maxBytes);
 
-    /** Releases what the body holds; called once, early if the client leaves. */
+    /** Releases the body's resources. Called once, early if the client disconnects. */
     @Override
     void close();
 }

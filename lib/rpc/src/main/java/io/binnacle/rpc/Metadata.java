@@ -10,16 +10,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Header fields of a call or of an HTTP message: an immutable list of names and values in order of arrival.
+ * The header fields of a call or HTTP message: an immutable list of names and values in arrival order.
  *
- * <p>Received names of HTTP/2 are lower case already; look-ups ignore ASCII case. A value holds one char per byte of
- * the wire (ISO 8859-1), so nothing is lost: {@link #raw} gives the bytes, for instance to see whether they are UTF-8.
- * Names that end in {@code -bin} carry base64 on the wire and here; {@link #binary} decodes. Pseudo-headers and the
- * fields of the gRPC protocol itself are not contained.
+ * <p>Names received over HTTP/2 are already lower case; lookups ignore ASCII case. Values hold one char per wire byte
+ * (ISO 8859-1), so nothing is lost: {@link #raw} returns the bytes, for example to check whether they are UTF-8. Values
+ * of names ending in {@code -bin} are base64, both on the wire and here; {@link #binary} decodes them. Pseudo-headers
+ * and gRPC's own protocol fields are excluded.
  */
 public final class Metadata {
 
-    /** No field. */
+    /** Metadata with no fields. */
     public static final Metadata EMPTY = new Metadata(new String[0]);
 
     private final String[] pairs; // name, value, name, value …
@@ -28,13 +28,13 @@ public final class Metadata {
         this.pairs = pairs;
     }
 
-    /** From names and values in turn. */
+    /** Creates metadata from alternating names and values. */
     public static Metadata of(String... namesAndValues) {
         Check.that(namesAndValues.length % 2 == 0, "a name without a value");
         return namesAndValues.length == 0 ? EMPTY : new Metadata(namesAndValues.clone());
     }
 
-    /** Starts a list. */
+    /** Returns a new builder. */
     public static Builder builder() {
         return new Builder();
     }
@@ -117,14 +117,14 @@ public final class Metadata {
         return Arrays.hashCode(pairs);
     }
 
-    /** Collects fields; owned by one thread. */
+    /** Collects fields. Not thread-safe. */
     public static final class Builder {
         private String[] pairs = new String[8];
         private int used;
 
         private Builder() {}
 
-        /** Adds a field; a name may come more than once. */
+        /** Adds a field; names may repeat. */
         public Builder add(String name, String value) {
             if (used == pairs.length) pairs = Arrays.copyOf(pairs, 2 * used);
             pairs[used++] = name;
@@ -138,7 +138,7 @@ public final class Metadata {
             return add(name, Base64.getEncoder().withoutPadding().encodeToString(value.toByteArray()));
         }
 
-        /** The list so far. */
+        /** Builds metadata from the fields added so far. */
         public Metadata build() {
             return used == 0 ? EMPTY : new Metadata(Arrays.copyOf(pairs, used));
         }

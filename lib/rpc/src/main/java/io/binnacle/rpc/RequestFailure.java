@@ -1,19 +1,19 @@
 package io.binnacle.rpc;
 
-/** What was thrown for one request: that request has been ended for it, and nothing else. */
+/** Wraps an exception thrown while handling one request. That request has been terminated; nothing else is affected. */
 public final class RequestFailure extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
     private final String path;
 
-    /** A failure of the request to this path, with what was thrown. */
+    /** Creates a failure for the request to this path, with the given cause. */
     public RequestFailure(String path, Throwable cause) {
-        super(path + ": " + cause, cause, false, false); // where it was noticed says nothing
+        super(path + ": " + cause, cause, false, false); // the wrapper's stack trace is of no use
         this.path = path;
     }
 
-    /** What was asked for: {@code /service/method} or the path of an HTTP request. */
+    /** The request path: {@code /service/method} or an HTTP path. */
     public String path() {
         return path;
     }

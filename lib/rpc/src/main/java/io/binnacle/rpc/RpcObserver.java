@@ -1,6 +1,6 @@
 package io.binnacle.rpc;
 
-/** Where a server reports what it does, for metrics. Called on the loops, so it must be quick and thread-safe. */
+/** Receives server events for metrics. Called on the loops, so implementations must be fast and thread-safe. */
 public interface RpcObserver {
 
     /** An observer that ignores everything. */
@@ -9,10 +9,13 @@ public interface RpcObserver {
     /** A connection was accepted on a loop. */
     default void connectionOpened(int loopIndex) {}
 
-    /** A connection reported by {@link #connectionOpened} is gone. */
+    /** A connection reported by {@link #connectionOpened} has closed. */
     default void connectionClosed(int loopIndex) {}
 
-    /** The counters of one method on one loop; asked once for each at start, so updates need not contend. */
+    /**
+     * Returns the counters for one method on one loop. Called once per combination at startup, so updates need not
+     * contend.
+     */
     default MethodObserver method(RpcMethod method, int loopIndex) {
         return MethodObserver.NONE;
     }
@@ -26,13 +29,13 @@ public interface RpcObserver {
         /** A call has begun. */
         default void started() {}
 
-        /** A message has arrived; {@code bytes} is its length decompressed. */
+        /** A message has arrived; {@code bytes} is its decompressed length. */
         default void received(long bytes) {}
 
         /** A message was handed to the connection; {@code bytes} is its length before compression. */
         default void sent(long bytes) {}
 
-        /** A call has ended, {@code nanos} after it began. Every {@link #started} is followed by one. */
+        /** A call ended, {@code nanos} after it began. Called once for every {@link #started}. */
         default void handled(Code code, long nanos) {}
     }
 }

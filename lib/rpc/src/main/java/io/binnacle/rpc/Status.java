@@ -1,10 +1,10 @@
 package io.binnacle.rpc;
 
 /**
- * How a call ended.
+ * The final status of a call.
  *
- * @param code the code
- * @param message text for the caller, in plain characters (the transport percent-encodes it); empty for none
+ * @param code the status code
+ * @param message unencoded text for the caller (the transport percent-encodes it); empty for none
  */
 public record Status(Code code, String message) {
 

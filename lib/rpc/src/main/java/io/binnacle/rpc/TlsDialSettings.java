@@ -6,16 +6,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How connections to other servers are encrypted.
+ * TLS settings for outgoing connections.
  *
- * @param certificate PEM file with the certificate to show; read for each handshake; null for none
+ * @param certificate PEM file with the certificate to present, read on each handshake; null for none
  * @param key PEM file with its private key; null for none
- * @param authorities who may have signed the servers' certificates; empty for the ones that the system trusts
- * @param unchecked whether any certificate is accepted
- * @param serverName the name that a server's certificate must be valid for; empty for the host that was dialled
- * @param serverHosts a server's certificate must be valid for one of these names too; empty for any
- * @param serverNames a server's certificate must have one of these common names; empty for any
- * @param suites names of the cipher suites for TLS 1.2; empty for the usual ones
+ * @param authorities the CAs trusted to sign server certificates; empty for the system's trusted CAs
+ * @param unchecked whether to accept any certificate
+ * @param serverName the name the server's certificate must be valid for; empty for the dialled host
+ * @param serverHosts the server's certificate must also be valid for one of these names; empty to allow any
+ * @param serverNames the server's certificate must have one of these common names; empty to allow any
+ * @param suites cipher suite names for TLS 1.2; empty for the defaults
  * @param versions {@code TLSv1.2}, {@code TLSv1.3} or both
  */
 public record TlsDialSettings(

@@ -6,22 +6,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the connections of a server are encrypted.
+ * TLS settings for a server's connections.
  *
- * @param certificate PEM file with the server's certificate and those that lead to its authority; read for each
- *     handshake
- * @param key PEM file with its private key; read for each handshake
- * @param clientsShown whether clients must show a certificate
- * @param authorities who may have signed those; empty for the ones that the system trusts
- * @param revocations DER file of revoked certificates, read for each connection; null for none
- * @param clientHosts a client's certificate must be valid for one of these names; empty for any
- * @param clientNames a client's certificate must have one of these common names; empty for any
- * @param addressChecked whether a client's certificate, if it names any, must be valid for the address that the client
- *     comes from
- * @param suites names of the cipher suites for TLS 1.2; empty for the usual ones
+ * @param certificate PEM file with the server's certificate and the chain to its CA; read on each handshake
+ * @param key PEM file with its private key; read on each handshake
+ * @param clientsShown whether clients must present a certificate
+ * @param authorities the CAs trusted to sign client certificates; empty for the system's trusted CAs
+ * @param revocations DER file listing revoked certificates, read for each connection; null for none
+ * @param clientHosts a client's certificate must be valid for one of these names; empty to allow any
+ * @param clientNames a client's certificate must have one of these common names; empty to allow any
+ * @param addressChecked whether a client certificate that lists any names or addresses must be valid for the client's
+ *     source address
+ * @param suites cipher suite names for TLS 1.2; empty for the defaults
  * @param versions {@code TLSv1.2}, {@code TLSv1.3} or both
- * @param protocols offered by ALPN, the preferred first
- * @param plainToo whether connections that do not begin with TLS are served in plain text
+ * @param protocols the ALPN protocols to offer, most preferred first
+ * @param plainToo whether connections that do not start with TLS are served in plaintext
  */
 public record TlsSettings(
         Path certificate,

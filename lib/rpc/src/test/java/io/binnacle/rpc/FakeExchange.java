@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A request that keeps its answer. */
+/** A fake HTTP exchange that records its response. */
 public final class FakeExchange implements HttpExchange {
 
     private final String method;
@@ -17,11 +17,11 @@ public final class FakeExchange implements HttpExchange {
     private Runnable gone = () -> {};
     private boolean finished;
     private boolean left;
-    /** What the client shows over TLS; without one the connection is not encrypted. */
+    /** The client's TLS certificates; empty means an unencrypted connection. */
     public List<X509Certificate> certificates = List.of();
 
     public int status;
-    /** Takes what the client of an upgraded connection sends; null before. */
+    /** Receives the client's data on an upgraded connection; null before the upgrade. */
     public @Nullable HttpBody upgraded;
 
     public Metadata answered = Metadata.EMPTY;
@@ -38,7 +38,7 @@ public final class FakeExchange implements HttpExchange {
         this.sent = sent;
     }
 
-    /** Runs everything at once, and no timer ever. */
+    /** Runs tasks immediately and never fires timers. */
     public static final Loop INLINE = new Loop() {
         @Override
         public void execute(Runnable task) {
@@ -52,7 +52,7 @@ public final class FakeExchange implements HttpExchange {
 
         @Override
         public Timer schedule(Runnable task, long delayNanos) {
-            return () -> {}; // time stands still here
+            return () -> {}; // time never advances here
         }
 
         @Override
@@ -71,7 +71,7 @@ public final class FakeExchange implements HttpExchange {
         }
     };
 
-    /** What the body is to be. */
+    /** The request body. */
     public Bytes sent() {
         return sent;
     }
@@ -181,7 +181,7 @@ public final class FakeExchange implements HttpExchange {
         gone = told;
     }
 
-    /** The client leaves. */
+    /** Simulates a client disconnect. */
     public void leave() {
         left = true;
         Runnable told = gone;

@@ -18,7 +18,7 @@ class ForwardingCallTest {
     private final Call behind = stub(Call.class);
     private final ForwardingCall call = () -> behind;
 
-    /** One of each type that calls take or answer. */
+    /** A sample value for each parameter and return type of a call's methods. */
     private final List<Object> values = List.of(
             7L,
             3,
@@ -46,7 +46,7 @@ class ForwardingCallTest {
         return values.stream().filter(boxed::isInstance).findFirst().orElse(null);
     }
 
-    /** All methods that calls have, so that a new one with a default is not forgotten. */
+    /** Covers every method of the interface, so that a new default method is not overlooked. */
     @Test
     void whatIsNotOverriddenReachesTheCallBehindAndItsAnswerComesBack() throws ReflectiveOperationException {
         for (Method method : Call.class.getMethods()) {
@@ -57,7 +57,7 @@ class ForwardingCallTest {
             Object answer = method.invoke(call, arguments);
 
             String given = Arrays.toString(arguments);
-            // two are made of others, which a wrapper may override
+            // two are built on other, overridable methods
             assertThat(heard)
                     .isEqualTo(
                             switch (method.getName() + arguments.length) {

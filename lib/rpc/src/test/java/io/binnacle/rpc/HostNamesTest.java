@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Whom a certificate is valid for, and why not; the texts are those of etcdctl with such certificates. */
+/** Tests host name verification and its error messages, which match those etcdctl prints for such certificates. */
 class HostNamesTest {
 
     private static String mismatch(String host, String commonName, String... names) throws Exception {

@@ -20,7 +20,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Keys and certificates are read in all forms that other programs write them in; the keys here are for tests alone. */
+/** Keys and certificates can be read in every format that other programs write. The keys here are for testing only. */
 class PemFileTest {
 
     private static final String RSA = """

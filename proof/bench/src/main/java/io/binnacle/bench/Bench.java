@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Runs scenarios on two servers in turns (A B A B ...) and writes down how they compare. The system property
- * {@code bench.root} names the repository. Exit code 1: a run failed a check or could not be made; 2: the command line
- * is wrong.
+ * Runs scenarios alternately on two servers (A B A B ...) and records how they compare. The system property
+ * {@code bench.root} points to the repository. Exits with 1 if a run failed a check or could not be performed, and with
+ * 2 on a usage error.
  */
 public final class Bench {
 
@@ -38,7 +38,7 @@ public final class Bench {
         this.out = out;
     }
 
-    /** Runs what the arguments say. */
+    /** Runs the benchmarks selected by the arguments. */
     public static void main(String[] arguments) throws InterruptedException {
         Path root =
                 Path.of(System.getProperty("bench.root", ".")).toAbsolutePath().normalize();
@@ -69,7 +69,7 @@ public final class Bench {
         out.println(setting);
         boolean good = true;
         for (Scenario scenario : chosen) {
-            a.clear(); // a run that was interrupted left it
+            a.clear(); // left over from an interrupted run
             b.clear();
             try {
                 good &= compare(scenario, a, b, setting);
@@ -130,7 +130,7 @@ public final class Bench {
         return comparison.failures().isEmpty();
     }
 
-    /** The arguments without names of scenarios. */
+    /** The arguments, excluding scenario names. */
     private String optionsGiven() {
         String rest = arguments;
         for (String name : options.names()) rest = rest.replaceFirst("(^| )" + name + "( |$)", " ");
@@ -148,7 +148,10 @@ public final class Bench {
         return figures;
     }
 
-    /** Date, commit, machine and both servers; asks each for its version, which builds ours if it is not yet. */
+    /**
+     * Describes the date, commit, machine and both servers. Queries each server's version, which builds ours if
+     * necessary.
+     */
     private String setting() throws IOException, InterruptedException {
         String commit = Tool.run(List.of("git", "-C", root.toString(), "describe", "--always", "--dirty"), 60)
                 .strip();
@@ -156,7 +159,7 @@ public final class Bench {
                 + version(options.a()) + "; B: " + version(options.b());
     }
 
-    /** The program, relative to the repository or its name alone, and what it says of its version. */
+    /** The program, as a repository-relative path or a bare name, and the version it reports. */
     private String version(List<String> command) throws IOException, InterruptedException {
         List<String> line = new ArrayList<>(command);
         line.add("--version");

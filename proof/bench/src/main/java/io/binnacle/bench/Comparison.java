@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The runs of one scenario on both servers, pair by pair, and the table made of them. A ratio is taken within a pair,
- * whose runs follow each other, so that what changes slowly on the machine cancels.
+ * Paired runs of one scenario on both servers, and the resulting table. Ratios are computed within each back-to-back
+ * pair, so that slow drift in machine performance cancels out.
  */
 final class Comparison {
 
@@ -20,7 +20,7 @@ final class Comparison {
         b.add(ofB);
     }
 
-    /** What went wrong in any run, with server and number. */
+    /** The failures from all runs, with server and run number. */
     List<String> failures() {
         List<String> failures = new ArrayList<>();
         for (int run = 0; run < a.size(); run++) {
@@ -30,7 +30,10 @@ final class Comparison {
         return failures;
     }
 
-    /** Markdown: median and spread of each server, and of the pairs' ratios; empty before the first pair. */
+    /**
+     * A Markdown table with the median and range for each server and for the per-pair ratios; empty before the first
+     * pair.
+     */
     String table() {
         if (a.isEmpty()) return "";
         StringBuilder table = new StringBuilder("""

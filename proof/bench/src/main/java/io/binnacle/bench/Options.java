@@ -9,16 +9,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was asked for.
+ * The command-line options.
  *
- * @param names the scenarios, empty for all
- * @param runs how often each server runs each
+ * @param names the scenarios; empty for all
+ * @param runs how many times each server runs each scenario
  * @param part 1 for the full counts, N for one Nth of them
- * @param list whether only to name the scenarios
- * @param a the command of the first server
- * @param b the command of the second
- * @param etcdBenchmark etcd's load generator, null if it was not found
- * @param out where results go
+ * @param list whether to only list the scenarios
+ * @param a the first server's command
+ * @param b the second server's command
+ * @param etcdBenchmark etcd's load generator; null if it was not found
+ * @param out where results are written
  */
 record Options(
         List<String> names,
@@ -31,10 +31,10 @@ record Options(
         Path out) {
 
     private static final int RUNS = 5;
-    /** Of runs and of parts. */
+    /** The upper limit for both runs and parts. */
     private static final int NUMBER_MAX = Scale.QUICK_PART;
 
-    /** The command line cannot be understood; the message says why. */
+    /** The command line is invalid; the message explains why. */
     static final class UsageError extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -58,10 +58,10 @@ record Options(
         """;
 
     /**
-     * Reads the command line.
+     * Parses the command line.
      *
      * @param root the repository
-     * @param etcdDirectory where real etcd's programs are, null if not said
+     * @param etcdDirectory the directory of real etcd's binaries; null if not specified
      */
     static Options parse(List<String> arguments, Path root, @Nullable String etcdDirectory) throws UsageError {
         Path etcd = etcdDirectory == null ? root.resolve("proof/interop/target/etcd37") : Path.of(etcdDirectory);

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A page with one section a scenario; a section is replaced when its scenario runs again, the others stay. */
+/** A results page with one section per scenario. Rerunning a scenario replaces only its own section. */
 final class ResultsFile {
 
     private static final Pattern SECTION = Pattern.compile("(?ms)^## (\\S+)\\R(.*?)(?=^## |\\z)");

@@ -1,8 +1,8 @@
 /**
- * Two servers under the same load in turns on one machine, and the ratio between them.
+ * Runs two servers alternately under the same load on one machine and reports the ratio between them.
  *
- * <p>Entry point: {@link io.binnacle.bench.Bench}, run by {@code bin/bench}. One thread. Knows servers as command lines
- * only, never their classes.
+ * <p>Entry point: {@link io.binnacle.bench.Bench}, run by {@code bin/bench}. Single-threaded. Uses servers only through
+ * their command lines, never their classes.
  */
 @NullMarked
 package io.binnacle.bench;

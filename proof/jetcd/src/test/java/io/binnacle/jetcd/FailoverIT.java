@@ -33,8 +33,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * One jetcd client on three members, of which one after the other is killed: it goes on, and neither its watch nor its
- * lease notices.
+ * One jetcd client uses three members that are killed in turn. It keeps working, and neither its watch nor its lease is
+ * affected.
  */
 final class FailoverIT {
     private static final int MEMBERS = 3;
@@ -123,7 +123,7 @@ final class FailoverIT {
                 .isEqualTo(1);
     }
 
-    /** Puts with retries, as applications do them; one that is tried again may have been done twice. */
+    /** Puts with retries, as applications do. A retried put may be applied twice. */
     private void write(List<Long> written, long lease) throws Exception {
         KV kv = client.getKVClient();
         PutOption option = PutOption.builder().withLeaseId(lease).build();
@@ -155,13 +155,13 @@ final class FailoverIT {
         throw new AssertionError("the leader is none of the members: " + status);
     }
 
-    /** Kills a member and starts it again on what it left. */
+    /** Kills a member and restarts it on its existing data. */
     private void kill(int number) throws Exception {
         members.get(number).kill();
         members.set(number, ServerProcess.start(command, setups.get(number)));
     }
 
-    /** Every revision once and in order, until the last that was written. */
+    /** Asserts that every revision up to the last one written arrives once and in order. */
     private static void assertHeard(BlockingQueue<WatchResponse> heard, List<Long> written) throws Exception {
         List<Long> revisions = new ArrayList<>();
         while (revisions.isEmpty() || revisions.getLast() < written.getLast()) {

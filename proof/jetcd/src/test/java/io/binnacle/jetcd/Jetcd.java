@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** One server process on an empty directory and one jetcd client of it. One thread uses it. */
+/** One server process on an empty directory, and a jetcd client connected to it. Not thread-safe. */
 final class Jetcd implements AutoCloseable {
     private static final long ANSWER_SECONDS_MAX = 30;
 
@@ -43,7 +43,7 @@ final class Jetcd implements AutoCloseable {
         return client;
     }
 
-    /** As maintenance calls name the member that they ask. */
+    /** The member's address in the form that maintenance calls take. */
     String endpoint() {
         return "http://" + server.setup().clientAddress();
     }
@@ -56,7 +56,7 @@ final class Jetcd implements AutoCloseable {
         return bytes.toString(StandardCharsets.UTF_8);
     }
 
-    /** The answer, waited for at most half a minute. */
+    /** Waits up to 30 seconds for the response. */
     static <T> T get(CompletableFuture<T> answer) throws Exception {
         return answer.get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
     }

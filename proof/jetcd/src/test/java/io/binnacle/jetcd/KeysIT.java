@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Puts, gets, deletes, transactions and compaction; each test keeps to keys of its own. */
+/** Tests puts, gets, deletes, transactions and compaction. Each test uses its own keys. */
 final class KeysIT {
     private static Jetcd jetcd;
     private static KV kv;

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Leases: granted, asked about, kept alive, revoked, run out. */
+/** Tests lease grant, lookup, keep-alive, revocation and expiry. */
 final class LeaseIT {
     private static Jetcd jetcd;
     private static Lease leases;

@@ -30,10 +30,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Status, hash, members, snapshot, defragmentation, and the alarm of a full store with its way out. */
+/** Tests status, hash, members, snapshot, defragmentation, and raising and recovering from the database-full alarm. */
 final class MaintenanceIT {
     private static final int SHA_BYTES = 32;
-    private static final int BOLT_MAGIC = 0xED0CDAED; // in page 0 after its header of 16 bytes
+    private static final int BOLT_MAGIC = 0xED0CDAED; // in page 0, after the 16-byte header
 
     private static Jetcd jetcd;
     private static KV kv;

@@ -24,7 +24,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Watches: from now, from a revision, by prefix, with previous pairs, filtered, progress, compacted. */
+/**
+ * Tests watches: from the current or a given revision, by prefix, with previous pairs, filters and progress, and after
+ * compaction.
+ */
 final class WatchIT {
     private static final long EVENT_SECONDS_MAX = 20;
 
@@ -195,7 +198,7 @@ final class WatchIT {
         return response;
     }
 
-    /** The next events, exactly so many; notes of progress in between are passed over. */
+    /** Receives exactly the given number of events, skipping progress notifications. */
     private static List<WatchEvent> events(BlockingQueue<WatchResponse> heard, int count) throws InterruptedException {
         List<WatchEvent> events = new ArrayList<>();
         while (events.size() < count) events.addAll(next(heard).getEvents());

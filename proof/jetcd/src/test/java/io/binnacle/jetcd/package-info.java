@@ -1,9 +1,9 @@
 /**
- * What a Java program does with the server through jetcd, against a server process.
+ * Tests a server process through jetcd, as a Java application would use it.
  *
- * <p>Entry points are the {@code *IT} classes; each starts one server and talks to it from its own thread.
- * {@code BINNACLE_SERVER} names another server, such as real etcd's, on which all of this must hold too. Knows nothing
- * of the server but its command line.
+ * <p>Entry points are the {@code *IT} classes; each starts one server and calls it from its own thread.
+ * {@code BINNACLE_SERVER} selects another server, such as real etcd, which must also pass. Depends only on the server's
+ * command line.
  */
 @NullMarked
 package io.binnacle.jetcd;

@@ -39,7 +39,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 
-/** The proofs, each with its full count and the part of it that runs between two notes of progress. */
+/** The proofs, each with its full count and the size of the chunk that runs between progress updates. */
 enum Proof {
     TRANSCRIPTS(1, 1),
     CTL(1, 1),
@@ -52,7 +52,7 @@ enum Proof {
     FUZZ(1_000_000, 20_000),
     EXTREMES(1_000_000, 10_000),
     FRAMES(1_000_000, 100_000),
-    SIM(10_000, 200), // a process compiles for a minute before it is quick
+    SIM(10_000, 200), // a process needs a minute of JIT warm-up
     SOAK(60, 10),
     MUTATIONS(1, 1),
     LEADER(100, 10),
@@ -64,7 +64,7 @@ enum Proof {
     private static final int DIFFERENCES_SHOWN_MAX = 20;
     private static final int PARTITIONED = 3;
     private static final long COMMAND_MINUTES_MAX = 90;
-    /** More than a simulator gets through in a part of a soak. */
+    /** More seeds than the simulator can get through in a chunk of a soak run. */
     private static final long SEEDS_PER_SOAK_MINUTE = 1_000_000;
 
     private final int fullCount;
@@ -87,7 +87,7 @@ enum Proof {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Runs a part; the answer is empty, or what is wrong. */
+    /** Runs one chunk. Returns a description of the failure, or empty on success. */
     Optional<String> run(ServerCommand server, Path temp, long seed, int count) throws IOException {
         RealEtcd newer = RealEtcd.v37().orElseThrow();
         Path directory = Files.createDirectory(temp.resolve(word() + seed));
@@ -146,7 +146,7 @@ enum Proof {
         }
     }
 
-    /** Runs a command of this repository that says by itself what it does, and ends with 0 where nothing is wrong. */
+    /** Runs a command from this repository that prints its own progress and exits with 0 on success. */
     private static Optional<String> command(String... words) throws IOException {
         List<String> command = new ArrayList<>(List.of(words));
         command.set(0, Repository.root().resolve(words[0]).toString());
@@ -167,8 +167,8 @@ enum Proof {
     }
 
     /**
-     * One or two of ours with real etcd of either version, by the seed; every fourth, a cluster of etcd that moves to
-     * ours.
+     * Mixes one or two Binnacle members with real etcd of either version, chosen by the seed. Every fourth seed
+     * migrates an etcd cluster to Binnacle instead.
      */
     private static Optional<String> mixed(ServerCommand server, long seed, Path directory) throws StartFailure {
         if (seed % 4 == 3) {
@@ -234,8 +234,8 @@ enum Proof {
     }
 
     /**
-     * The recorded runs with our tools, on this server and on real etcd; for real etcd with its own tools, which shows
-     * that the replay is right.
+     * Replays the recorded runs with our tools against this server and real etcd. If the server is real etcd, uses
+     * etcd's own tools, which validates the replay itself.
      */
     private static Optional<String> tools(RealEtcd newer, ServerCommand server) {
         Path shared = Repository.shared().orElseThrow(() -> new IllegalStateException("no recorded data"));

@@ -23,9 +23,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * The command behind {@code bin/prove}: runs a proof with its full count, goes on where an earlier run of the same
- * commit stopped, and writes date, commit, seeds and verdict into the table of {@code docs/proof.md}. What is done
- * stands in a file under {@code proof/prove/target}, so a full count may be made up of many short runs.
+ * The command behind {@code bin/prove}. Runs a proof at its full count, resuming where an earlier run of the same
+ * commit stopped, and records the date, commit, seeds and verdict in the table in {@code docs/proof.md}. Progress is
+ * saved in a file under {@code proof/prove/target}, so many short runs can add up to a full count.
  */
 public final class Prove {
     private static final String USAGE = """
@@ -42,7 +42,7 @@ public final class Prove {
 
     private Prove() {}
 
-    /** What is asked for; a count of 0 is each proof's own. */
+    /** The command-line options. A count of 0 means each proof's default. */
     private record Options(
             List<Proof> proofs, boolean real, boolean record, long seed, int count, int part, int parallel) {
         static Options parse(Deque<String> words) {
@@ -73,7 +73,10 @@ public final class Prove {
         }
     }
 
-    /** Exit code 0: proved, or no part of it refuted; 1: refuted; 2: wrong usage or something needed is absent. */
+    /**
+     * Exits with 0 if the proof passed or no part of it failed, 1 if it failed, and 2 on a usage error or a missing
+     * prerequisite.
+     */
     public static void main(String[] args) throws IOException {
         Options options = Options.parse(new ArrayDeque<>(Arrays.asList(args)));
         Optional<ServerCommand> server = options.real ? RealEtcd.v37().map(RealEtcd::server) : OurServer.find();
@@ -139,8 +142,8 @@ public final class Prove {
     }
 
     /**
-     * The next parts, {@code each} so long and at most {@code parallel} at the same time; their verdicts in the order
-     * of their seeds.
+     * Runs the next chunks of size {@code each}, at most {@code parallel} at a time, and returns their verdicts in seed
+     * order.
      */
     private static List<Optional<String>> together(
             Proof proof, ServerCommand server, Path temp, Options options, int done, int until, int each)

@@ -7,7 +7,7 @@ final class RunTable {
 
     private RunTable() {}
 
-    /** A run as a line of the table. */
+    /** Formats a run as a table row. */
     static String line(String date, String proof, String server, String commit, long seed, int count, String verdict) {
         return "| "
                 + String.join(
@@ -22,7 +22,10 @@ final class RunTable {
                 + " |";
     }
 
-    /** The document with this line in place of the one of the same proof and server, or at its end if there is none. */
+    /**
+     * Returns the document with this row replacing the one for the same proof and server, or appended if no such row
+     * exists.
+     */
     static String with(String document, String line) {
         StringBuilder result = new StringBuilder();
         boolean replaced = false;
@@ -34,7 +37,7 @@ final class RunTable {
         return replaced ? result.toString() : result.append(line).append('\n').toString();
     }
 
-    /** Proof and server of a line; empty for any other line. */
+    /** The proof and server of a table row; empty for any other line. */
     private static String subject(String line) {
         String[] cells = line.split("\\|", -1);
         return cells.length == 9 ? cells[2] + "|" + cells[3] : "";

@@ -1,8 +1,8 @@
 /**
- * Proofs on whole server processes, and the command that runs them in full.
+ * Proofs against complete server processes, and the command that runs them in full.
  *
- * <p>Entry point: {@link io.binnacle.prove.Prove}. Owning thread: the caller's. Must not know: anything of a server's
- * insides; a server is a command line, a data directory and a port here.
+ * <p>Entry point: {@link io.binnacle.prove.Prove}. Owning thread: the caller's. Must not depend on server internals:
+ * here a server is just a command line, a data directory and a port.
  */
 @NullMarked
 package io.binnacle.prove;

@@ -34,9 +34,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Requests that no server should get are answered as by real etcd, which is asked in the same run, and harm nothing.
- */
+/** Invalid requests do no harm and get the same responses as from real etcd, which is queried in the same run. */
 final class BadRequestIT {
     private static final Duration CALL_MAX = Duration.ofSeconds(30);
     private static final int BRIEF = 200;
@@ -68,7 +66,7 @@ final class BadRequestIT {
                 answers.put(name, brief(FuzzProof.shown(calls.unary(path, request, Map.of(), CALL_MAX))));
             });
             client.put(put("z", "last").build()).orThrow();
-            Facts facts = Facts.of(client); // users are not compared: the service for them may be absent
+            Facts facts = Facts.of(client); // users are not compared: the auth service may be absent
             answers.put("state", facts.revision() + " " + facts.hashes() + " " + facts.live() + " " + facts.leases());
         }
         return answers;
@@ -88,7 +86,7 @@ final class BadRequestIT {
         return RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key));
     }
 
-    /** Path, a blank and what is wrong; and the bytes. */
+    /** The request bytes, keyed by the path, a space, and a description of the defect. */
     private static Map<String, byte[]> requests() {
         Map<String, byte[]> all = new LinkedHashMap<>();
         keyRequests(all);

@@ -19,11 +19,11 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Starts that cannot work end as those of real etcd, which is asked in the same run: same exit code, same words. */
+/** Invalid starts fail with the same exit code and message as real etcd, which is started in the same run. */
 final class BadStartIT {
     private static final Duration END_MAX = Duration.ofSeconds(60);
 
-    /** Flags that are wrong, and the words of etcd that both must say. */
+    /** Invalid flags, and the etcd message that both servers must print. */
     private record Wrong(List<String> flags, String words) {
         static Wrong of(String words, String... flags) {
             return new Wrong(List.of(flags), words);
@@ -139,7 +139,10 @@ final class BadStartIT {
         }
     }
 
-    /** Somebody else's lock on the database is waited for, with a line after ten seconds; then the member serves. */
+    /**
+     * The member waits for another process's lock on the database, logs a line after ten seconds, and serves once it
+     * has the lock.
+     */
     @Test
     void aLockedDatabaseIsWaitedFor(@TempDir Path temp) throws Exception {
         Needs.longRun();
@@ -148,7 +151,8 @@ final class BadStartIT {
             try (ServerProcess server = ServerProcess.start(command, setup)) {
                 server.stop();
             }
-            // A process of its own holds the lock: flock(1) of the whole file, as etcd and this server take it.
+            // A separate process holds the lock with flock(1) on the whole file, the same lock that etcd and this
+            // server take.
             Process holder = new ProcessBuilder(
                             "flock", setup.dataDir().resolve("member/snap/db").toString(), "sleep", "600")
                     .start();

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A container without a network card is no reason for a word of the libraries below. */
+/** Underlying libraries print nothing in a container that has no network interface. */
 final class BareNetworkIT {
 
     @Test
@@ -18,7 +18,7 @@ final class BareNetworkIT {
         List<String> line =
                 new ArrayList<>(List.of("unshare", "-rn", "sh", "-c", "ip link set lo up && exec \"$@\"", "sh"));
         line.addAll(Needs.ourServer().command());
-        // It opens a port first, and ends at the next one, which is on no card of this machine.
+        // The server opens one port, then fails on the next, whose address is not on any local interface.
         line.addAll(List.of(
                 "--data-dir=" + temp.resolve("data"),
                 "--listen-client-urls=http://192.0.2.1:2379",

@@ -26,10 +26,10 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * Every bad certificate, version, suite and protocol, towards the client port and the peer port: our server answers
- * with the alert of real etcd, asked in the same run, and logs its line.
+ * For every bad certificate, TLS version, cipher suite and protocol on the client and peer ports, our server sends the
+ * same alert and logs the same line as real etcd, which is tested in the same run.
  */
-@Execution(ExecutionMode.CONCURRENT) // it measures no time
+@Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
 final class CertificateIT {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration LINE_MAX = Duration.ofSeconds(15);
@@ -37,18 +37,18 @@ final class CertificateIT {
     private static final byte[] PLAIN = "GET /version HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
 
     /**
-     * One thing that a client does.
+     * One client action.
      *
-     * @param act what comes of it at a port
+     * @param act performs it against a port and returns the outcome
      */
     private record Case(String name, IntFunction<String> act) {}
 
     /**
-     * A server and what clients do to it.
+     * A server configuration and the client cases to run against it.
      *
-     * @param clients to the client port
-     * @param peers to the peer port
-     * @param scrapers to the port of the metrics, which is there if any come
+     * @param clients cases for the client port
+     * @param peers cases for the peer port
+     * @param scrapers cases for the metrics port, which is enabled only if there are any
      */
     private record Bed(String name, List<String> flags, List<Case> clients, List<Case> peers, List<Case> scrapers) {
         Bed(String name, List<String> flags, List<Case> clients, List<Case> peers) {
@@ -82,7 +82,7 @@ final class CertificateIT {
                 .anyMatch(line -> line.contains("unknown authority"));
     }
 
-    /** A server that closes while its client still speaks may make the system drop the alert that it has sent. */
+    /** If a server closes while its client is still sending, the OS may drop the alert that the server sent. */
     private static boolean isSame(String one, String other) {
         String droppable = "^(closed|alert \\w+) \\|";
         boolean dropped = one.startsWith("closed |") || other.startsWith("closed |");
@@ -152,7 +152,7 @@ final class CertificateIT {
                         + fields.path("dns-names") + " " + fields.path("error").asText();
                 found.add(text.replaceAll("127\\.0\\.0\\.1:\\d+", "HOST:PORT")
                         .replaceAll("current time [^ ]+", "current time NOW")
-                        .replaceAll("DNSNames (\\[[^]]*]).*", "DNSNames $1")); // the resolver's words differ
+                        .replaceAll("DNSNames (\\[[^]]*]).*", "DNSNames $1")); // resolver messages differ
             } catch (IOException malformed) {
                 throw new UncheckedIOException(line, malformed);
             }
@@ -309,7 +309,7 @@ final class CertificateIT {
                 raw("TLS 1.0", hello(0x301)));
     }
 
-    /** A hello of nothing but an old version and two suites. */
+    /** A minimal ClientHello with an old version and two cipher suites. */
     private static byte[] hello(int version) {
         byte[] hello = new byte[5 + 4 + 2 + 32 + 1 + 6 + 2];
         byte[] head = {

@@ -19,11 +19,11 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members of a cluster come and go by {@code etcdctl} while it is written to. */
+/** Members are added and removed with {@code etcdctl} while the cluster takes writes. */
 final class ClusterIT {
     private static final int KEYS = 200_000;
     private static final int TXN_KEYS = 1_000;
-    /** As key and as end of a range: all keys. */
+    /** As both key and range end, selects all keys. */
     private static final ByteString ANY = ByteString.copyFrom(new byte[1]);
 
     @Test
@@ -47,10 +47,7 @@ final class ClusterIT {
         assertThat(ours).containsExactlyEntriesOf(theirs);
     }
 
-    /**
-     * Each asks the others for their hash before it serves clients; so does every control plane that kubeadm has set
-     * up.
-     */
+    /** Each member requests the others' hashes before serving clients, as in every control plane set up by kubeadm. */
     @Test
     void membersThatStartTogetherDoNotWaitForEachOthersHash(@TempDir Path temp) throws Exception {
         ServerCommand ours = Needs.ourServer();
@@ -71,8 +68,8 @@ final class ClusterIT {
     }
 
     /**
-     * Etcd applies beside its raft loop; a member that did all on one thread without pause would lose its lead over
-     * this.
+     * etcd applies entries outside its Raft loop. A member that did everything on one thread without yielding would
+     * lose leadership here.
      */
     @Test
     void aDeletionOfManyKeysEndsNoLead(@TempDir Path temp) throws Exception {

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** The real etcdctl prints the same whatever server it talks to. */
-@Execution(ExecutionMode.CONCURRENT) // it measures no time
+/** The real etcdctl prints the same output whichever server it talks to. */
+@Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
 final class CtlIT {
     @Test
     void etcdctlPrintsTheSameForTwoRunsOfRealEtcd(@TempDir Path temp) throws Exception {

@@ -15,8 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Members that know nothing but a discovery service, which is real etcd, found a cluster: ours and real etcd's
- * together.
+ * Binnacle and real etcd members bootstrap a cluster together, knowing only a discovery service, which is real etcd.
  */
 final class DiscoveryIT {
     private static final Duration READY_MAX = Duration.ofMinutes(3);
@@ -71,7 +70,7 @@ final class DiscoveryIT {
                 List.of());
     }
 
-    /** The messages of warnings and errors of a start that ends. */
+    /** The warning and error messages from a failed start. */
     private static List<String> refusal(ServerCommand command, ServerSetup setup) {
         try (ServerProcess process = ServerProcess.launch(command, setup)) {
             assertThat(process.awaitExit(END_MAX)).isEqualTo(1);

@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * No request ends a member, whatever it holds. The same beside real etcd is a proof of its own: {@code bin/prove
- * extremes}.
+ * No request crashes a member, whatever it contains. The comparison with real etcd is a separate proof:
+ * {@code bin/prove extremes}.
  */
 final class ExtremesIT {
     private static final int REQUESTS = Integer.getInteger("test.count", 2_000);

@@ -33,7 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.opentest4j.TestAbortedException;
 
 /**
- * No room left: by quota, and on the disk itself. What was acknowledged stays, nothing hangs, etcd's words and codes.
+ * Tests running out of quota and out of disk space. Acknowledged writes survive, nothing hangs, and errors have etcd's
+ * messages and codes.
  */
 final class FullDiskIT {
     private static final Duration END_MAX = Duration.ofSeconds(60);
@@ -76,13 +77,13 @@ final class FullDiskIT {
             }
             server.stop();
         }
-        // both look at the size of the last commit, which is up to 100 ms old: how many puts come in between is the
-        // machine's matter
+        // Both servers check the size as of the last commit, up to 100 ms ago, so the number of puts accepted since
+        // depends on the machine.
         assertThat(accepted).as(command.name()).isBetween(20, PUTS_MAX - 1);
         try (ServerProcess _ = ServerProcess.start(command, setup);
                 EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
             client.awaitReads();
-            // the put that goes over the quota is carried out and refused all the same, if nothing refused it before
+            // The put that exceeds the quota is applied yet reported as rejected, unless an earlier check stopped it.
             assertThat(client.everything().getKvsCount()).as(command.name()).isBetween(accepted, accepted + 1);
             assertThat(put(client, 0, 1)).as("the alarm outlives a restart").isInstanceOf(Answer.Failed.class);
 
@@ -112,7 +113,7 @@ final class FullDiskIT {
 
     private static final int STARTS_MAX = 5;
 
-    /** Room for two segments of the log but not for the database; and for one segment. */
+    /** Disk sizes: enough for two log segments but not the database, and enough for one segment. */
     private static final List<Integer> MEGABYTES = List.of(150, 100);
 
     @Test
@@ -132,7 +133,7 @@ final class FullDiskIT {
         Path small = Files.createDirectory(temp.resolve("m1"));
         mount(small, MEGABYTES.getFirst());
         try (Cluster cluster = Cluster.found(temp, List.of(ours, ours, ours), List.of())) {
-            lead(cluster, 1); // which the others can least do without
+            lead(cluster, 1); // losing the leader is the worst case
             EtcdClient client = cluster.client(0);
             int accepted = 0;
             for (; cluster.process(1).exit() == null && accepted < PUTS_MAX; accepted++) putAtLast(client, accepted);
@@ -162,7 +163,7 @@ final class FullDiskIT {
                 .orThrow();
     }
 
-    /** A put may be lost with the leader that it was passed on to; then the client's time ends, and it tries again. */
+    /** A put may be lost with the leader it was forwarded to, in which case the client times out and retries. */
     private static void putAtLast(EtcdClient client, int number) {
         Waiting.until("a put of 1 MB, number " + number, PUT_MAX, () -> {
             Answer<PutResponse> answer = put(client, number, 1_000_000);
@@ -187,8 +188,8 @@ final class FullDiskIT {
     }
 
     /**
-     * Etcd makes its second log file while it opens its database. Where there is room for one of them, the file may
-     * come first: then it ends at once.
+     * etcd creates its second log file while opening its database. If only one of them fits and the log file comes
+     * first, etcd exits immediately.
      */
     private static int fillOfEtcd(Path temp, int megabytes) throws Exception {
         for (int attempt = 1; ; attempt++) {

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Servers on recorded directories, whole and damaged. */
+/** Tests servers on recorded data directories, both intact and corrupted. */
 final class GoldenIT {
     @Test
     void realEtcdServesRecordedDirectoriesAndRefusesDamageAsRecorded(@TempDir Path temp) throws Exception {

@@ -18,7 +18,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The real etcdctl prints the same through our proxy as through etcd's, in front of real etcd and of our server. */
+/**
+ * The real etcdctl prints the same output through our proxy as through etcd's, in front of either real etcd or our
+ * server.
+ */
 final class GrpcProxyIT {
 
     private static final String LEASING = "--experimental-leasing-prefix=held/";
@@ -53,7 +56,7 @@ final class GrpcProxyIT {
             for (int round = 0; round < 6; round++) {
                 String value = "round " + round;
                 ProxyProcess holder = proxies.get(round % 2);
-                ctl(etcd, proxies.get(1 - round % 2), "put", "key", value); // the other one has to give the key back
+                ctl(etcd, proxies.get(1 - round % 2), "put", "key", value); // forces the other proxy to release the key
                 for (ProxyProcess proxy : proxies) {
                     assertThat(ctl(etcd, proxy, "get", "key", "--print-value-only"))
                             .isEqualTo(value + "\n");
@@ -79,7 +82,7 @@ final class GrpcProxyIT {
                 .output();
     }
 
-    /** Etcd's proxy loses the codes of some refusals, which the tool shows in its warnings alone. */
+    /** etcd's proxy loses the status codes of some errors, which the tool shows only in its warnings. */
     private static Map<String, String> run(
             RealEtcd etcd, ServerCommand server, ServerCommand proxy, Path directory, List<String> script)
             throws Exception {

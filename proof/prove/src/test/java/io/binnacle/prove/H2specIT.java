@@ -17,19 +17,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The server keeps to HTTP/2 (RFC 9113 in its older numbers, RFC 7541) as far as h2spec can tell, and no less than real
- * etcd but for what is listed here.
+ * The server conforms to HTTP/2 (RFC 9113 under its older numbering, and RFC 7541) as far as h2spec can tell, and at
+ * least as well as real etcd except for the cases listed here.
  */
 final class H2specIT {
-    private static final String TIMEOUT_SECONDS = "5"; // a busy machine is not a silent server
+    private static final String TIMEOUT_SECONDS = "5"; // generous, to allow for a busy machine
     private static final Pattern SUMMARY =
             Pattern.compile("(\\d+) tests, (\\d+) passed, (\\d+) skipped, (\\d+) failed");
     private static final Pattern CASE = Pattern.compile("[×x] *(\\d+): (.*)");
 
     /**
-     * What the codec does otherwise than h2spec wants, and etcd's too or not: a request for a stream that is over ends
-     * that stream, not the connection; and the answer to a request may already be on its way when something follows
-     * that must not.
+     * Cases in which the codec deviates from h2spec, whether or not etcd's does too. A request on a closed stream
+     * terminates that stream rather than the connection, and a response may already be in flight when an illegal frame
+     * follows its request.
      */
     private static final List<String> OURS = List.of(
             "closed: Sends a HEADERS frame",

@@ -37,8 +37,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What probes and the JSON gateway were told by real etcd without a quorum, by a learner and before a member is ready,
- * asked of ours.
+ * Compares our server with real etcd's recorded responses to probes and JSON gateway requests: without a quorum, on a
+ * learner, and before a member is ready.
  */
 final class HealthStatesIT {
     private static final Pattern REQUEST = Pattern.compile("(GET|POST) (\\S+)( \\{.*?\\})?( with (\\S+): (\\S+))?");
@@ -47,12 +47,12 @@ final class HealthStatesIT {
     private static final double SLOW_SECONDS = 5;
 
     /**
-     * May only shrink, and stands in docs/compat.md: a read whose leader steps down is told so at once, not after the
-     * request timeout.
+     * The known differences, which may only shrink and are listed in docs/compat.md: a read fails as soon as its leader
+     * steps down, rather than after the request timeout.
      */
     private static final String DIFFERENT = "RANGE ERROR:context deadline exceeded";
 
-    /** The recorded version is another one. */
+    /** The recordings were made with a different version. */
     private static final Map<String, String> VERSIONS =
             Map.of("\"etcdserver\":\"3.7.1\"", "\"etcdserver\":\"" + Release.ETCD + "\"");
 
@@ -66,7 +66,7 @@ final class HealthStatesIT {
                 if (member != leader) cluster.kill(member);
             }
             int port = cluster.process(leader).setup().clientPort();
-            ask(rows.subList(0, 5), port); // at once, while it still leads
+            ask(rows.subList(0, 5), port); // immediately, while it is still leader
             Waiting.until(
                     "no leader",
                     STATE_MAX,
@@ -133,7 +133,7 @@ final class HealthStatesIT {
         return rows;
     }
 
-    /** Makes all requests at once, for some take as long as a request may. */
+    /** Sends all requests concurrently, since some run until the request timeout. */
     private static void ask(List<JsonNode> rows, int port) throws Exception {
         List<Future<String>> answers = new ArrayList<>();
         try (ExecutorService askers = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -148,7 +148,7 @@ final class HealthStatesIT {
         assertThat(differing).isEmpty();
     }
 
-    /** How the answer differs from the recorded one; empty if it does not. */
+    /** How the response differs from the recorded one; empty if it matches. */
     private static String difference(JsonNode row, int port) throws IOException {
         Matcher request = REQUEST.matcher(row.get("request").asText());
         if (!request.matches()) throw new IllegalStateException("not understood: " + row);
@@ -168,7 +168,7 @@ final class HealthStatesIT {
         return same ? "" : row + "\n    ours: " + answer.status() + " after " + seconds + " s: " + body;
     }
 
-    /** The lines of checks come in any order. */
+    /** The checks may be listed in any order. */
     private static List<String> lines(String body) {
         String ours = body;
         for (Map.Entry<String, String> version : VERSIONS.entrySet()) {

@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who may ask a member for its command line, or read its log, learns no password. */
+/** Neither a member's reported command line nor its log reveals a password. */
 final class HiddenWordsIT {
 
     @Test

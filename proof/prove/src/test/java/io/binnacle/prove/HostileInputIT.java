@@ -27,7 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What nobody should type: both etcdctls say the same, each against a real server of its own that has seen the same.
+ * Both etcdctl implementations print the same output for pathological input. Each runs against its own real server, and
+ * both servers have the same history.
  */
 final class HostileInputIT {
     private static final Duration RUN_MAX = Duration.ofSeconds(60);
@@ -39,11 +40,11 @@ final class HostileInputIT {
 
     private record Said(int exit, String stdout, String stderr) {}
 
-    /** One of the two tools, and the server that it alone asks. */
+    /** One of the two tools and its dedicated server. */
     private record Side(Tool tool, String endpoint, Path directory) {
         Said run(List<String> arguments, byte[] input) {
             Map<String, String> environment = new HashMap<>(Map.of("PATH", System.getenv("PATH")));
-            if (!arguments.contains("--endpoints")) { // both at once are refused
+            if (!arguments.contains("--endpoints")) { // setting both flag and variable is an error
                 environment.put("ETCDCTL_ENDPOINTS", endpoint);
             }
             RunningTool run = tool.start(arguments, environment, directory, input, false);
@@ -57,7 +58,7 @@ final class HostileInputIT {
         }
     }
 
-    /** Words are bytes, which the JVM cannot hand to a process; a shell can. */
+    /** Runs the tool through a shell, because the arguments are raw bytes, which the JVM cannot pass to a process. */
     private static Tool real(RealEtcd etcd) {
         return (arguments, environment, directory, stdin, open) -> {
             StringBuilder script =
@@ -65,7 +66,7 @@ final class HostileInputIT {
             for (String word : arguments) {
                 script.append(" $'");
                 for (byte b : RawText.bytes(word)) {
-                    boolean plain = b >= '0' && b <= 'z' && b != '\\'; // a word of the shell's own line has a bound
+                    boolean plain = b >= '0' && b <= 'z' && b != '\\'; // the shell's own argument has a length limit
                     script.append(plain ? String.valueOf((char) b) : String.format("\\x%02x", b & 0xff));
                 }
                 script.append('\'');
@@ -109,7 +110,7 @@ final class HostileInputIT {
         same(ours, theirs, new byte[0], List.of(arguments));
     }
 
-    /** Bytes that a command line can hold: any but zero. */
+    /** Random bytes that a command line can hold: anything but zero. */
     private String word(int lengthMax) {
         byte[] bytes = new byte[1 + random.nextInt(lengthMax)];
         random.nextBytes(bytes);
@@ -257,8 +258,8 @@ final class HostileInputIT {
                     }
                 }
                 if (random.nextInt(3) == 0) Collections.rotate(words, random.nextInt(words.size()));
-                // Where nobody answers the answer is a deadline, which both tools reach at any place; it is only kept
-                // short.
+                // With no server responding the result is a deadline error, which either tool may hit at any point; the
+                // deadline is merely kept short.
                 if (words.stream().noneMatch(w -> w.startsWith("--endpoints") || w.startsWith("--debug"))) {
                     same(ours, theirs, new byte[0], words);
                 }

@@ -12,9 +12,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every recorded HTTP request is answered as etcd answered it. */
+/** Every recorded HTTP request gets the same response that etcd gave. */
 final class HttpCasesIT {
-    /** What docs/compat.md says of these. */
+    /** Known differences, as described in docs/compat.md. */
     private static final Map<String, String> DIFFERENT =
             Map.of("peer leases internal empty", "etcd drops the connection");
 

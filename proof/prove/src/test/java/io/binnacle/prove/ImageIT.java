@@ -17,13 +17,13 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.opentest4j.TestAbortedException;
 
 /**
- * The image's recipe, run without an engine: its command or a given one, in its folder, with its variables, and with a
- * network and the folders {@code /var/lib} and {@code /usr/local/bin} of its own. The programs are those of this
- * repository.
+ * Runs the image's recipe without a container engine: its default command or a given one, in its working directory,
+ * with its environment variables, a private network, and private {@code /var/lib} and {@code /usr/local/bin}
+ * directories. Uses this repository's programs.
  */
-@Execution(ExecutionMode.CONCURRENT) // it measures no time
+@Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
 final class ImageIT {
-    /** Starts what follows, waits until it serves, writes a key, stops it, and prints where its data is. */
+    /** Starts the given command, waits until it serves, writes a key, stops it, and prints the location of its data. */
     private static final String CONTAINER = """
         set -eu
         ip link set lo up
@@ -75,8 +75,8 @@ final class ImageIT {
     }
 
     /**
-     * Flags that kubeadm writes and those of the examples of etcd's own image: each has a variable that must not stand
-     * beside it.
+     * Uses the flags from kubeadm and from the examples for etcd's own image. Each has an environment variable that
+     * must not be set alongside it.
      */
     @Test
     void aGivenCommandStandsAlone() throws Exception {
@@ -109,7 +109,7 @@ final class ImageIT {
         return JsonMapper.builder().build().readValue(last("CMD"), new TypeReference<List<String>>() {});
     }
 
-    /** What the last line with this instruction says; empty if there is none. */
+    /** The argument of the last line with this instruction; empty if there is no such line. */
     private String last(String instruction) {
         String start = instruction + " ";
         return recipe.stream()

@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Each algorithm of web tokens in a cluster of one member of ours and one real etcd: each takes the tokens of the
- * other, and neither those that were tampered with. {@code -Dtest.count=13} tries all algorithms, the default some.
+ * Tests each JWT algorithm in a cluster of one Binnacle member and one real etcd member. Each accepts the other's
+ * tokens, and both reject tampered ones. {@code -Dtest.count=13} tests all algorithms; the default tests a subset.
  */
 final class JwtIT {
     private static final List<String> ALGORITHMS = List.of(
@@ -156,7 +156,7 @@ final class JwtIT {
         }
     }
 
-    /** With another character within the signature. */
+    /** Changes one character in the signature. */
     private static String tampered(String token) {
         int at = token.length() - 10;
         return token.substring(0, at) + (token.charAt(at) == 'A' ? 'B' : 'A') + token.substring(at + 1);

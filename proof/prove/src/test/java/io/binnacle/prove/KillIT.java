@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A few kills; {@code bin/prove kill} makes them in full. */
+/** Runs a few kills; {@code bin/prove kill} runs the full count. */
 final class KillIT {
     @Test
     void realEtcdLosesNothingAcknowledgedWhenKilled(@TempDir Path temp) throws Exception {

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The command line that kubeadm writes into the manifest of a static pod starts our server as it stands, the pod's
- * probes succeed, and an upgrade starts it again on its data.
+ * The unmodified command line from kubeadm's static pod manifest starts our server, the pod's probes succeed, and an
+ * upgrade restarts it on its data.
  */
 final class KubeadmIT {
     private static final String NODE = "node-1";
@@ -53,7 +53,7 @@ final class KubeadmIT {
             assertThat(server.stop()).isIn(0, 143);
         }
 
-        // An upgrade writes the same line again, on data that is there.
+        // An upgrade runs the same command line again on the existing data.
         try (ServerProcess server = ServerProcess.start(ours, setup)) {
             probe("/readyz");
             assertThat(ctl(etcdctl, pki, "get", "/registry/x", "--print-value-only"))
@@ -62,7 +62,7 @@ final class KubeadmIT {
         }
     }
 
-    /** The flags that kubeadm 1.36 writes on init, with the places and ports of this test. */
+    /** The flags that kubeadm 1.36 writes on init, with this test's paths and ports. */
     private List<String> manifest(Path temp) throws IOException {
         List<String> flags = new ArrayList<>();
         List<String> rows = Files.readAllLines(Needs.shared().resolve("conformance/kubeadm-etcd-flags.tsv"));

@@ -11,16 +11,16 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * The certificates of {@code /etc/kubernetes/pki/etcd} as kubeadm makes them: RSA keys in PKCS#1, one authority for
- * members and clients; made by the JDK's keytool.
+ * The certificates in {@code /etc/kubernetes/pki/etcd} as kubeadm creates them: PKCS#1 RSA keys, and one CA for members
+ * and clients. Generated with the JDK's keytool.
  *
- * @param directory what kubeadm calls the directory of certificates; the files are in its folder {@code etcd}
+ * @param directory kubeadm's certificate directory; the files are in its {@code etcd} subdirectory
  */
 record KubeadmPki(Path directory) {
     private static final String PASSWORD = "changeit";
     /**
-     * What stands before the PKCS#1 key in a PKCS#8 key of 2,048 bits (RFC 5208): version, algorithm, begin of a byte
-     * string.
+     * The length of the header before the PKCS#1 key in a 2,048-bit PKCS#8 key (RFC 5208): version, algorithm, and the
+     * start of an octet string.
      */
     private static final int PKCS8_HEAD_BYTES = 26;
 

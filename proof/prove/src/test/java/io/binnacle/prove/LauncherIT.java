@@ -27,8 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.opentest4j.TestAbortedException;
 
 /**
- * The launcher says nothing of its own: whether the cache of classes is absent, in the making, good, damaged or out of
- * reach, standard output and error hold the same bytes.
+ * The launcher prints nothing of its own. Standard output and error are byte-identical whether the class cache is
+ * absent, being built, valid, corrupted or inaccessible.
  */
 final class LauncherIT {
     private static final Duration TRAINING_MAX = Duration.ofMinutes(5);
@@ -37,7 +37,7 @@ final class LauncherIT {
     private static final List<String> VERSION = List.of("--version");
     private static final List<String> WRONG = List.of("--no-such-flag");
 
-    /** What a run wrote and how it ended. */
+    /** A run's output and exit code. */
     private record Said(int exit, String stdout, String stderr) {}
 
     @Test
@@ -57,13 +57,13 @@ final class LauncherIT {
         assertThat(wrong.exit).isEqualTo(2);
         assertThat(wrong.stderr).startsWith("flag provided but not defined: -no-such-flag\n");
 
-        // Two first starts at once: one of them trains the cache, neither says so.
+        // Two concurrent first starts: one of them trains the cache, and neither mentions it.
         CompletableFuture<Said> other = CompletableFuture.supplyAsync(() -> run(copy, VERSION, AT_ONCE));
         assertThat(run(copy, VERSION, AT_ONCE)).as("a first start").isEqualTo(version);
         assertThat(other.join()).as("another first start").isEqualTo(version);
         Waiting.until("the cache", TRAINING_MAX, () -> {
             if (isTrained(caches)) return true;
-            // A training may fail, for want of time say; then the next start tries again.
+            // Training may fail, for example by timing out, in which case the next start retries.
             if (names(caches).stream().noneMatch(name -> name.startsWith("training"))) run(copy, VERSION, AT_ONCE);
             return false;
         });
@@ -166,7 +166,7 @@ final class LauncherIT {
                 .startsWith("flag provided but not defined: -no-such-flag\n");
     }
 
-    /** As a service is started, whose environment names no language. */
+    /** Starts the programs as a service would be started, with no locale in the environment. */
     @Test
     void withoutALocaleNothingIsLostThatIsNotAscii(@TempDir Path temp) throws Exception {
         Needs.ourServer();
@@ -219,7 +219,7 @@ final class LauncherIT {
         return new Said(run.exit(), run.stdout(), run.stderr());
     }
 
-    /** A whole life writes JSON lines and nothing else. */
+    /** Checks that a complete server run writes only JSON lines. */
     private static void serves(String when, Path copy, Path data) throws StartFailure {
         ServerCommand command = new ServerCommand(
                 when,

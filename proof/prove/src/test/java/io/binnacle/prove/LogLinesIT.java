@@ -35,8 +35,8 @@ final class LogLinesIT {
     private static final Set<String> NO_FIELDS = Set.of("level", "ts", "caller", "msg", "logger", "stacktrace");
 
     /**
-     * May only shrink, like docs/compat.md, where the reasons stand: parts that are not built so here, and how Go's
-     * servers end.
+     * Messages we do not log: those from components built differently here, and from the shutdown of Go's servers. This
+     * list may only shrink, like the one in docs/compat.md, which gives the reasons.
      */
     private static final Set<String> ABSENT = Set.of(
             "info Opening db file # with mode",
@@ -114,7 +114,7 @@ final class LogLinesIT {
             cluster.stop(follower);
             Waiting.until("the follower is missed", LOG_MAX, () -> leading.log().contains("peer became inactive"));
             cluster.stop(leader);
-            // Who hears what of an election is chance, so all of them together have to say it.
+            // Which member sees which election event is random, so compare their combined logs.
             compare(List.of("log-cluster-leader.jsonl", "log-cluster-follower.jsonl"), members);
         }
     }
@@ -124,7 +124,7 @@ final class LogLinesIT {
                 "the cluster's version is decided", LOG_MAX, () -> server.log().contains("updated storage version"));
     }
 
-    /** Asks and takes any answer; posts if there is a body. */
+    /** Sends a request and accepts any response. Uses POST if there is a body. */
     private static void ask(ServerProcess server, String path, @Nullable String body)
             throws IOException, InterruptedException {
         HttpRequest.Builder request =
@@ -169,7 +169,7 @@ final class LogLinesIT {
         assertThat(otherFields).isEmpty();
     }
 
-    /** The fields of each message, by level and words; what varies in the words is left out. */
+    /** The fields of each message, keyed by level and text, with the variable parts of the text removed. */
     private static Map<String, Set<String>> messages(List<String> lines) throws IOException {
         Map<String, Set<String>> found = new TreeMap<>();
         for (String line : lines) {

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Clusters of our server and real etcd: either majority, both versions; {@code bin/prove mixed} and others run them in
- * full.
+ * Tests mixed clusters of our server and real etcd, with either in the majority and with both etcd versions.
+ * {@code bin/prove mixed} and other proofs run them in full.
  */
 final class MixedClusterIT {
     private static final long SEED = Long.getLong("test.seed", System.nanoTime() >>> 20);
@@ -56,7 +56,7 @@ final class MixedClusterIT {
         mixedByTls(temp, Needs.ourServer(), Needs.ourServer(), Needs.ourServer());
     }
 
-    /** Each shows a certificate to each and must; streams, posts and snapshots go that way. */
+    /** Requires mutual TLS between all members, covering streams, POSTs and snapshots. */
     private static void mixedByTls(Path temp, ServerCommand... commands) throws Exception {
         TestCertificates certificates = TestCertificates.in(temp);
         List<String> flags = new ArrayList<>(certificates.flags("peer-", "server"));
@@ -69,14 +69,14 @@ final class MixedClusterIT {
                 .isEmpty();
     }
 
-    /** The versions take turns; {@code bin/prove mixed} runs both. */
+    /** Alternates between the versions by seed; {@code bin/prove mixed} runs both. */
     private static ServerCommand etcdOfThisSeed() {
         return (SEED % 2 == 0 ? Needs.etcd37() : Needs.etcd36()).server();
     }
 
     @Test
     void aClusterMovesFromEtcdToOursAndBackWhileItIsWrittenTo(@TempDir Path temp) throws Exception {
-        Duration gapMax = Duration.ofSeconds(5); // three servers and all clients share the cores of any machine here
+        Duration gapMax = Duration.ofSeconds(5); // three servers and all clients share one machine's cores
         RollingProof proof = new RollingProof(Needs.etcd37().server(), Needs.ourServer(), temp, gapMax);
         assertThat(proof.run()).as("steps: %s", proof.gaps()).isEmpty();
         System.out.println("rolling: " + proof.gaps());

@@ -14,10 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Tools find members by SRV records in a network like that of a Kubernetes pod, ours and etcd's in the same way. */
-@Execution(ExecutionMode.CONCURRENT) // it measures no time
+/** Our tools and etcd's discover members through SRV records in the same way, in a network like a Kubernetes pod's. */
+@Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
 final class NamedMembersIT {
-    private static final String PLAIN = "first bytes [80]\n"; // the P of HTTP/2
+    private static final String PLAIN = "first bytes [80]\n"; // the P that starts the HTTP/2 preface
     private static final String SECURED = "first bytes [22]\n"; // a TLS handshake
 
     @TempDir
@@ -29,7 +29,7 @@ final class NamedMembersIT {
         Needs.ownNetwork();
     }
 
-    /** Runs a tool beside a {@link NamedWorld}. */
+    /** Runs a tool in a {@link NamedWorld}. */
     private ToolRun run(String tool, String... words) throws Exception {
         Path settings = Files.writeString(
                 temp.resolve("resolv.conf"),

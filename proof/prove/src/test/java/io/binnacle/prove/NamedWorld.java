@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 
 /**
- * Runs a command beside a name server that knows one plain member of the cluster {@code etcd.ns.svc.cluster.local}, on
- * port 2379 of this machine. The last line of the output says with which bytes the connections to that port began.
- * Started from its source, in a network of its own.
+ * Runs a command alongside a DNS server that advertises one plaintext member of the cluster
+ * {@code etcd.ns.svc.cluster.local}, on local port 2379. The last output line lists the first bytes of the connections
+ * to that port. Launched from source in a private network.
  */
 final class NamedWorld {
     private static final String SERVICE = "_etcd-client._tcp.etcd.ns.svc.cluster.local.";
@@ -27,7 +27,7 @@ final class NamedWorld {
 
     private NamedWorld() {}
 
-    /** The command is all that is given; its exit code is that of this program. */
+    /** Runs the arguments as a command and exits with its exit code. */
     public static void main(String[] command) throws IOException, InterruptedException {
         InetAddress here = InetAddress.getLoopbackAddress();
         Set<Integer> firstBytes = new ConcurrentSkipListSet<>();

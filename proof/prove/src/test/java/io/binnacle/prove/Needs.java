@@ -13,8 +13,7 @@ import java.util.Optional;
 import org.opentest4j.TestAbortedException;
 
 /**
- * What a test needs from the machine. Where it is absent the test is skipped with one line, or fails when
- * {@code CI=true}.
+ * Test prerequisites. If one is missing, the test is skipped with a one-line message, or fails when {@code CI=true}.
  */
 final class Needs {
     private Needs() {}
@@ -45,18 +44,21 @@ final class Needs {
                 .toString();
     }
 
-    /** The server of this repository; its absence is never a failure of these tests. */
+    /** This repository's server. Its absence never fails these tests. */
     static ServerCommand ourServer() {
         return OurServer.find().orElseThrow(() -> skip("skipped: there is no bin/etcd yet"));
     }
 
-    /** Network namespaces; a machine that does not allow them skips, in CI too. */
+    /** Creates network namespaces. Skips the test, even in CI, if the machine does not allow them. */
     static Namespaces namespaces(int size) {
         return Namespaces.create(size)
                 .orElseThrow(() -> skip("skipped: no network namespaces here (root and ip are needed)"));
     }
 
-    /** A network and mounts of a process's own; a machine that does not allow them skips, in CI too. */
+    /**
+     * Requires a private network and mounts for a process. Skips the test, even in CI, if the machine does not allow
+     * them.
+     */
     static void ownNetwork() {
         if (ToolRun.of(List.of("sh", "-c", "unshare -rnm ip link set lo up")).exit() != 0) {
             throw skip("skipped: no network of a process's own here (unshare and ip are needed)");
@@ -64,19 +66,19 @@ final class Needs {
     }
 
     /**
-     * What takes long and shows little that others do not, such as that real etcd passes a proof, so that the proof
-     * asks for nothing else: it runs where {@code BINNACLE_PROVE_PROOFS=1}.
+     * Gates slow tests that add little coverage, such as checking that real etcd passes a proof, which shows that the
+     * proof demands nothing extra. They run only if {@code BINNACLE_PROVE_PROOFS=1}.
      */
     static void proofOfTheProof() {
         if (!"1".equals(System.getenv("BINNACLE_PROVE_PROOFS"))) throw skip("skipped: BINNACLE_PROVE_PROOFS is not 1");
     }
 
-    /** What compares more than the check of one commit has time for: it runs where {@code BINNACLE_FULL=1}. */
+    /** Gates comparisons that take too long for the per-commit check. They run only if {@code BINNACLE_FULL=1}. */
     static void fullRun() {
         if (!"1".equals(System.getenv("BINNACLE_FULL"))) throw skip("skipped: BINNACLE_FULL is not 1");
     }
 
-    /** The long tests run only where {@code BINNACLE_INTEROP=1}. */
+    /** Long tests run only if {@code BINNACLE_INTEROP=1}. */
     static void longRun() {
         if (!"1".equals(System.getenv("BINNACLE_INTEROP"))) throw skip("skipped: BINNACLE_INTEROP is not 1");
     }

@@ -12,9 +12,9 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every RPC is allowed to, and refused, the same callers by our server as by real etcd, with the same words. */
+/** Our server allows and denies every RPC for the same callers as real etcd, with the same messages. */
 final class PermissionIT {
-    /** Changes of members, which a server may not offer. */
+    /** The error for membership changes, which a server might not implement. */
     private static final String NOT_SERVED = "12 unknown method Member";
 
     private static final String SECRET = "0123456789abcdef0123456789abcdef";

@@ -10,8 +10,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * The alert on lost members, computed for clusters of each size: where no further member may be lost, and never while
- * none is.
+ * Evaluates the lost-members alert for each cluster size. It must fire when no further member can be lost, and never
+ * while all are up.
  */
 final class QuorumAlertTest {
     private static final int SIZE_MAX = 7;
@@ -25,8 +25,8 @@ final class QuorumAlertTest {
                 .filter(line -> line.contains("expr: " + LOST))
                 .findFirst()
                 .orElseThrow();
-        // What is left is arithmetic, which awk knows but for the name of floor; a count of nothing is no series and
-        // fires nothing.
+        // The rest is arithmetic that awk can evaluate once floor is renamed. A count of zero yields no series, so it
+        // never fires.
         String arithmetic = rule.strip()
                 .substring("expr: ".length())
                 .replace(LOST, "lost")

@@ -40,13 +40,13 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What earlier releases stored is opened whole, by itself. */
-@Execution(ExecutionMode.CONCURRENT) // it measures no time
+/** Data stored by earlier releases opens intact, with no manual steps. */
+@Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
 final class ReleasedDataIT {
 
     private static final Duration READY_MAX = Duration.ofMinutes(2);
 
-    /** Recorded folders, one for each release. */
+    /** The recorded directories, one per release. */
     static List<Path> releases() throws IOException {
         try (Stream<Path> found = Files.list(Needs.shared().resolve("golden/released"))) {
             return found.filter(Files::isDirectory).sorted().toList();
@@ -66,7 +66,7 @@ final class ReleasedDataIT {
         }
     }
 
-    /** They know each other by the ports that they had. */
+    /** The members find each other at their recorded ports. */
     @ParameterizedTest
     @MethodSource("releases")
     void aClusterServesWhatItsReleaseStored(Path release, @TempDir Path temp) throws Exception {
@@ -160,7 +160,7 @@ final class ReleasedDataIT {
         }
     }
 
-    /** Whom the recorded users make it necessary to be. */
+    /** A root token if the recorded data has users; otherwise empty. */
     private static String token(JsonNode facts, String address) {
         if (facts.path("users").isEmpty()) return "";
         // recorded test data

@@ -22,14 +22,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With an etcdctl that stays, commands print the same and end the same. */
+/** With a resident etcdctl, commands produce the same output and exit codes. */
 final class ResidentIT {
     private static final Map<String, String> WANTED = Map.of("BINNACLE_RESIDENT", "1");
     private static final int CALLS = 40;
-    /** Of the recorded runs, so that the check of one commit has time for them. */
+    /** One in this many recorded runs is replayed, to fit in the per-commit check. */
     private static final int SHARE = 16;
 
-    /** Stands in for a resident, and pauses in the middle of a line for longer than its reader waits at a time. */
+    /** A fake resident that pauses mid-line for longer than its reader's timeout for one read. */
     private static final String SLOW_RESIDENT = """
         folder=$0/resident-$UID
         mkdir "$folder"
@@ -127,7 +127,7 @@ final class ResidentIT {
         return ToolRun.of(command, input, WANTED);
     }
 
-    /** Calls until there is a resident that is not this one, and gives its process. */
+    /** Makes calls until a resident other than the given one is running, and returns its process id. */
     private static long resident(String endpoint, long notThis) throws InterruptedException {
         Waiting.until("a resident etcdctl", Duration.ofMinutes(2), () -> {
             assertThat(call(endpoint, "", "get", "nothing").exit()).isZero();
@@ -137,7 +137,7 @@ final class ResidentIT {
         return known();
     }
 
-    /** Of the folder of the resident, and of the pipe in it that requests go through. */
+    /** The file modes of the resident's directory and of the request pipe in it. */
     private static List<String> modes() throws IOException {
         try (Stream<Path> folders = Files.list(Repository.root().resolve("tools/etcdctl/target"))) {
             Path folder = folders.filter(it -> Files.exists(it.resolve("ask")))
@@ -160,7 +160,7 @@ final class ResidentIT {
             }
             return 0;
         } catch (IOException gone) {
-            return 0; // it has just ended
+            return 0; // it has just exited
         }
     }
 }

@@ -17,7 +17,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code etcdutl snapshot restore} writes is what etcd's wrote, where that does not depend on chance. */
+/** {@code etcdutl snapshot restore} writes the same files as etcd's tool, except for nondeterministic parts. */
 final class RestoredFilesTest {
     private static final String LOG = "member/wal/0000000000000000-0000000000000000.wal";
 
@@ -67,7 +67,7 @@ final class RestoredFilesTest {
                 .isZero();
 
         assertThat(made.resolve("member/snap/db")).hasSameBinaryContentAs(recorded.resolve("member/snap/db"));
-        byte[] log = Files.readAllBytes(recorded.resolve(LOG)); // without the zeros at its end
+        byte[] log = Files.readAllBytes(recorded.resolve(LOG)); // recorded without trailing zeros
         try (InputStream in = Files.newInputStream(made.resolve(LOG))) {
             assertThat(in.readNBytes(log.length)).isEqualTo(log);
         }

@@ -17,11 +17,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What {@code packages/runtime/build} makes needs no Java but its own: a member and the tools run from it, with TLS
- * between members.
+ * The output of {@code packages/runtime/build} needs only its bundled Java: a member and the tools run from it, with
+ * peer TLS.
  */
 final class RuntimeIT {
-    // which take longer than all the rest
+    // caches take longer than everything else
     private static final Map<String, String> WITHOUT_CACHES = Map.of("BINNACLE_AOT", "off");
 
     @Test
@@ -29,7 +29,7 @@ final class RuntimeIT {
         Needs.longRun();
         Needs.ourServer();
         Path made = temp.resolve("runtime");
-        // One of a release that left no list of its files is replaced.
+        // A runtime from a release that left no file list is replaced.
         Files.createDirectories(made.resolve("bin"));
         Files.writeString(made.resolve("bin/etcd"), "#!/bin/sh\n# Made by packages/runtime/build.\n");
         build(made, WITHOUT_CACHES).output();
@@ -71,7 +71,7 @@ final class RuntimeIT {
         assertThat(file).hasContent("mine");
     }
 
-    /** The JVM is told to fail where it cannot use its cache. */
+    /** The JVM is configured to fail if it cannot use its cache. */
     @Test
     void itsCachesHoldWhereverItIsMoved(@TempDir Path temp) throws Exception {
         Needs.fullRun();
@@ -102,7 +102,7 @@ final class RuntimeIT {
                         + ", which this script has not made: move it away, or name another directory\n");
     }
 
-    /** Netty's libraries for one platform each. */
+    /** Netty's platform-specific libraries. */
     private static List<String> natives(Path made) throws IOException {
         try (Stream<Path> jars = Files.list(made.resolve("lib/server"))) {
             return jars.map(jar -> String.valueOf(jar.getFileName()))
@@ -117,7 +117,7 @@ final class RuntimeIT {
                 .output();
     }
 
-    /** With nothing in the environment that leads to another Java. */
+    /** A command whose environment has nothing that points to another Java installation. */
     private static List<String> bare(Path made, String program) {
         return List.of(
                 "env",

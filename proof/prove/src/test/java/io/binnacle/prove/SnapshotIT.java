@@ -31,11 +31,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.opentest4j.TestAbortedException;
 
 /**
- * Snapshots go between both tools and both servers in any combination; what is damaged or does not fit is refused and
- * leaves nothing.
+ * Snapshots work across any combination of the two tools and the two servers. One that is corrupted or does not fit is
+ * rejected and leaves nothing behind.
  */
 final class SnapshotIT {
-    /** A tool of either kind. */
+    /** Either implementation of a tool. */
     private interface Run {
         Said run(Path directory, List<String> arguments);
     }
@@ -104,7 +104,7 @@ final class SnapshotIT {
         return said;
     }
 
-    /** Writes of all kinds, so that a hash has something to say. */
+    /** Makes writes of all kinds, so that the hash is meaningful. */
     private static void fill(Run ctl, Path directory, String endpoint) {
         String at = "--endpoints=" + endpoint;
         for (int i = 0; i < 40; i++) good(ctl, directory, "put", "key" + i % 17, "value" + i, at);
@@ -296,7 +296,7 @@ final class SnapshotIT {
     @Test
     void aRestoreThatRunsOutOfDiskLeavesNothing(@TempDir Path temp) throws Exception {
         Path sample = Needs.shared().resolve("conformance/ctl-outputs/_files/sample.snap");
-        // Too small for the database; then for the log, which is made at its full size.
+        // Too small for the database, then too small for the log, which is preallocated at full size.
         for (int kilobytes : List.of(64, 20_000)) {
             Path mount = Files.createDirectory(temp.resolve("disk" + kilobytes));
             ToolRun mounted = ToolRun.of(

@@ -27,14 +27,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Starts recorded from real etcd, again with our server as a process: the same exit code, and every warning, error and
- * last line with the same text. Cases that end; with {@code -Dstartup.all=true} also those that serve.
+ * Replays startups recorded from real etcd against our server process, expecting the same exit code and the same text
+ * in every warning, error and final line. Covers the cases that exit; {@code -Dstartup.all=true} adds those that go on
+ * to serve.
  */
 final class StartupIT {
     private static final Duration END_MAX = Duration.ofMinutes(1);
     private static final Set<String> LEVELS = Set.of("warn", "error", "fatal", "panic");
 
-    /** Lines that each program has of its own, mostly about how its parts end. */
+    /** Lines specific to one implementation, mostly about components shutting down. */
     private static final Set<String> OWN_LINES = Set.of(
             "setting up serving from embedded etcd failed.",
             "closing client listener",
@@ -46,7 +47,7 @@ final class StartupIT {
             "the flag has no effect in this release",
             "the feature gate has no effect in this release");
 
-    /** May only shrink: cases that are known to differ; the reasons stand in docs/compat.md. */
+    /** Cases known to differ, with reasons in docs/compat.md. This list may only shrink. */
     private static final Set<String> DIFFERENT =
             Set.of("cluster-unresolvable", "corrupt-neg", "peer-and-client-same", "urls-dup");
 
@@ -85,7 +86,7 @@ final class StartupIT {
         assertThat(unexpected).isEmpty();
     }
 
-    /** Flags and files alone decide the others, which tests of the server's own module compare. */
+    /** The other cases are decided by flags and files alone, and are covered by the server module's own tests. */
     private static boolean isDecidedLate(JsonNode row) {
         for (JsonNode line : row.path("stderr")) {
             if (line.path("msg").asText().equals("failed to verify flags")) return false;
@@ -141,7 +142,7 @@ final class StartupIT {
             expected.clear();
             if (!first.equals("<USAGE>")) expected.add(filled(first));
         }
-        for (JsonNode line : row.path("stderr")) { // a panic is one line here, and Go's text there
+        for (JsonNode line : row.path("stderr")) { // a panic is one log line here, but Go's panic text in etcd
             if (line.asText().startsWith("panic: ")
                     && expected.stream().noneMatch(each -> each.startsWith("panic: "))) {
                 expected.add(filled(line.asText()));

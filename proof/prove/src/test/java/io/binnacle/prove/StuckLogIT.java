@@ -15,9 +15,9 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A log that nobody reads, as behind {@code | less}, holds up neither a member nor its end. */
+/** An unread log, as with {@code | less}, blocks neither a member nor its shutdown. */
 final class StuckLogIT {
-    /** Each of them gets a line that holds its key: the system keeps 64 KiB of what is not read. */
+    /** Each put logs a line containing its key, and the OS buffers only 64 KiB of unread output. */
     private static final int PUTS = 20;
 
     private static final int KEY_BYTES = 50_000;
@@ -40,7 +40,7 @@ final class StuckLogIT {
                 client.put(PutRequest.newBuilder().setKey(key).build()).orThrow();
             }
 
-            // every write to a file fails from now on
+            // makes all further file writes fail
             ToolRun.of(List.of("prlimit", "--pid=" + member.pid(), "--fsize=1")).output();
             client.put(
                     PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build());

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A few swap histories; {@code bin/prove swap} runs them in full. */
-@Execution(ExecutionMode.CONCURRENT) // it measures no time
+@Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
 final class SwapIT {
     @Test
     void directoriesSurviveSwapsAmongRealVersions(@TempDir Path temp) throws Exception {

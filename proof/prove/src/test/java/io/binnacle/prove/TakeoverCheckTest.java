@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code etcdutl check takeover} says of directories that real members have left. */
+/** Tests the output of {@code etcdutl check takeover} on directories left by real members. */
 final class TakeoverCheckTest {
 
     private record Said(int exit, String text) {}

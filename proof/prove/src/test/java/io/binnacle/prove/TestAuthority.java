@@ -10,10 +10,10 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * An authority with certificates for a server and some clients, as PEM files; made by the JDK's keytool. The common
- * name of each is its name; {@code stranger}'s is signed by another authority.
+ * A CA with certificates for a server and several clients, as PEM files generated with the JDK's keytool. Each
+ * certificate's common name is its name. The one for {@code stranger} is signed by a different CA.
  *
- * @param directory where the files are
+ * @param directory the directory that holds the files
  */
 record TestAuthority(Path directory) {
     private static final String PASSWORD = "changeit";
@@ -75,7 +75,7 @@ record TestAuthority(Path directory) {
         return "-----BEGIN " + label + "-----\n" + body + "\n-----END " + label + "-----\n";
     }
 
-    /** The file of the authority that the server trusts. */
+    /** The certificate file of the CA that the server trusts. */
     Path authority() {
         return certificate("ca");
     }

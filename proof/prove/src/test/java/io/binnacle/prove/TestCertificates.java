@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Good and bad certificates, as PEM files and in memory, made without another process. One thread. */
+/** Valid and invalid certificates, as PEM files and in memory, generated in-process. Not thread-safe. */
 final class TestCertificates {
     private static final List<String> CLIENT = List.of(Subject.CLIENT);
     private static final List<String> BOTH = List.of(Subject.SERVER, Subject.CLIENT);
@@ -35,7 +35,7 @@ final class TestCertificates {
         TestCertificates all = new TestCertificates(Files.createDirectory(temp.resolve("certificates")));
         all.add("ca", "authority", List.of(), List.of(), null);
         all.add("other", "stranger", List.of(), List.of(), null);
-        all.add("twin", "authority", List.of(), List.of(), null); // another one of the same name
+        all.add("twin", "authority", List.of(), List.of(), null); // a different CA with the same name
         all.add("server", "server", List.of("localhost", "127.0.0.1", "::1"), BOTH, "ca");
         all.add("second", "second", List.of("localhost", "127.0.0.1", "::1"), BOTH, "ca");
         all.add("good", "alice", List.of("alice.example"), CLIENT, "ca");
@@ -106,7 +106,7 @@ final class TestCertificates {
         Files.writeString(file(file + ".key"), each.keyPem());
     }
 
-    /** A list of one revoked serial number; nobody looks at its signature. */
+    /** A revocation list with one serial number. Its signature is never checked. */
     private static byte[] list(BigInteger serial) {
         // ECDSA with SHA-256
         byte[] algorithm = der(0x30, new byte[] {6, 8, 0x2a, (byte) 0x86, 0x48, (byte) 0xce, 0x3d, 4, 3, 2});
@@ -138,12 +138,12 @@ final class TestCertificates {
         return found;
     }
 
-    /** A file among them. */
+    /** Resolves a file in the certificate directory. */
     Path file(String name) {
         return directory.resolve(name);
     }
 
-    /** Flags that name a certificate and its key; {@code prefix} such as {@code peer-}. */
+    /** The flags for a certificate and its key, with a {@code prefix} such as {@code peer-}. */
     List<String> flags(String prefix, String name) {
         return List.of(
                 "--" + prefix + "cert-file=" + file(name + ".crt"), "--" + prefix + "key-file=" + file(name + ".key"));

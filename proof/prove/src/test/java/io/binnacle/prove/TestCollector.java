@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 
-/** A collector of spans as OpenTelemetry's protocol wants it, which keeps what it is sent. Any thread. */
+/** A collector that implements the OpenTelemetry protocol and records the spans it receives. Thread-safe. */
 final class TestCollector implements AutoCloseable {
     private final List<ResourceSpans> received = new CopyOnWriteArrayList<>();
     private final Server server;
@@ -66,7 +66,7 @@ final class TestCollector implements AutoCloseable {
         return ServerSetup.LOOPBACK + ":" + server.getPort();
     }
 
-    /** Who has sent spans, a line each. */
+    /** The senders of spans, one per line. */
     List<String> senders() {
         return received.stream()
                 .map(sent -> facts(sent.getResource().getAttributesList()))
@@ -74,7 +74,7 @@ final class TestCollector implements AutoCloseable {
                 .toList();
     }
 
-    /** The spans of a trace in the order of their beginnings, a line each. */
+    /** A trace's spans in start order, one per line. */
     List<String> spans(String traceId) {
         List<Span> spans = new ArrayList<>();
         for (ResourceSpans sent : received) {
@@ -88,7 +88,7 @@ final class TestCollector implements AutoCloseable {
         return spans.stream().map(span -> line(span, spans)).toList();
     }
 
-    /** How many traces there are. */
+    /** The number of traces. */
     long traces() {
         return received.stream()
                 .flatMap(sent -> sent.getScopeSpansList().stream())

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The real etcdctl, over TLS, with client certificates that name users: our server lets in and refuses as real etcd
- * does.
+ * Our server accepts and rejects the same requests as real etcd when the real etcdctl connects over TLS with client
+ * certificates that identify users.
  */
 final class TlsIT {
 

@@ -29,15 +29,15 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that shows what it is told to and says what came of it: the status of an answer, the name of an alert, or
- * that the connection was closed. Immutable.
+ * A configurable TLS client that reports the outcome: a response status, an alert name, or a closed connection.
+ * Immutable.
  *
- * @param certificate to show, whatever the server asks for; null for none
- * @param versions to offer; empty for the usual ones
- * @param suites to offer; empty for the usual ones
- * @param protocols to offer by ALPN
- * @param serverName to ask for; empty for none
- * @param trusting whether any server is accepted; else none is
+ * @param certificate the certificate to present, whatever the server requests; null for none
+ * @param versions the TLS versions to offer; empty for the defaults
+ * @param suites the cipher suites to offer; empty for the defaults
+ * @param protocols the ALPN protocols to offer
+ * @param serverName the server name to request; empty for none
+ * @param trusting true to trust every server, false to trust none
  */
 record TlsProbe(
         @Nullable Made certificate,
@@ -47,7 +47,7 @@ record TlsProbe(
         String serverName,
         boolean trusting) {
     private static final Pattern ALERT = Pattern.compile("fatal alert: (\\w+)");
-    private static final int ALERT_MILLIS_MAX = 400; // how long a refusal may be behind the client's last message
+    private static final int ALERT_MILLIS_MAX = 400; // how long a rejection may lag the client's last message
     private static final int ANSWER_MILLIS_MAX = 10_000;
 
     static TlsProbe with(@Nullable Made certificate) {
@@ -74,7 +74,7 @@ record TlsProbe(
         return new TlsProbe(certificate, versions, suites, protocols, serverName, false);
     }
 
-    /** Asks for {@code /version}. */
+    /** Requests {@code /version}. */
     String ask(InetAddress host, int port) {
         try (Socket plain = new Socket()) {
             plain.connect(new InetSocketAddress(host, port), ANSWER_MILLIS_MAX);
@@ -105,7 +105,8 @@ record TlsProbe(
         socket.getOutputStream()
                 .write("GET /version HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n"
                         .getBytes(StandardCharsets.US_ASCII));
-        // The status line's begin and no more: etcd's peers now and then end such a connection five seconds late.
+        // Read only the start of the status line, because etcd peers sometimes close such a connection five seconds
+        // late.
         String text = new String(in.readNBytes(12), StandardCharsets.ISO_8859_1);
         return text.startsWith("HTTP/1.1 ") ? text.substring(9) : "answer: " + text;
     }
@@ -133,7 +134,7 @@ record TlsProbe(
         return context;
     }
 
-    /** Sends bytes that are no TLS, or an old version of it, and says what comes back. */
+    /** Sends non-TLS bytes, or an old TLS version, and describes the response. */
     static String raw(InetAddress host, int port, byte[] bytes) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(host, port), ANSWER_MILLIS_MAX);
@@ -147,7 +148,7 @@ record TlsProbe(
         }
     }
 
-    /** Shows one certificate, or none. */
+    /** Presents one certificate, or none. */
     private static final class Shows extends X509ExtendedKeyManager {
         private final @Nullable Made certificate;
 

@@ -19,17 +19,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The real etcdctl with each of its flags about TLS, over TCP, IPv6 and Unix sockets, towards good and wrong ports: it
- * says the same of our server as of real etcd.
+ * The real etcdctl prints the same output for our server as for real etcd with each of its TLS flags, over TCP, IPv6
+ * and Unix sockets, against both correct and wrong ports.
  */
 final class TlsToolIT {
     private static final Duration LINE_MAX = Duration.ofSeconds(15);
 
     /**
-     * A server and where it listens.
+     * A server and its listen addresses.
      *
-     * @param flags with {@code PORT} and {@code DIR} to be filled in; the first of its client URLs is advertised
-     * @param urls its client URLs; likewise
+     * @param flags its flags, with {@code PORT} and {@code DIR} placeholders; the first client URL is advertised
+     * @param urls its client URLs, with the same placeholders
      */
     private record Bed(String name, List<String> urls, List<String> flags, List<Run> runs) {}
 
@@ -63,8 +63,8 @@ final class TlsToolIT {
     }
 
     /**
-     * A server that closes while its client still speaks may be heard in several ways; what etcdctl makes of it is the
-     * same.
+     * A server that closes while its client is still sending can cause several different errors, but etcdctl's outcome
+     * is the same.
      */
     private static boolean isTorn(String one, String other) {
         return !one.equals(other)
@@ -155,7 +155,7 @@ final class TlsToolIT {
                 any.add(new Run(endpoint, flags));
             }
         }
-        List<Run> mutual = new ArrayList<>(any.subList(0, 8)); // to the one endpoint
+        List<Run> mutual = new ArrayList<>(any.subList(0, 8)); // the runs for the first endpoint
         mutual.add(new Run(https, List.of(authority, strange, strangeKey)));
         mutual.add(new Run(https, List.of(authority, cert)));
         mutual.add(new Run(https, List.of(authority, cert, strangeKey)));

@@ -7,7 +7,7 @@ import io.binnacle.prove.process.RealEtcd;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** All recorded runs of the tools, as {@code bin/prove tools} does them. */
+/** Replays all recorded tool runs, as {@code bin/prove tools} does. */
 final class ToolCasesIT {
     @Test
     void ourToolsOnOurServerDoAsRecorded() {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The recorded runs of the tools that need no server, inside this JVM, and the recorded table of commands and flags.
+ * Replays in this JVM the recorded tool runs that need no server, and checks the recorded table of commands and flags.
  */
 final class ToolCasesTest {
     private static final ServerCommand NO_SERVER = new ServerCommand("none", "", List.of("false"));

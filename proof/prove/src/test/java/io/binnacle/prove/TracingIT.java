@@ -31,7 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Spans of clients' calls reach a collector as those of real etcd do; without tracing nothing of its library is loaded.
+ * Spans of client calls reach a collector just as real etcd's do. With tracing disabled, the tracing library is not
+ * loaded.
  */
 final class TracingIT {
     private static final Duration CALL_MAX = Duration.ofSeconds(20);
@@ -41,7 +42,8 @@ final class TracingIT {
     private static final ByteString KEY = ByteString.copyFromUtf8("a");
 
     /**
-     * A call, its status and whether that is the server's fault; events of the call itself; the work within, if any.
+     * A call and its expected spans: the status and whether it is a server fault, the call's own events, and any nested
+     * work.
      */
     private record Step(String method, ByteString request, String status, String events, String work) {
         Step(String method, MessageLite request, String status, String work) {
@@ -162,7 +164,7 @@ final class TracingIT {
                         STEPS.getFirst().request().toByteArray(),
                         Map.of("traceparent", "00-" + TRACE.formatted(999) + "-" + PARENT + "-00"),
                         CALL_MAX);
-                server.stop(); // sends what is left
+                server.stop(); // flushes the remaining spans
             }
             for (int at = 0; at < STEPS.size(); at++) {
                 assertThat(collector.spans(TRACE.formatted(at)))
@@ -205,7 +207,7 @@ final class TracingIT {
         ServerSetup setup = ServerSetup.recorded(temp.resolve("data"), flags(nobody, 1_000_000));
         try (ServerProcess server = ServerProcess.start(Needs.ourServer(), setup);
                 RawCalls calls = new RawCalls(setup.clientAddress())) {
-            for (int at = 0; at < 3_000; at++) { // more than waits for a collector at most
+            for (int at = 0; at < 3_000; at++) { // more than the export queue holds
                 assertThat(calls.unary(
                                 "/etcdserverpb.KV/Put",
                                 STEPS.getFirst().request().toByteArray(),

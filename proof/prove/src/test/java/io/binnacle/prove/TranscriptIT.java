@@ -17,7 +17,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Replays of the recorded API scenarios. */
-@Execution(ExecutionMode.CONCURRENT) // it measures no time
+@Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
 final class TranscriptIT {
     private static final int DIFFERENCES_SHOWN_MAX = 10;
 

@@ -9,7 +9,7 @@ import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.World;
 import java.util.List;
 
-/** Asks every member for the hash of its keys once all is quiet. */
+/** Requests every member's key hash once the cluster is idle. */
 final class HashRound {
 
     private static final long TIMEOUT_NANOS = 10_000_000_000L;

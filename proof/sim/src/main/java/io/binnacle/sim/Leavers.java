@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Members that were removed and whose processes run on for a while, since operators are no faster. Clients know them
- * still; they must lead nobody, and whatever they answer is judged as any other answer.
+ * Removed members whose processes keep running for a while, since operators take time to stop them. Clients still know
+ * their addresses. They must never become leader, and their responses are checked like any others.
  */
 final class Leavers implements Addresses {
 
@@ -28,7 +28,7 @@ final class Leavers implements Addresses {
     private final List<Host> leaving = new ArrayList<>();
     private final List<Host> cutOff = new ArrayList<>();
 
-    /** Of a cluster whose present hosts are always in this list. */
+    /** The given list must always hold the cluster's current hosts. */
     Leavers(World world, Links links, PeerNet net, List<Host> present) {
         this.world = world;
         this.links = links;
@@ -50,7 +50,7 @@ final class Leavers implements Addresses {
         return links.client(client, host);
     }
 
-    /** Cuts a host off, as long as its member is there. */
+    /** Isolates a host for as long as its member belongs to the cluster. */
     void cutOff(Host host) {
         cutOff.add(host);
         cut(host, true);
@@ -64,7 +64,7 @@ final class Leavers implements Addresses {
         }
     }
 
-    /** Its member was removed: some machines are turned off at once, others are not. */
+    /** Handles the removal of a host's member. Some machines are shut down immediately; others keep running. */
     void leave(Host host) {
         boolean heals = cutOff.remove(host);
         if (host.life() == null || random.nextInt(3) == 0) {
@@ -80,7 +80,7 @@ final class Leavers implements Addresses {
         });
     }
 
-    /** A member has won an election: none of these may. */
+    /** Checks that a newly elected leader is not a removed member. */
     void judge(Life leader) {
         if (!leaving.contains(leader.host())) return;
         throw new Violation(

@@ -7,13 +7,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What came of one seed.
+ * The result of one seed.
  *
- * @param traceHash over everything that happened
- * @param completed operations of clients that were answered
- * @param simulatedNanos virtual time
- * @param cpuNanos of the thread that ran it
- * @param violation what must not have happened; null if nothing
+ * @param traceHash a hash of everything that happened
+ * @param completed the number of client operations that got a response
+ * @param simulatedNanos elapsed virtual time
+ * @param cpuNanos CPU time of the thread that ran the seed
+ * @param violation the violation found, or null
  */
 record Report(
         long seed,
@@ -34,7 +34,7 @@ record Report(
     private static final int LEADER_CHANGES_MIN = 3;
     private static final int FAULTS_MIN = 10;
     private static final int KINDS_MIN = 4;
-    /** In that few seeds little may happen by chance. */
+    /** With fewer seeds than this, low activity may be just bad luck. */
     private static final int SEEDS_MIN = 10;
 
     int faultCount() {
@@ -43,7 +43,7 @@ record Report(
         return sum;
     }
 
-    /** Whether enough happened for the seed to say something. */
+    /** Whether enough happened for the seed to be meaningful. */
     boolean counts() {
         return completed >= COMPLETED_MIN
                 && leaderChanges >= LEADER_CHANGES_MIN
@@ -51,7 +51,7 @@ record Report(
                 && faults.size() >= KINDS_MIN;
     }
 
-    /** Whether a run of this many seeds is conclusive: half of them must count. */
+    /** Whether a run of this many seeds is conclusive: at least half of them must be meaningful. */
     static boolean suffices(int seeds, int counted) {
         return seeds < SEEDS_MIN || counted * 2 >= seeds;
     }

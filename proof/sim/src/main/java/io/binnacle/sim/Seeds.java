@@ -1,11 +1,11 @@
 package io.binnacle.sim;
 
-/** What the number of a seed alone decides. */
+/** Parameters derived solely from the seed number. */
 final class Seeds {
 
     private Seeds() {}
 
-    /** How much virtual time a seed has. */
+    /** A seed's duration in virtual time. */
     static int seconds(long seed) {
         return switch ((int) Math.floorMod(seed / 10, 5L)) {
             case 0 -> 25;
@@ -15,7 +15,7 @@ final class Seeds {
         };
     }
 
-    /** How many members the cluster of a seed has. */
+    /** The number of members in a seed's cluster. */
     static int members(long seed) {
         return switch ((int) Math.floorMod(seed, 10L)) {
             case 0 -> 1;

@@ -11,14 +11,14 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How the members of a simulated cluster are configured: as in production, with snapshots and purges so often that they
- * happen.
+ * Member configuration for a simulated cluster: as in production, but with snapshots and purges frequent enough to
+ * occur in a run.
  */
 final class Setups {
 
     private static final Path DATA = Path.of("/d/data");
 
-    /** The checks of votes count on as much. */
+    /** The vote checks assume at least this timeout. */
     private static final int ELECTION_MILLIS_MIN = 1000;
 
     private final int members;
@@ -29,7 +29,7 @@ final class Setups {
     private final int electionTicks;
     private long quotaBytes = -1;
     private final Map<String, List<String>> founders = new TreeMap<>();
-    /** What joiners know of the cluster, by their numbers. */
+    /** Each joining member's view of the cluster, by host number. */
     private final Map<Integer, Map<String, List<String>>> joiners = new HashMap<>();
 
     Setups(SplittableRandom random, int members) {
@@ -48,7 +48,7 @@ final class Setups {
         return members;
     }
 
-    /** How large databases may grow from now on; without this there is no limit. */
+    /** Sets the database quota. By default there is none. */
     void quotaBytes(long limit) {
         quotaBytes = limit;
     }
@@ -61,7 +61,7 @@ final class Setups {
         return "http://10.0.0." + number + ":2380";
     }
 
-    /** A member joins a cluster of these members, of which it is one. */
+    /** Registers a joining member. The given member list includes the joiner itself. */
     void join(int number, List<Member> members) {
         Map<String, List<String>> cluster = new TreeMap<>();
         for (Member member : members) {

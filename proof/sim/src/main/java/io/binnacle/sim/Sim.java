@@ -26,9 +26,9 @@ public final class Sim {
           --seconds: virtual seconds a seed (25 to 110, by the seed); --members: 1, 3 or 5 (by the seed)
         """;
 
-    /** Clusters that come to a standstill tell their clients nothing: after this many of them the run ends. */
+    /** The run stops after this many stalled clusters, since their clients observe nothing. */
     private static final int STANDSTILLS_MAX = 4;
-    /** In shorter seeds less happens than what makes them count, so they do not speak against a run. */
+    /** Shorter seeds have too little activity to be meaningful, so they are not held against a run. */
     private static final int SECONDS_THAT_COUNT = 60;
 
     private final Map<FaultKind, Integer> faults = new EnumMap<>(FaultKind.class);
@@ -54,7 +54,7 @@ public final class Sim {
 
     private Sim() {}
 
-    /** Exit code 0: nothing was violated; 1: something was, or too little happened; 2: wrong usage. */
+    /** Exits with 0 if there was no violation, 1 on a violation or too little activity, and 2 on a usage error. */
     public static void main(String[] args) throws IOException {
         Sim sim = new Sim();
         if (!sim.read(new ArrayDeque<>(Arrays.asList(args)))) {
@@ -65,7 +65,7 @@ public final class Sim {
         System.exit(sim.run() ? 0 : 1);
     }
 
-    /** Members keep their logs to themselves: they would cost more than all the rest. */
+    /** Disables member logging, which would cost more than everything else combined. */
     static void quietLogs() {
         ((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).setLevel(Level.OFF);
     }

@@ -34,7 +34,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/** One seed: a cluster, its clients and its misfortunes, from the first start to the last check. */
+/** Runs one seed: a cluster, its clients and its faults, from first start to final check. */
 final class Simulation implements Cluster, LifeWatcher {
 
     private static final long SECOND = 1_000_000_000L;
@@ -42,7 +42,8 @@ final class Simulation implements Cluster, LifeWatcher {
     /** How long a minority stays broken at the end. */
     private static final long MINORITY_NANOS = 8 * SECOND;
     /**
-     * Members that had died have to start, a leader may have to find out that nobody hears it, and another is elected.
+     * Allows time for crashed members to restart, for a leader to discover that it reaches nobody, and for a new
+     * election.
      */
     private static final int SILENCE_ELECTIONS_MAX = 5;
 
@@ -52,7 +53,7 @@ final class Simulation implements Cluster, LifeWatcher {
 
     private final long seed;
     private final boolean endToEnd;
-    /** When clients are to end. */
+    /** When the clients should stop. */
     private long nanos;
 
     private final World world;
@@ -71,12 +72,12 @@ final class Simulation implements Cluster, LifeWatcher {
     private int leaderChanges;
     private int hostsMade;
     private long revision;
-    /** Since when the same member has led, and nothing has gone wrong. */
+    /** The start of the current period with the same leader and no faults. */
     private long steadyNanos;
 
     /**
-     * A seed and its virtual time; with {@code endToEnd} only what clients can see is judged; what happens is shown on
-     * {@code out} unless that is null.
+     * Creates a simulation for a seed and a virtual duration. With {@code endToEnd}, only client-visible behavior is
+     * checked. Events are printed to {@code out} unless it is null.
      */
     Simulation(long seed, int seconds, int members, boolean endToEnd, @Nullable PrintStream out) {
         this.seed = seed;
@@ -93,7 +94,7 @@ final class Simulation implements Cluster, LifeWatcher {
         this.faults = new Faults(world, this, net);
     }
 
-    /** Runs it; whatever is violated stands in the report. */
+    /** Runs the simulation. Any violation is returned in the report. */
     Report run() throws IOException {
         long began = cpuNanos();
         Violation violation = null;
@@ -141,7 +142,7 @@ final class Simulation implements Cluster, LifeWatcher {
         calm();
         workload.records().stop();
         settle();
-        world.runUntil(world.now() + 6 * SECOND); // watchers with slow clients and broken streams
+        world.runUntil(world.now() + 6 * SECOND); // lets slow and disconnected watchers catch up
         KvHistory history = FinalChecks.check(
                 workload.records(),
                 workload.auditors().getFirst(),
@@ -157,8 +158,8 @@ final class Simulation implements Cluster, LifeWatcher {
     }
 
     /**
-     * All is put right but for a minority, which is broken for a while: each of the others answers, and goes on
-     * answering.
+     * Heals everything except a minority, which is broken for a while. Every other member must respond and keep
+     * responding.
      */
     private void withoutMinority() {
         faults.end();
@@ -179,8 +180,7 @@ final class Simulation implements Cluster, LifeWatcher {
     }
 
     /**
-     * Nothing goes wrong any more: clients of each kind must get answers soon, once they have given up what they had
-     * begun before.
+     * Runs the fault-free phase. Clients of every kind must get responses soon after abandoning their earlier requests.
      */
     private void calm() {
         Records records = workload.records();
@@ -193,7 +193,7 @@ final class Simulation implements Cluster, LifeWatcher {
         before.forEach((kind, count) -> {
             long deadline = nanos + CALM_NANOS;
             while (records.completedCount(kind) - count < answersMin(kind)) {
-                // who makes room in a full database does so in bounded time, or that is a violation of its own
+                // Freeing space in a full database is time-bounded; exceeding that bound is a separate violation.
                 if (records.spaces().isFull()) deadline = Math.min(world.now() + CALM_NANOS, nanos + SETTLE_NANOS_MAX);
                 if (world.now() > deadline) {
                     throw new Violation(
@@ -206,7 +206,7 @@ final class Simulation implements Cluster, LifeWatcher {
         });
     }
 
-    /** How many answers clients of a kind must get in calm times. */
+    /** The number of responses that clients of a kind must get in the fault-free phase. */
     private static int answersMin(ClientKind kind) {
         return switch (kind) {
             case KEYS -> 50;
@@ -216,7 +216,7 @@ final class Simulation implements Cluster, LifeWatcher {
         };
     }
 
-    /** What members hold is compared once compactions and commits have come to their end. */
+    /** Compares the members' states once compactions and commits have finished. */
     private void judgeStates() {
         long deadline = world.now() + SETTLE_NANOS_MAX;
         for (String difference = WholeState.difference(hosts);
@@ -236,7 +236,7 @@ final class Simulation implements Cluster, LifeWatcher {
         }
     }
 
-    /** Waits until everybody has the same state and has told it. */
+    /** Waits until all members have reached and reported the same state. */
     private void settle() {
         long deadline = world.now() + SETTLE_NANOS_MAX;
         while (!settled()) {

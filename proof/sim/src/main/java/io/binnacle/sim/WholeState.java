@@ -36,8 +36,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that members hold, once nothing happens any more: the same on all of them, in a sound file, and the same again
- * for a process that would start on it now.
+ * Checks the members' complete state once the cluster is idle. It must be identical on all members, be stored in a
+ * valid file, and look the same to a process newly started on it.
  */
 final class WholeState {
 
@@ -48,8 +48,8 @@ final class WholeState {
     private WholeState() {}
 
     /**
-     * Where the databases of members differ, for people; null if they hold the same. What only concerns the file itself
-     * does not count.
+     * A human-readable difference between the members' databases; null if they match. Details that concern only the
+     * file itself are ignored.
      */
     static @Nullable String difference(List<Host> hosts) {
         Map<String, String> first = null;
@@ -64,7 +64,7 @@ final class WholeState {
         return null;
     }
 
-    /** Whether all that a member has applied is in its file. */
+    /** Whether everything a member has applied is in its file. */
     static boolean isDurable(Host host) {
         return member(host).backend().uncommittedBytes() == 0;
     }
@@ -111,7 +111,7 @@ final class WholeState {
         return value == null ? "nothing" : value.length() <= SHOWN ? value : value.substring(0, SHOWN) + "…";
     }
 
-    /** Judges the file of a member, and what a new process makes of its disk. */
+    /** Checks a member's database file and the state a new process recovers from its disk. */
     static void judgeDisk(Host host) {
         SimDisk disk = host.disk().fork(new SplittableRandom(host.number()));
         LocalMember running = member(host);
@@ -157,7 +157,7 @@ final class WholeState {
         }
     }
 
-    /** What a member has in memory, by name. */
+    /** A member's in-memory state, by name. */
     private static Map<String, String> known(LocalMember member) {
         Map<String, String> known = new LinkedHashMap<>();
         Published now = member.hold();

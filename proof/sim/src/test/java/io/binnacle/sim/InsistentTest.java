@@ -9,7 +9,7 @@ import io.binnacle.sim.world.Violation;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Members that can reach most of the others have to answer, and one that can't has nothing to say. */
+/** Members that can reach a quorum must respond, and a member that cannot must not. */
 class InsistentTest {
 
     private static final long SILENCE_NANOS_MAX = 5 * Script.SECOND;

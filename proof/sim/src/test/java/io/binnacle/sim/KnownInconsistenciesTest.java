@@ -41,8 +41,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Ways in which members of an etcd cluster have come to hold different data, or have lost some, by what etcd's own
- * tracker says; each test is named after what must not happen here. Watchers have tests of their own.
+ * Regression tests for data divergence and data loss reported in etcd's issue tracker. Each test's name states what
+ * must not happen here. Watchers are tested separately.
  */
 class KnownInconsistenciesTest {
 
@@ -53,7 +53,7 @@ class KnownInconsistenciesTest {
         Sim.quietLogs();
     }
 
-    /** The power of a host fails when its disk is about to do the n-th thing of a kind. */
+    /** Cuts a host's power just before the n-th matching disk operation. */
     private static void failPower(Host host, int after, Predicate<DiskOperation> concerned) {
         int[] left = {after};
         host.disk()
@@ -73,7 +73,7 @@ class KnownInconsistenciesTest {
         return operation.path().endsWith("db");
     }
 
-    /** etcd 13766: the index of what is applied was stored apart from the data that it covers. */
+    /** Known etcd bug: the applied index was stored separately from the data it covers. */
     @Test
     void aCrashInTheMiddleOfACommitAppliesNoEntryTwiceAndLosesNone() throws Exception {
         Script script = new Script(1, 3, 10_000);
@@ -88,7 +88,7 @@ class KnownInconsistenciesTest {
         }
     }
 
-    /** etcd 14370: a sole member answered before the entry was on its disk. */
+    /** Known etcd bug: a sole member responded before the entry was on disk. */
     @Test
     void aSoleMemberAnswersNoWriteThatAPowerLossCanStillTake() throws Exception {
         for (int seed = 1; seed <= 15; seed++) {
@@ -126,8 +126,8 @@ class KnownInconsistenciesTest {
     }
 
     /**
-     * etcd 11651 and 14571: the revision of users and roles was not restored, or not with the data; members then judged
-     * writes differently.
+     * Known etcd bugs: the auth revision was not restored, or not together with the data, so members disagreed on which
+     * writes to allow.
      */
     @Test
     void membersThatStartAgainOrTakeASnapshotHaveTheUsersAndTheirRevisionOfTheOthers() throws Exception {
@@ -188,7 +188,7 @@ class KnownInconsistenciesTest {
         assertThat(script.member(away).published().auth().enabled()).isTrue();
     }
 
-    /** etcd 14685: an interrupted defragmentation left a database whose index was behind its data. */
+    /** Known etcd bug: an interrupted defragmentation left a database whose index was behind its data. */
     @Test
     void aCrashInTheMiddleOfADefragmentationLeavesDataAndIndexTogether() throws Exception {
         Script script = new Script(3, 3, 10_000);
@@ -210,8 +210,8 @@ class KnownInconsistenciesTest {
     }
 
     /**
-     * etcd 17780: the newest revision was a deletion that a compaction removed; after a restart that revision was given
-     * again.
+     * Known etcd bug: compaction removed a deletion that was the latest revision, and that revision was reused after a
+     * restart.
      */
     @Test
     void theRevisionDoesNotGoDownThoughACompactionRemovesTheNewestDeletion() throws Exception {
@@ -223,7 +223,7 @@ class KnownInconsistenciesTest {
                 .getHeader()
                 .getRevision();
         script.compact(script.leader(), revision);
-        script.run(2 * SECOND); // so that all members have removed and committed
+        script.run(2 * SECOND); // lets all members finish removing and commit
         for (Host host : script.hosts) host.kill(true);
         script.hosts.forEach(script::start);
         script.awaitReady();
@@ -235,7 +235,7 @@ class KnownInconsistenciesTest {
         script.converged();
     }
 
-    /** etcd 18055: a second snapshot came while the first was being taken over. */
+    /** Known etcd bug: a second snapshot arrived while the first was being installed. */
     @Test
     void aMemberTakesOneSnapshotAfterTheOther() throws Exception {
         Script script = new Script(5, 3, 20);
@@ -244,7 +244,7 @@ class KnownInconsistenciesTest {
             script.isolate(away, true);
             Host leader = script.leaderOtherThan(away);
             script.puts(leader, "k" + round, 150);
-            script.run(40 * SECOND); // so that the log is cut: it is kept for a while after a snapshot
+            script.run(40 * SECOND); // outlasts log retention after a snapshot
             int before = script.net.snapshots();
             script.isolate(away, false);
             if (round % 2 == 0) {
@@ -258,8 +258,8 @@ class KnownInconsistenciesTest {
     }
 
     /**
-     * etcd 18667: a transaction failed at a read of a compacted revision after it had written, and members differed in
-     * how far it had come.
+     * Known etcd bug: a transaction wrote and then failed on a read of a compacted revision, and members differed in
+     * how much of it they applied.
      */
     @Test
     void aTransactionThatReadsACompactedRevisionIsRefusedWholeOnEveryMember() throws Exception {
@@ -303,8 +303,8 @@ class KnownInconsistenciesTest {
     }
 
     /**
-     * Found by seed 235432674: whoever still took it for the leader was told that there is no such lease, since it did
-     * not know yet that the entry with the grant is committed.
+     * Found by seed 235432674: a restarted leader reported a lease as missing to members that still considered it the
+     * leader, because it did not yet know that the grant entry was committed.
      */
     @Test
     void aLeaderThatStartsAgainDeniesNoLeaseThatItGranted() throws Exception {
@@ -327,7 +327,9 @@ class KnownInconsistenciesTest {
         }
     }
 
-    /** etcd 12535: a member that did not know a lease skipped its end, and its revision stayed behind from then on. */
+    /**
+     * Known etcd bug: a member that did not know a lease skipped its revocation, and its revision lagged from then on.
+     */
     @Test
     void theEndOfALeaseMovesTheRevisionAlikeOnMembersThatStartedAgainOrTookASnapshot() throws Exception {
         Script script = new Script(7, 3, 25);
@@ -352,8 +354,8 @@ class KnownInconsistenciesTest {
     }
 
     /**
-     * etcd 15247 and 12528: a leader that had been stuck took itself for one still and ended leases that were kept
-     * alive under the next.
+     * Known etcd bugs: a stalled leader still considered itself the leader and revoked leases that were kept alive
+     * under its successor.
      */
     @Test
     void aLeaderThatWasStuckEndsNoLeaseThatIsKeptAliveUnderTheNext() throws Exception {
@@ -378,7 +380,7 @@ class KnownInconsistenciesTest {
         }
     }
 
-    /** etcd 20418: a leader that had been paused confirmed reads with answers to an older question. */
+    /** Known etcd bug: a leader that had been paused confirmed reads using responses to an earlier request. */
     @Test
     void aLeaderThatWasPausedAnswersNoReadFromItsPast() throws Exception {
         for (int seed = 1; seed <= 6; seed++) {
@@ -404,7 +406,7 @@ class KnownInconsistenciesTest {
     }
 
     /**
-     * etcd 9630 and others: the directory of one member came back under another, or after the member had been removed.
+     * Known etcd bugs: a member's data directory came back under another member, or after the member had been removed.
      */
     @Test
     void aRemovedMemberThatComesBackWithItsOldDirectoryTakesNoPartAndEndsItself() throws Exception {
@@ -446,7 +448,9 @@ class KnownInconsistenciesTest {
         assertThat(script.deaths.get(lost)).hasMessageContaining("has already been bootstrapped");
     }
 
-    /** etcd went on after a failed sync or commit once; what it then showed was perhaps never written. */
+    /**
+     * Known etcd bug: it kept running after a failed sync or commit, and served data that may never have been written.
+     */
     @Test
     void aMemberWhoseCommitFailedEndsAndAnswersNothingMore() throws Exception {
         Script script = new Script(10, 3, 10_000);

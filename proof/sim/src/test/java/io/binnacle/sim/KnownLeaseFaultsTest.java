@@ -32,8 +32,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Ways in which leases of an etcd cluster have ended too early, too late or not everywhere, by what its own tracker
- * says.
+ * Regression tests for leases that ended too early, too late or not on every member, as reported in etcd's issue
+ * tracker.
  */
 class KnownLeaseFaultsTest {
 
@@ -72,8 +72,8 @@ class KnownLeaseFaultsTest {
     }
 
     /**
-     * etcd's leaders write down how much is left of long leases, if they are told to; members take that over with its
-     * data.
+     * etcd leaders can be configured to checkpoint the remaining TTL of long leases, and members inherit those
+     * checkpoints with etcd's data.
      */
     @Test
     void aRenewalIsNotForgottenForWhatWasLeftBeforeIt() throws Exception {
@@ -109,10 +109,7 @@ class KnownLeaseFaultsTest {
         }
     }
 
-    /**
-     * A leader whose disk holds it up answers its clients still, and does not know that the others have gone on without
-     * it.
-     */
+    /** A leader stalled by its disk still responds to clients, unaware that the others have moved on without it. */
     @Test
     void aLeaderThatWasHeldUpTellsNothingOldOfLeases() throws Exception {
         Script script = new Script(53, 3, 10_000);
@@ -141,7 +138,7 @@ class KnownLeaseFaultsTest {
         }
     }
 
-    /** etcd 14239: such a lease was stored under another key than it was looked up by. */
+    /** Known etcd bug: such a lease was stored under one key and looked up under another. */
     @Test
     void aLeaseWithANegativeIdIsTheSameOnAllMembersAndAfterARestart() throws Exception {
         Script script = new Script(52, 3, 10_000);
@@ -171,7 +168,7 @@ class KnownLeaseFaultsTest {
         }
     }
 
-    /** etcd 13205: what the leader itself revokes was refused for want of a right, so leases never ended. */
+    /** Known etcd bug: the leader's own revocations were denied for lack of permission, so leases never expired. */
     @Test
     void aLeaseEndsWithUsersSwitchedOnAndAfterTheirRightsHaveChanged() throws Exception {
         Script script = new Script(53, 3, 10_000);
@@ -205,7 +202,7 @@ class KnownLeaseFaultsTest {
                         .build());
         long written = script.member(script.leader()).published().kv().revision();
         Host leader = script.leader();
-        for (int change = 0; change < 20; change++) { // some of them between a revocation and its entry
+        for (int change = 0; change < 20; change++) { // some fall between a revocation and its entry
             propose(
                     script,
                     leader,

@@ -12,7 +12,7 @@ import io.binnacle.sim.world.Host;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Ways in which members of an etcd cluster have answered from a past that is over. */
+/** Regression tests for stale responses seen in etcd clusters. */
 class KnownStaleAnswersTest {
 
     @BeforeAll
@@ -28,8 +28,8 @@ class KnownStaleAnswersTest {
     }
 
     /**
-     * How clients ask whether they still hold a lock; etcd itself takes such a transaction for one that local state may
-     * answer.
+     * Clients use such a transaction to check that they still hold a lock. etcd treats it as one that can be served
+     * from local state.
      */
     @Test
     void aMemberThatIsCutOffConfirmsNoComparisonOfWhatOthersHaveChanged() throws Exception {

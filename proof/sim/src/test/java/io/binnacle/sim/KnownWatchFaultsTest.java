@@ -19,7 +19,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Ways in which etcd's watchers have missed events, heard of them twice or too early, by what etcd's own tracker says.
+ * Regression tests for watchers that missed events or received them twice or too early, as reported in etcd's issue
+ * tracker.
  */
 class KnownWatchFaultsTest {
 
@@ -46,7 +47,7 @@ class KnownWatchFaultsTest {
         return LongStream.rangeClosed(first, last).boxed().toList();
     }
 
-    /** Nothing that was reported as past may come later. */
+    /** Asserts that no event arrives after a progress notification that covers it. */
     private static void progressIsHonest(Watching watching) {
         long told = 0;
         long heard = 0;
@@ -67,7 +68,7 @@ class KnownWatchFaultsTest {
         }
     }
 
-    /** etcd 15220: progress that was asked for did not wait for the events before it. */
+    /** Known etcd bug: a requested progress notification did not wait for the events before it. */
     @Test
     void progressThatIsAskedForIsNeitherAheadOfEventsNorBehindThem() throws Exception {
         Script script = new Script(11, 3, 10_000);
@@ -91,7 +92,7 @@ class KnownWatchFaultsTest {
         }
     }
 
-    /** etcd 17507: a new watcher of a key on which nothing happens was never told of progress. */
+    /** Known etcd bug: a new watcher on an idle key never received a progress notification. */
     @Test
     void aNewWatcherOfAQuietKeyIsToldOfProgress() throws Exception {
         Script script = new Script(12, 1, 10_000);
@@ -105,7 +106,7 @@ class KnownWatchFaultsTest {
         assertThat(watching.progress().getFirst().getHeader().getRevision()).isEqualTo(revision);
     }
 
-    /** etcd 15271: watchers of a member that had been cut off and took a snapshot heard of old events again. */
+    /** Known etcd bug: watchers received old events again after their isolated member installed a snapshot. */
     @Test
     void aWatcherOfAMemberThatTakesASnapshotHearsOfEverythingOnceAndInOrder() throws Exception {
         Script script = new Script(13, 3, 20);
@@ -117,7 +118,7 @@ class KnownWatchFaultsTest {
             script.isolate(away, true);
             Host leader = script.leaderOtherThan(away);
             script.puts(leader, "k", 150);
-            script.run(40 * SECOND); // so that the log is cut: it is kept for a while after a snapshot
+            script.run(40 * SECOND); // outlasts log retention after a snapshot
             script.put(leader, "k", "so that it is looked at");
             int before = script.net.snapshots();
             script.isolate(away, false);
@@ -140,7 +141,7 @@ class KnownWatchFaultsTest {
         progressIsHonest(watching);
     }
 
-    /** etcd 17529: a slow watcher whose next events had been compacted went on behind them without a word. */
+    /** Known etcd bug: a slow watcher silently skipped events that had been compacted. */
     @Test
     void aSlowWatcherIsToldOfACompactionInsteadOfSkippingWhatItRemoved() throws Exception {
         Script script = new Script(14, 1, 10_000);
@@ -188,8 +189,7 @@ class KnownWatchFaultsTest {
     }
 
     /**
-     * etcd 18089 and 19179: a deletion at the compacted revision was removed, and a watcher from there never heard of
-     * it.
+     * Known etcd bugs: a deletion at the compact revision was removed, so a watcher starting there never received it.
      */
     @Test
     void aWatcherFromTheCompactedRevisionHearsOfTheDeletionThere() throws Exception {
@@ -214,8 +214,8 @@ class KnownWatchFaultsTest {
     }
 
     /**
-     * etcd 20221: a watcher from a future revision, made on a member that was behind, heard of older events and of
-     * progress below it.
+     * Known etcd bug: a watcher created with a future revision on a lagging member received events and progress from
+     * before that revision.
      */
     @Test
     void aWatcherFromAFutureRevisionHearsNothingOfWhatIsBeforeIt() throws Exception {
@@ -243,7 +243,7 @@ class KnownWatchFaultsTest {
         progressIsHonest(early);
     }
 
-    /** etcd 17247: events of a transaction came twice. */
+    /** Known etcd bug: a transaction's events were delivered twice. */
     @Test
     void theEventsOfATransactionComeOnceAndTogether() throws Exception {
         Script script = new Script(17, 3, 10_000);

@@ -16,12 +16,12 @@ import io.binnacle.sim.world.Bounds;
 import io.binnacle.sim.world.Host;
 import org.junit.jupiter.api.Test;
 
-/** What goes on while a leader applies an entry for longer than an election takes. */
+/** Tests behavior while a leader takes longer than an election timeout to apply one entry. */
 final class LargeEntryTest {
 
     private static final int KEYS = 300;
     private static final long WRITE_EVERY_NANOS = 4_000_000;
-    /** Two changes, then up to 40 ms until the next; eight batches wait for the log at most. */
+    /** Pauses for up to 40 ms after every two changes; at most eight batches may wait for the log. */
     private static final Bounds SLOW =
             new Bounds(new MemberLimits(new StoreLimits(8, 2, 4096, 64 << 10), 8, 5000), 10_000, 4 << 20, 40_000_000);
 
@@ -69,7 +69,7 @@ final class LargeEntryTest {
         }
     }
 
-    /** One write after the other, whatever becomes of them, until there is an answer. */
+    /** Keeps sending writes, ignoring their outcome, until the pending call completes. */
     private static void write(Script script, Host leader, Script.Pending<?> until) {
         if (until.answer != null) return;
         PutRequest put = PutRequest.newBuilder().setKey(Script.utf8("other")).build();

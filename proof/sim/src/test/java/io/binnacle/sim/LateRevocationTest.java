@@ -10,7 +10,7 @@ import io.binnacle.sim.world.Host;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The end of a lease that a leader has decided is not for the next one to carry out. */
+/** A lease expiry decided by one leader must not be executed by the next. */
 class LateRevocationTest {
 
     private static final long SECOND = Script.SECOND;
@@ -20,7 +20,7 @@ class LateRevocationTest {
         Sim.quietLogs();
     }
 
-    /** etcd 15247: the leader stopped between its decision and the entry for it. */
+    /** Known etcd bug: the leader stalled between deciding on the expiry and proposing its entry. */
     @Test
     void aLeaseThatTheNextLeaderRenewsOutlivesTheDecisionOfTheLast() throws Exception {
         for (int seed = 1; seed <= 6; seed++) {

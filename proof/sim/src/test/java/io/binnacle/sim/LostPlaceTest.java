@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Whoever waits for a lock or to lead, and loses the key that holds the place meanwhile, gets neither. */
+/** A client that loses its queue key while waiting for a lock or for leadership acquires neither. */
 class LostPlaceTest {
 
     private static final long SECOND = Script.SECOND;

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Patches of {@code proof/sim/mutations} rot silently when the code under them moves; whether they are found by the
- * checkers that they name is for {@code bin/prove} to say.
+ * The patches in {@code proof/sim/mutations} silently go stale when the code they apply to changes. Whether the
+ * checkers they name detect them is left to {@code bin/prove}.
  */
 class MutationsTest {
 

@@ -14,12 +14,12 @@ import java.util.Objects;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Found by seed 50034: silence that a member has slept through is not its leader's. */
+/** Found by seed 50034: time that a member spends paused must not count as silence from its leader. */
 class PausedFollowerTest {
 
     private static final long MILLI = 1_000_000;
 
-    /** Three members, of whom nothing is judged but their loyalty, which throws. */
+    /** Three members subject only to the loyalty check, which throws on a violation. */
     private static final class Trio implements LifeWatcher {
         final World world;
         final Loyalty loyalty = new Loyalty();
@@ -97,7 +97,7 @@ class PausedFollowerTest {
             trio.world.runUntil(14_980 * MILLI);
             leader.kill(false);
             trio.world.runUntil(15_000 * MILLI);
-            trio.start(leader); // it asks for votes soon, since it hears from others
+            trio.start(leader); // soon requests votes, since others contact it
             trio.world.runUntil(17_000 * MILLI);
         }
     }

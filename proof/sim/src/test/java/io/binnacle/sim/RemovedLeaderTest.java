@@ -15,8 +15,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * An operator removes the member that leads: the others go on at once, whatever reaches them from it, and it answers
- * nothing old.
+ * When an operator removes the leader, the others continue immediately regardless of which of its messages reach them,
+ * and it serves no stale responses.
  */
 class RemovedLeaderTest {
 
@@ -46,7 +46,7 @@ class RemovedLeaderTest {
         for (int members = 2; members <= 3; members++) {
             for (int asked = 0; asked < members; asked++) {
                 Script script = new Script(members, members, 10_000);
-                script.run(6 * SECOND); // connections count after 5 s
+                script.run(6 * SECOND); // connections count only after 5 s
                 Host leader = script.leader();
 
                 Script.Pending<MemberRemoveResponse> removal = remove(script, script.hosts.get(asked), leader);
@@ -68,8 +68,8 @@ class RemovedLeaderTest {
     }
 
     /**
-     * etcd 10563: the one that was left never learnt that the removal was committed, and waited for the vote of one
-     * that had ended.
+     * Known etcd bug: the remaining member never learned that the removal was committed, and waited for the vote of a
+     * member that had stopped.
      */
     @Test
     void theOtherOfTwoGoesOnWhateverMomentTheyLoseEachOther() throws Exception {
@@ -85,7 +85,7 @@ class RemovedLeaderTest {
             script.run(3 * SECOND);
             script.net.cut(leaves, stays, false);
 
-            script.run(10 * SECOND); // it has ended by now if its removal was committed
+            script.run(10 * SECOND); // long enough for it to stop if its removal was committed
             assertThat(script.put(stays, "k", "after"))
                     .as("cut after %d ms", 6 * after)
                     .isPositive();

@@ -19,14 +19,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * A bit of a member's database turns while it is down. Then the member ends and says why, or it is found by the others'
- * hashes and named in an alarm, or the bit does not matter; in each case the others go on with what was written.
+ * A bit flips in a member's database while it is down. Either the member stops and reports why, or the others detect it
+ * by hash and raise an alarm naming it, or the bit is irrelevant. In every case the others retain the written data.
  */
 class RottenDatabaseTest {
 
     private static final Path DATABASE = Path.of("/d/data/member/snap/db");
     private static final int PAGE_BYTES = 4096;
-    /** Of a page: what says where its keys and values are. */
+    /** The leading bytes of a page, which locate its keys and values. */
     private static final int HEAD_BYTES = 64;
 
     private static final int KEYS = 40;
@@ -74,7 +74,7 @@ class RottenDatabaseTest {
                     assertThat(alarm.getMemberID()).isEqualTo(id);
                 });
                 named++;
-                continue; // from now on nobody answers, as in etcd
+                continue; // no member serves requests after this, as in etcd
             }
             for (int key = 0; key < KEYS; key++) {
                 assertThat(script.get(other, "k" + key).getKvs(0).getValue().toStringUtf8())
@@ -91,7 +91,7 @@ class RottenDatabaseTest {
         return script.member(host).alarms().active().raised();
     }
 
-    /** Null if the member ends meanwhile. */
+    /** Returns null if the member stops in the meantime. */
     private static @Nullable Integer hash(Script script, Host host) {
         script.until(
                 "it serves or ends",
@@ -107,7 +107,7 @@ class RottenDatabaseTest {
             if (cause instanceof StartError || cause instanceof BoltException || cause instanceof IOException) {
                 return true;
             }
-            if (String.valueOf(cause.getMessage()).startsWith("bucket ")) return true; // and which key
+            if (String.valueOf(cause.getMessage()).startsWith("bucket ")) return true; // the message also names the key
         }
         return false;
     }

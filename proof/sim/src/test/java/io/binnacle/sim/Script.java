@@ -42,8 +42,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated cluster to which happens what a test says and nothing else. What holds at every step is judged as in any
- * simulation. Times are virtual; whoever waits lets the world run.
+ * A simulated cluster in which only the events scripted by a test occur. The per-step invariants are checked as in any
+ * simulation. Time is virtual, and waiting advances the world.
  */
 final class Script implements LifeWatcher {
 
@@ -54,7 +54,7 @@ final class Script implements LifeWatcher {
     final World world;
     final PeerNet net;
     final List<Host> hosts = new ArrayList<>();
-    /** What processes ended with, by host. */
+    /** The reasons processes terminated, by host. */
     final Map<Host, Throwable> deaths = new HashMap<>();
 
     private final Links links;
@@ -63,12 +63,12 @@ final class Script implements LifeWatcher {
     private final Loyalty loyalty = new Loyalty();
     private final long snapshotCount;
 
-    /** A running cluster of so many members, which make a snapshot every so many entries. */
+    /** Starts a cluster with the given number of members and the given number of entries between snapshots. */
     Script(long seed, int members, long snapshotCount) throws IOException {
         this(seed, members, snapshotCount, Bounds.WIDE);
     }
 
-    /** The same, with other bounds of the first member. */
+    /** Starts a cluster with different limits for the first member. */
     Script(long seed, int members, long snapshotCount, Bounds ofFirst) throws IOException {
         this.world = new World(seed, null);
         this.net = new PeerNet(world, this);
@@ -139,7 +139,9 @@ final class Script implements LifeWatcher {
         return life.member();
     }
 
-    /** The host that leads, once all who run and can be reached agree. */
+    /**
+     * Waits until a running member considers itself the leader, and returns the host of the one with the highest term.
+     */
     Host leader() {
         until("somebody leads", () -> leading() != null);
         Host leader = leading();
@@ -147,7 +149,7 @@ final class Script implements LifeWatcher {
         return leader;
     }
 
-    /** The host that leads once this one does not, or can no longer say so to the others. */
+    /** Waits for a new leader after the given one has stepped down or been cut off from the others. */
     Host leaderOtherThan(Host old) {
         until("another leads", () -> {
             Host now = leading();
@@ -169,7 +171,7 @@ final class Script implements LifeWatcher {
         return leader;
     }
 
-    /** Has the lead handed over to a host. */
+    /** Transfers leadership to a host. */
     void lead(Host host) {
         if (leader() != host) member(leader()).transferLeadership(member(host).id());
         until("host " + host.number() + " leads", () -> leading() == host);
@@ -183,7 +185,7 @@ final class Script implements LifeWatcher {
                 .orElseThrow();
     }
 
-    /** Cuts a host off from the other members, or joins it again. */
+    /** Isolates a host from the other members, or reconnects it. */
     void isolate(Host host, boolean cut) {
         for (Host other : hosts) {
             if (other == host) continue;
@@ -196,14 +198,14 @@ final class Script implements LifeWatcher {
         return links.client(client, host);
     }
 
-    /** Asks and waits for whatever comes. */
+    /** Sends a request and waits for any outcome. */
     <T extends Message> Rpc.Answer<T> ask(Host host, String method, Message request, Parser<T> parser) {
         Pending<T> pending = send(host, method, request, parser, 8 * SECOND);
         until("there is an answer to " + method, () -> pending.answer != null);
         return pending.get();
     }
 
-    /** Asks again and again until it is answered. */
+    /** Retries a request until it succeeds. */
     <T extends Message> T must(Host host, String method, Message request, Parser<T> parser) {
         Rpc.Answer<T> last = null;
         for (int attempt = 0; attempt < 20; attempt++) {
@@ -229,7 +231,7 @@ final class Script implements LifeWatcher {
         return pending;
     }
 
-    /** An answer that may still come. */
+    /** A response that may not have arrived yet. */
     static final class Pending<T> {
         Rpc.@Nullable Answer<T> answer;
 
@@ -277,7 +279,7 @@ final class Script implements LifeWatcher {
         return ByteString.copyFromUtf8(text);
     }
 
-    /** All members have the same entries, revision and keys. */
+    /** Asserts that all members reach the same entries, revision and keys. */
     void converged() {
         awaitReady();
         until(
@@ -299,7 +301,7 @@ final class Script implements LifeWatcher {
 
     @Override
     public void started(Life life) {
-        // nothing to note
+        // nothing to record
     }
 
     @Override

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Who follows leaders goes on where a compaction has overtaken it. */
+/** An election observer resumes after a compaction overtakes it. */
 class SlowObserverTest {
 
     @BeforeAll
@@ -25,7 +25,7 @@ class SlowObserverTest {
         Sim.quietLogs();
     }
 
-    /** Hears who leads, and what they proclaim. */
+    /** Records the leaders and their proclaimed values. */
     private static final class Observer implements Replies {
         private final List<LeaderResponse> heard = new ArrayList<>();
         private long busyNanos;

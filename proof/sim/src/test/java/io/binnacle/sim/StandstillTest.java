@@ -10,7 +10,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Of a process one agent can stand still while the others go on. */
+/** One agent in a process can stall while the others keep running. */
 class StandstillTest {
 
     @BeforeAll

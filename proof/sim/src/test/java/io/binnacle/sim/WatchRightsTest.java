@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A watcher that was let in hears of its keys as long as its user has the right to them. */
+/** An accepted watcher receives events only as long as its user has permission for the keys. */
 class WatchRightsTest {
 
     private static final String HASH = "aGFzaA==";
@@ -45,7 +45,7 @@ class WatchRightsTest {
         Sim.quietLogs();
     }
 
-    /** Users ann and bob may read what begins with a, by roles of their own. */
+    /** Users ann and bob may read keys with the prefix "a", each through a separate role. */
     @BeforeEach
     void begin() throws Exception {
         script = new Script(21, 1, 10_000);
@@ -125,7 +125,7 @@ class WatchRightsTest {
         return watching;
     }
 
-    /** Ann hears of a key and, after a change, of none any more; bob goes on. */
+    /** Ann receives an event, but no more after the change; bob keeps receiving them. */
     private void endsWith(Kind kind, MessageLite change) throws Exception {
         enable();
         Watching ann = watch(1, "ann");

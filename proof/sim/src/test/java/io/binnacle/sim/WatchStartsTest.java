@@ -20,7 +20,7 @@ import io.binnacle.sim.world.Host;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Watchers that begin where there is nothing to begin with, or before their member knows who asks. */
+/** Tests watchers that start at a nonexistent revision, or before their member can identify the caller. */
 class WatchStartsTest {
 
     @BeforeAll
@@ -35,7 +35,7 @@ class WatchStartsTest {
                 .build();
     }
 
-    /** etcd 20707: such a watcher was caught up from there, which ended the member. */
+    /** Known etcd bug: catching such a watcher up from that revision crashed the member. */
     @Test
     void aWatcherFromBelowZeroIsRefusedAndOthersOfItsStreamGoOn() throws Exception {
         Script script = new Script(61, 1, 10_000);
@@ -85,7 +85,7 @@ class WatchStartsTest {
         throw new AssertionError(kind + ": " + outcome[0]);
     }
 
-    /** Whoever logs in at one member and goes to another at once was told there that the token is invalid. */
+    /** A client that logs in at one member and immediately calls another must not get an invalid-token error. */
     @Test
     void aStreamWhoseTokenItsMemberHasNotHeardOfYetIsServed() throws Exception {
         Script script = new Script(63, 3, 10_000);

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One watch stream of a script, with all that was heard on it. */
+/** One watch stream in a scripted test, with all the responses it received. */
 final class Watching implements Replies {
 
     final List<WatchResponse> heard = new ArrayList<>();
@@ -76,12 +76,12 @@ final class Watching implements Replies {
         return events;
     }
 
-    /** The revisions of all events, in the order in which they came. */
+    /** The revisions of all events, in arrival order. */
     List<Long> revisions() {
         return events().stream().map(event -> event.getKv().getModRevision()).toList();
     }
 
-    /** What was neither events nor the answer to a request for a watcher, nor its end. */
+    /** The responses that carry no events and neither create nor cancel a watcher. */
     List<WatchResponse> progress() {
         return heard.stream()
                 .filter(one -> one.getEventsCount() == 0 && !one.getCreated() && !one.getCanceled())

@@ -43,7 +43,7 @@ class WholeStateTest {
         script.run(Script.SECOND);
     }
 
-    /** Writes what no entry says. */
+    /** Writes directly to the backend, bypassing the log. */
     private void write(Bucket bucket, Bytes key, Bytes value) {
         script.member(host).onApply(() -> {
             script.member(host).backend().put(bucket, key, value);
@@ -82,7 +82,7 @@ class WholeStateTest {
     @Test
     void aDamagedDatabaseIsFound() throws IOException {
         long page = 4096;
-        // the kind of each page
+        // each page's type field
         for (long at = 2 * page; at < 16 * page; at += page) host.disk().flipBit(DATABASE, at + 8, 6);
 
         assertThatThrownBy(() -> WholeState.judgeDisk(host)).isInstanceOf(Violation.class);

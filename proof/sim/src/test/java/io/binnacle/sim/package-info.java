@@ -1,4 +1,4 @@
-/** Tests of the simulator as a whole: some seeds, and that a seed always leads the same lives. */
+/** Tests for the simulator as a whole: they run a few seeds and check that a seed always produces the same run. */
 @NullMarked
 package io.binnacle.sim;
 

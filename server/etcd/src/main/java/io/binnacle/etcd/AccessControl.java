@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Which HTTP requests a client port answers at all, and which pages of other origins may read the answers. Safe for all
- * loops.
+ * Decides which HTTP requests a client port accepts and which other origins may read the responses. Safe to use from
+ * any loop.
  */
 final class AccessControl {
 
@@ -23,14 +23,17 @@ final class AccessControl {
     private final Set<String> hosts;
     private final BooleanSupplier namesConfuse;
 
-    /** {@code namesConfuse}: whether somebody with a named certificate would think to be known to the gateway by it. */
+    /**
+     * {@code namesConfuse}: whether a client whose certificate has a common name would wrongly expect the gateway to
+     * authenticate it by that name.
+     */
     AccessControl(HttpFlags flags, BooleanSupplier namesConfuse) {
         this.origins = Set.copyOf(flags.cors());
         this.hosts = Set.copyOf(flags.hostWhitelist());
         this.namesConfuse = namesConfuse;
     }
 
-    /** Whether the request to this decoded path is to be handled; it is answered if not. */
+    /** Whether the request for this decoded path should be handled. If not, this method sends the response. */
     boolean admits(HttpExchange exchange, String path) {
         if (!exchange.secure() && !isListed(hostOf(exchange))) {
             String host = hostOf(exchange);
@@ -51,7 +54,7 @@ final class AccessControl {
         }
         allowOrigin(exchange);
         if (!exchange.method().equals("OPTIONS")) return true;
-        exchange.respond(200, Metadata.EMPTY, Bytes.EMPTY); // a browser's question about other origins
+        exchange.respond(200, Metadata.EMPTY, Bytes.EMPTY); // CORS preflight
         return false;
     }
 
@@ -77,7 +80,7 @@ final class AccessControl {
                 allowed));
     }
 
-    /** The host asked for, without its port. */
+    /** The requested host, without its port. */
     private static String hostOf(HttpExchange exchange) {
         String target = exchange.target();
         int scheme = target.startsWith("/") ? -1 : target.indexOf("://");

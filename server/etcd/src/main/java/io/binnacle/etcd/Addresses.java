@@ -13,12 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Listen URLs as socket addresses. */
+/** Converts listen URLs to socket addresses. */
 final class Addresses {
 
     private Addresses() {}
 
-    /** The addresses of validated URLs, in order, without repetition. */
+    /** The addresses of validated URLs, in order and without duplicates. */
     static List<SocketAddress> of(List<String> urls) throws StartError {
         List<SocketAddress> addresses = new ArrayList<>();
         for (String url : urls) {
@@ -55,7 +55,7 @@ final class Addresses {
         }
     }
 
-    /** The host of a URL, an IPv6 address without brackets; empty for a file. */
+    /** The host of a URL, without brackets for an IPv6 address; empty for a Unix socket. */
     static String hostOf(String url) throws StartError {
         return read(url).host();
     }
@@ -65,7 +65,7 @@ final class Addresses {
         return url.startsWith("https:") || url.startsWith("unixs:");
     }
 
-    /** {@code host:port}, or the file of a Unix socket, as it stands in logs. */
+    /** Formats an address for logs: {@code host:port} or the path of a Unix socket. */
     static String text(@Nullable SocketAddress address) {
         if (!(address instanceof InetSocketAddress inet)) return String.valueOf(address);
         String host = HostNames.text(inet.getAddress());

@@ -4,11 +4,11 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
 
 /**
- * How users log in.
+ * Authentication settings.
  *
- * @param token the flag {@code --auth-token} as given
- * @param bcryptCost of new password hashes, 4 to 31
- * @param tokenTtlNanos how long a simple token lives unused
+ * @param token the raw value of {@code --auth-token}
+ * @param bcryptCost cost of new password hashes, 4 to 31
+ * @param tokenTtlNanos idle time after which a simple token expires
  */
 record AuthSettings(String token, int bcryptCost, long tokenTtlNanos) {
 
@@ -16,7 +16,7 @@ record AuthSettings(String token, int bcryptCost, long tokenTtlNanos) {
     private static final int COST_MAX = 31;
     private static final int COST_DEFAULT = 10;
     private static final long TTL_SECONDS_DEFAULT = 300;
-    /** More than a hundred years, so that sums with the clock do not overflow. */
+    /** Over a hundred years; capped so that deadline arithmetic cannot overflow. */
     private static final long TTL_SECONDS_MAX = 1L << 32;
 
     static AuthSettings of(Flags flags) {

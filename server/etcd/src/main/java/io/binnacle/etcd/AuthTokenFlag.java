@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads {@code --auth-token}: which tokens there are, and the keys of signed ones. */
+/** Parses {@code --auth-token}: the token type and, for signed tokens, the keys. */
 final class AuthTokenFlag {
 
     private static final Logger LOG = LoggerFactory.getLogger(AuthTokenFlag.class);
@@ -36,10 +36,10 @@ final class AuthTokenFlag {
     private AuthTokenFlag() {}
 
     /**
-     * The scheme that the flag asks for.
+     * Returns the token scheme the flag selects.
      *
-     * @param random for tokens that are drawn; not to be foretold
-     * @throws StartError with etcd's text if the flag or its files are of no use
+     * @param random source for random tokens; must be unpredictable
+     * @throws StartError with etcd's message if the flag or its files are invalid
      */
     static TokenScheme read(String flag, RandomGenerator random) throws StartError {
         List<String> words = List.of(flag.split(",", -1));
@@ -62,7 +62,7 @@ final class AuthTokenFlag {
         return new StartError(text);
     }
 
-    /** What was wrong with the options is logged; the start ends with the same text for all of it. */
+    /** Logs the specific problem; startup fails with the same message for any invalid option. */
     private static StartError invalid(String why) {
         LOG.atError().addKeyValue("error", why).log("problem loading JWT options");
         return refused(INVALID_OPTIONS);

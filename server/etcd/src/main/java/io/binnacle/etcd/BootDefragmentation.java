@@ -7,8 +7,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * {@code --bootstrap-defrag-threshold-megabytes}: gives space of the database back at start, where that is enough to be
- * worth it. It goes on while the member serves; etcd waits for it.
+ * Implements {@code --bootstrap-defrag-threshold-megabytes}: defragments the database at startup if enough space can be
+ * reclaimed. Runs while the member is serving, whereas etcd waits for it to finish.
  */
 final class BootDefragmentation {
 
@@ -17,7 +17,7 @@ final class BootDefragmentation {
 
     private BootDefragmentation() {}
 
-    /** Begins it, or says why not; 0 megabytes do nothing. The committer must run. */
+    /** Starts defragmentation or logs why it is skipped; 0 megabytes disables it. The committer must be running. */
     static void begin(LocalMember member, long megabytes) {
         if (megabytes == 0) return;
         long threshold = megabytes > Long.MAX_VALUE >> MEGABYTE_BITS ? Long.MAX_VALUE : megabytes << MEGABYTE_BITS;
@@ -25,7 +25,7 @@ final class BootDefragmentation {
         long size = backend.sizeBytes();
         long used = backend.sizeInUseBytes();
         if (size - used >= threshold) {
-            var _ = member.defragment(); // its end is nothing to wait for
+            var _ = member.defragment(); // no need to wait for completion
             return;
         }
         LOG.atInfo()

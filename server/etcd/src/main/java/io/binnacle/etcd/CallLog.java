@@ -15,7 +15,9 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes all messages of calls into the log, but for those about users, which hold passwords. Safe for all loops. */
+/**
+ * Logs every RPC message except the content of auth messages, which contain passwords. Safe to use from any event loop.
+ */
 final class CallLog {
 
     private static final Logger LOG = LoggerFactory.getLogger(CallLog.class);
@@ -23,7 +25,7 @@ final class CallLog {
 
     private CallLog() {}
 
-    /** The same methods, with a line for each message. */
+    /** Wraps the methods so that each message is logged. */
     static List<RpcMethod> of(List<RpcMethod> methods) {
         return methods.stream().map(CallLog::of).toList();
     }

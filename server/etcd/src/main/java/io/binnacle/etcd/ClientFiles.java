@@ -20,21 +20,21 @@ import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files with which another etcd's client port is spoken to.
+ * TLS files for connecting to another etcd's client port.
  *
- * @param certificate PEM file of what is shown; empty for nothing
- * @param key its PEM file
- * @param authorities PEM file of who may have signed the other's certificate; empty for those of the system
- * @param unchecked whether any certificate will do
+ * @param certificate PEM file of the certificate to present; empty for none
+ * @param key PEM file of its private key
+ * @param authorities PEM file of the trusted CAs; empty for the system CAs
+ * @param unchecked whether to accept any server certificate
  */
 record ClientFiles(String certificate, String key, String authorities, boolean unchecked) {
 
-    private static final char[] PASSWORD = {'-'}; // the store never leaves this process
+    private static final char[] PASSWORD = {'-'}; // the key store never leaves this process
 
-    /** Reads them. */
+    /** Loads the files into an SSL context. */
     SSLContext context() throws IOException, GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
-        TrustManager @Nullable [] trust = null; // the system's
+        TrustManager @Nullable [] trust = null; // system default
         if (unchecked) {
             trust = InsecureTrustManagerFactory.INSTANCE.getTrustManagers();
         } else if (!authorities.isEmpty()) {
@@ -44,7 +44,7 @@ record ClientFiles(String certificate, String key, String authorities, boolean u
         return context;
     }
 
-    /** The same for HTTP. */
+    /** Returns the equivalent TLS settings for HTTP connections. */
     TlsDialSettings dialSettings() throws IOException, GeneralSecurityException {
         return new TlsDialSettings(
                 certificate.isEmpty() ? null : Path.of(certificate),
@@ -58,7 +58,7 @@ record ClientFiles(String certificate, String key, String authorities, boolean u
                 List.of("TLSv1.2", "TLSv1.3"));
     }
 
-    /** Those of a PEM file. */
+    /** Reads the certificates from a PEM file. */
     static List<X509Certificate> certificates(String file) throws IOException, GeneralSecurityException {
         return PemFile.certificates(Bytes.of(Files.readAllBytes(Path.of(file))));
     }

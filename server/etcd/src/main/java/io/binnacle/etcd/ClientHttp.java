@@ -11,8 +11,8 @@ import io.binnacle.rpc.Metadata;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client port answers over HTTP besides gRPC: the JSON gateway, version, health, metrics, debugging. A metrics
- * port answers health and metrics alone, to everybody. Safe for all loops.
+ * The non-gRPC HTTP endpoints of a client port: JSON gateway, version, health, metrics and debugging. A metrics port
+ * serves only health and metrics, without access control. Safe to use from any event loop.
  */
 final class ClientHttp implements HttpHandler {
 
@@ -37,10 +37,10 @@ final class ClientHttp implements HttpHandler {
     }
 
     /**
-     * The handler of a client port.
+     * Creates the handler for a client port.
      *
-     * @param gateway null if there is to be none
-     * @param profiles null if there are to be none
+     * @param gateway null to disable the gateway
+     * @param profiles null to disable profiling
      */
     static ClientHttp clientPort(
             LocalMember member,
@@ -59,7 +59,7 @@ final class ClientHttp implements HttpHandler {
         return new ClientHttp(routes.build(), access, gateway, profiles);
     }
 
-    /** What a proxy answers; {@code profiles} only where that is asked for. */
+    /** Creates the handler for a proxy; pass {@code profiles} only if profiling is enabled. */
     static ClientHttp proxyPort(HttpRoutes routes, @Nullable Profiles profiles) {
         return new ClientHttp(routes, null, null, profiles);
     }

@@ -19,26 +19,29 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The listeners of some URLs: plain ones, encrypted ones, and addresses that serve both. */
+/** The listeners for a set of URLs. Each address serves plaintext, TLS or both. */
 final class ClientListeners {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClientListeners.class);
 
-    /** How an address is served; the order is that in which they are bound. */
+    /** How an address is served. Declared in bind order. */
     private enum Scheme {
         PLAIN,
         TLS,
         BOTH
     }
 
-    /** A way of binding that knows what to do when a port is taken. */
+    /** Binds a server and handles a port that is already in use. */
     @FunctionalInterface
     interface Binding {
-        /** Binds and keeps the server for the end. */
+        /** Binds the server and registers it for shutdown. */
         RpcServer bind(RpcServer.Builder builder, List<String> urls) throws StartError, IOException;
     }
 
-    /** Encryption that is made when clients are let in: what is wrong with files is found as late as by etcd. */
+    /**
+     * Defers TLS setup until the member starts accepting clients, so that bad files are detected at the same stage as
+     * in etcd.
+     */
     private static final class LateEncryption implements RpcServer.Encryption {
         private volatile @Nullable TlsEncryption made;
 
@@ -59,8 +62,8 @@ final class ClientListeners {
     /**
      * Binds all URLs.
      *
-     * @param builder describes a server but for its encryption; asked once for each kind
-     * @param missing what is said of an encrypted URL without a certificate, with a place for the URL
+     * @param builder supplies the server configuration, without encryption; called once per scheme
+     * @param missing error message for a TLS URL without a certificate, with a placeholder for the URL
      */
     static ClientListeners bind(
             List<String> urls, Supplier<RpcServer.Builder> builder, TlsSide tls, Binding binding, String missing)
@@ -81,13 +84,13 @@ final class ClientListeners {
         return all;
     }
 
-    /** Binds, and tells in Go's words why that is not possible. */
+    /** Binds the URLs, reporting a failure with Go's error message. */
     static RpcServer bound(RpcServer.Builder builder, List<String> urls) throws StartError, IOException {
         List<SocketAddress> addresses = Addresses.of(urls);
         try {
             return builder.bind(addresses);
         } catch (BindException refused) {
-            // Go writes the same words small
+            // Go uses the same text in lower case
             String why = String.valueOf(refused.getMessage()).toLowerCase(Locale.ROOT);
             String network = urls.getFirst().startsWith("unix") ? "unix " : "tcp ";
             throw new StartError(
@@ -113,9 +116,9 @@ final class ClientListeners {
     }
 
     /**
-     * Reads the files for TLS.
+     * Loads the TLS files.
      *
-     * @throws StartError if they cannot be used
+     * @throws StartError if they are unusable
      */
     void encrypt() throws StartError {
         for (Map.Entry<Scheme, LateEncryption> each : encryptions.entrySet()) {
@@ -124,25 +127,25 @@ final class ClientListeners {
     }
 
     /**
-     * Checks that HTTP/2 can be spoken where it has to be.
+     * Checks that the cipher suites support HTTP/2 where it is required.
      *
-     * @throws StartError if the list of suites does not allow it
+     * @throws StartError if they do not
      */
     void checkSuites() throws StartError {
         if (!encryptions.isEmpty()) tls.checkSuites();
     }
 
-    /** Whether this server is one of them. */
+    /** Whether the server is one of these listeners. */
     boolean contains(RpcServer server) {
         return servers.containsValue(server);
     }
 
-    /** Lets clients in; once encryption has been made. */
+    /** Starts accepting clients. Call after TLS is set up. */
     void serveQuietly() {
         servers.values().forEach(RpcServer::serve);
     }
 
-    /** Lets clients in, and says so, naming what they may speak; once encryption has been made. */
+    /** Starts accepting clients and logs the kind of traffic served. Call after TLS is set up. */
     void serve(String traffic) {
         servers.forEach((scheme, server) -> {
             server.serve();
@@ -163,7 +166,7 @@ final class ClientListeners {
                 .log(line);
     }
 
-    /** Where the first listener listens. */
+    /** The first listener's address. */
     InetSocketAddress firstAddress() {
         return (InetSocketAddress)
                 servers.values().iterator().next().addresses().getFirst();

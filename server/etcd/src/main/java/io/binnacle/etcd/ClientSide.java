@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a member offers to clients: gRPC and HTTP, on one port or apart, and the metrics ports. For the thread that
- * starts the member.
+ * A member's client-facing endpoints: gRPC and HTTP, on shared or separate ports, and the metrics ports. Confined to
+ * the startup thread.
  */
 final class ClientSide {
 
@@ -33,7 +33,7 @@ final class ClientSide {
     private final Metrics metrics;
     private final TlsSide tls;
     private @Nullable ClientListeners listeners;
-    private @Nullable ClientListeners apart; // for HTTP alone, often none
+    private @Nullable ClientListeners apart; // HTTP-only listeners, often none
 
     ClientSide(ServerConfig config, RpcLoops loops, LocalMember member, Metrics metrics, TlsSide tls) {
         this.config = config;
@@ -43,7 +43,7 @@ final class ClientSide {
         this.tls = tls;
     }
 
-    /** Binds the client URLs; nobody is let in yet. */
+    /** Binds the client URLs without accepting connections yet. */
     void bind(List<RpcMethod> methods, List<String> commandLine, Offload offload, ClientListeners.Binding binding)
             throws StartError, IOException {
         ClientHttp http = http(methods, commandLine, offload);
@@ -94,7 +94,7 @@ final class ClientSide {
         return config.maxRequestBytes() + Services.GRPC_OVERHEAD_BYTES;
     }
 
-    /** A client port without gRPC if there are no methods, without HTTP if there is no handler. */
+    /** Configures a client port. gRPC is off if there are no methods, and HTTP is off if there is no handler. */
     private RpcServer.Builder port(List<RpcMethod> methods, @Nullable ClientHttp http) {
         RpcServer.Builder builder = RpcServer.builder(loops);
         if (http != null) builder = builder.http(http);
@@ -110,9 +110,9 @@ final class ClientSide {
     }
 
     /**
-     * Reads the files for TLS.
+     * Loads the TLS files.
      *
-     * @throws StartError if they cannot be used
+     * @throws StartError if they are unusable
      */
     void encrypt() throws StartError {
         String stage = "registerGateway failed";
@@ -128,13 +128,13 @@ final class ClientSide {
         }
     }
 
-    /** Lets clients in. */
+    /** Starts accepting clients. */
     void serve() {
         Check.present(apart).serve("http");
         Check.present(listeners).serve(config.http().listenUrls().isEmpty() ? "grpc+http" : "grpc");
     }
 
-    /** Binds the metrics URLs and answers there at once. */
+    /** Binds the metrics URLs and starts serving them immediately. */
     void serveMetrics(Offload offload, ClientListeners.Binding binding) throws StartError, IOException {
         if (config.listenMetricsUrls().isEmpty()) return;
         ClientListeners metricsOnly = ClientListeners.bind(
@@ -150,7 +150,7 @@ final class ClientSide {
         }
     }
 
-    /** Where the first client listener listens, with the port that the system chose for port 0. */
+    /** The first client listener's address, with the OS-assigned port if port 0 was requested. */
     InetSocketAddress firstAddress() {
         return Check.present(listeners).firstAddress();
     }

@@ -3,23 +3,23 @@ package io.binnacle.etcd;
 import java.util.List;
 
 /**
- * The configuration cannot be used: mostly reported as a log line {@code failed to verify flags} with exit code 1; some
- * of it otherwise, as etcd does.
+ * An invalid configuration. Usually logged as {@code failed to verify flags} with exit code 1; some cases are reported
+ * differently to match etcd.
  */
 final class ConfigError extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /** How it is told. */
+    /** How the error is reported. */
     enum Kind {
-        /** As a warning {@code failed to verify flags}. */
+        /** A {@code failed to verify flags} warning. */
         REFUSED,
-        /** As {@link #REFUSED}, with a second warning. */
+        /** Like {@link #REFUSED}, with a second warning. */
         NO_CLIENT_URLS,
-        /** As a fatal line; the message is that of the line, and the command line is not repeated. */
+        /** A fatal log line with this error's message; the command line is not logged. */
         SHADOWED,
-        /** As a text on standard error, no line. */
+        /** Plain text on standard error, with no log line. */
         PLAIN,
-        /** Where etcd panics: a line of level panic, and exit code 2. */
+        /** For cases where etcd panics: a panic-level log line and exit code 2. */
         PANIC
     }
 
@@ -63,17 +63,17 @@ final class ConfigError extends Exception {
         return new ConfigError("\"" + words.getFirst() + "\" is not a valid flag");
     }
 
-    /** How it is told. */
+    /** How the error is reported. */
     Kind kind() {
         return kind;
     }
 
-    /** The variable that stands beside its flag; empty in all other cases. */
+    /** The environment variable that conflicts with its flag; empty for other errors. */
     String variable() {
         return variable;
     }
 
-    /** What the process ends with. */
+    /** The process exit code. */
     int exitCode() {
         return kind == Kind.PANIC ? 2 : 1;
     }

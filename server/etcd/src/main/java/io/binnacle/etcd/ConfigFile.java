@@ -23,12 +23,12 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads {@code --config-file}: YAML or JSON, whose values take the place of all flags and variables. What is wrong is
- * said in etcd's words.
+ * Reads {@code --config-file}, a YAML or JSON file that replaces all flags and environment variables. Errors use etcd's
+ * messages.
  */
 final class ConfigFile {
 
-    /** Settings that a file has and the command line has not. */
+    /** Settings with no command-line equivalent. */
     static final String DISCOVERY_SERVER_NAME = "discovery-config.client.secure.server-name";
 
     static final String DISCOVERY_LOGIN_TOKEN = "discovery-config.client.auth.token";
@@ -36,7 +36,7 @@ final class ConfigFile {
     static final String DISCOVERY_RECEIVE_BYTES = "discovery-config.client.max-recv-bytes";
 
     private static final String UNMARSHAL = "error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ";
-    /** In the order in which etcd reads them, with the name that it gives them in an error. */
+    /** Listed in the order etcd reads them, each with the name etcd uses in error messages. */
     private static final String[][] URL_LISTS = {
         {"listen-peer-urls", "listen-peer-urls"},
         {"listen-client-urls", "listen-client-urls"},
@@ -53,15 +53,15 @@ final class ConfigFile {
     private ConfigFile() {}
 
     /**
-     * The file's settings, under the flags' names.
+     * Reads the file's settings, keyed by flag name.
      *
-     * @throws ConfigError for a file that cannot be read or holds what it may not
+     * @throws ConfigError if the file is unreadable or invalid
      */
     static Flags read(Map<String, Definition> definitions, String path) throws ConfigError {
         return parse(definitions, text(path));
     }
 
-    /** As {@link #read}, of a file's text. */
+    /** Like {@link #read}, but takes the file's contents. */
     static Flags parse(Map<String, Definition> definitions, String text) throws ConfigError {
         Object json = YamlText.read(text);
         ConfigFile file = new ConfigFile();
@@ -98,18 +98,18 @@ final class ConfigFile {
         }
     }
 
-    /** As YAML has it: UTF-8, or what a mark at the beginning says, as editors on Windows write it. */
+    /** Decodes per the YAML spec: UTF-8 unless a byte order mark, as written by Windows editors, says otherwise. */
     private static String text(byte[] bytes) throws CharacterCodingException {
         Charset charset = bytes.length < 2
                 ? StandardCharsets.UTF_8
                 : switch ((bytes[0] & 0xFF) << 8 | (bytes[1] & 0xFF)) {
-                    case 0xFFFE, 0xFEFF -> StandardCharsets.UTF_16; // which reads the mark itself
+                    case 0xFFFE, 0xFEFF -> StandardCharsets.UTF_16; // this charset reads the BOM itself
                     default -> StandardCharsets.UTF_8;
                 };
         return charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
     }
 
-    /** Takes a map's values; like Go's decoder it goes on after a wrong one and remembers the first. */
+    /** Reads a map's values. Like Go's decoder, continues past invalid values and remembers the first error. */
     private void take(Map<String, FileKey> keys, Map<?, ?> map, String goName, String place) {
         map.forEach((name, json) -> {
             String key = (String) name;
@@ -121,7 +121,7 @@ final class ConfigFile {
             }
             String outer =
                     place.isEmpty() ? (FileKeys.TEXTS_READ_LATER.contains(known) ? "configJSON." : "Config.") : place;
-            if (json == null) return; // as if it were not there
+            if (json == null) return; // treated as absent
             switch (what) {
                 case Leaf leaf -> takeLeaf(leaf, json, goName + "." + outer + known);
                 case Group group
@@ -184,7 +184,7 @@ final class ConfigFile {
         return values.remove(flag) instanceof String text ? text : "";
     }
 
-    /** Sorted, but, unlike on the command line, with what is there twice. */
+    /** Sorts the URLs but, unlike the command line, keeps duplicates. */
     private static List<String> urls(String text) throws FlagValue.Invalid {
         List<String> urls = new ArrayList<>();
         for (String url : text.split(",", -1)) urls.add(FlagValue.checkedUrl(url.strip()));

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** {@code /debug/vars}: etcd's variables, those of memory as far as a JVM has them. Safe for all loops. */
+/**
+ * Serves {@code /debug/vars}: etcd's variables, including the memory statistics that have a JVM equivalent. Safe to use
+ * from any event loop.
+ */
 final class DebugVars implements HttpHandler {
 
     private final LocalMember member;

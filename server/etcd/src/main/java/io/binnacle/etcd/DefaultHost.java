@@ -13,13 +13,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What is advertised where a member listens on all addresses and advertises by default: etcd takes the address of the
- * default route instead of {@code localhost}. Linux only; elsewhere there is none.
+ * The URLs to advertise when a member listens on all addresses and has the default advertise URLs. As in etcd, the
+ * default route's address replaces {@code localhost}. Linux only; no address is detected elsewhere.
  *
- * @param peerUrls to advertise
- * @param clientUrls to advertise
- * @param found the address that was taken; empty for none
- * @param failure why none was found although it was wanted; empty for no failure
+ * @param peerUrls peer URLs to advertise
+ * @param clientUrls client URLs to advertise
+ * @param found the detected address; empty for none
+ * @param failure why detection failed; empty if it succeeded or was not needed
  */
 record DefaultHost(List<String> peerUrls, List<String> clientUrls, String found, String failure) {
 
@@ -28,7 +28,7 @@ record DefaultHost(List<String> peerUrls, List<String> clientUrls, String found,
     private static final String ANYWHERE = "00000000";
     private static final String ALL = "0.0.0.0";
 
-    /** Looks for the address where it is wanted. */
+    /** Detects the address if it is needed. */
     static DefaultHost of(
             List<String> listenPeer, List<String> listenClient, List<String> peers, List<String> clients) {
         boolean peer = peers.equals(List.of("http://localhost:2380")) && listensOnAll(listenPeer);
@@ -46,7 +46,7 @@ record DefaultHost(List<String> peerUrls, List<String> clientUrls, String found,
         }
     }
 
-    /** Says what was found. */
+    /** Logs the detection result. */
     void log() {
         if (!found.isEmpty()) LOG.atInfo().addKeyValue("host", found).log("detected default host for advertise");
         if (!failure.isEmpty()) LOG.atInfo().addKeyValue("error", failure).log("failed to detect default host");

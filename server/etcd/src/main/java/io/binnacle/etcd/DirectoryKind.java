@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a data directory holds before the start, judged by the names in it as etcd does. */
+/** Classifies a data directory before startup by the names of its entries, as etcd does. */
 final class DirectoryKind {
 
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryKind.class);
@@ -22,9 +22,9 @@ final class DirectoryKind {
     private DirectoryKind() {}
 
     /**
-     * Says what is there, as etcd does.
+     * Logs what the directory contains, as etcd does.
      *
-     * @return 0, or the exit code of a directory that no member can be started on
+     * @return 0, or the exit code if a member cannot start from this directory
      */
     static int identify(Path directory) {
         List<String> names;

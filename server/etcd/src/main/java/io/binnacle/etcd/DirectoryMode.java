@@ -9,7 +9,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Who may enter the member's directories. Any thread. */
+/** Checks the permissions of the member's directories. Thread-safe. */
 final class DirectoryMode {
 
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryMode.class);
@@ -17,7 +17,7 @@ final class DirectoryMode {
 
     private DirectoryMode() {}
 
-    /** Warns, in etcd's words, of a directory that exists and lets others in; the member starts all the same. */
+    /** Logs etcd's warning if the directory exists and is accessible to other users. The member starts anyway. */
     static void warnOf(Path directory) {
         if (!Files.isDirectory(directory)) return;
         try {

@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How the members of a new cluster find each other: through another etcd, or through the domain name system.
+ * Discovery settings: the members of a new cluster find each other through another etcd or through DNS.
  *
- * @param token name of the new cluster at the discovery service; empty for none
- * @param endpoints of the discovery service; empty for none
- * @param serverName that its certificate must hold; empty for the endpoint's
+ * @param token the new cluster's name at the discovery service; empty for none
+ * @param endpoints discovery service endpoints; empty for none
+ * @param serverName name required in the service's certificate; empty to use the endpoint's name
  * @param user empty for none
  * @param srv domain whose SRV records list the members; empty for none
- * @param srvName suffix of the service's name there
+ * @param srvName suffix of the SRV service name
  */
 record DiscoveryFlags(
         String token,
@@ -61,7 +61,7 @@ record DiscoveryFlags(
         return !srv.isEmpty();
     }
 
-    /** What etcd checks of it, after the flags of the bootstrap do not exclude each other. */
+    /** Applies etcd's validation. Runs after the check for conflicting bootstrap flags. */
     void check() throws ConfigError {
         if (token.isEmpty() == byService()) {
             throw new ConfigError("both --discovery-token and --discovery-endpoints must be set");

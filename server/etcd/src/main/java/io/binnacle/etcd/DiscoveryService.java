@@ -14,10 +14,10 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the discovery service that the flags name for the founders of the cluster. */
+/** Fetches the cluster's initial members from the configured discovery service. */
 final class DiscoveryService {
 
-    /** How the text begins where the service lets a member not in. */
+    /** Error message prefix used when the service rejects a member. */
     static final String REFUSED = "failed to join discovery cluster ";
 
     private final DiscoveryFlags flags;
@@ -29,10 +29,10 @@ final class DiscoveryService {
     /**
      * Registers a member and waits for the others.
      *
-     * @param memberId in hexadecimal digits
+     * @param memberId in hexadecimal
      * @param self {@code name=url,name=url}
-     * @return the founders, in the form of {@code --initial-cluster}
-     * @throws StartError in etcd's words if this member is not to be among them
+     * @return the initial members, in {@code --initial-cluster} format
+     * @throws StartError with etcd's message if this member cannot join them
      */
     String join(String memberId, String self) throws StartError, InterruptedException {
         try (EtcdRegistry registry =
@@ -62,7 +62,7 @@ final class DiscoveryService {
         return Math.clamp(TimeUnit.NANOSECONDS.toMillis(nanos), 1, Integer.MAX_VALUE);
     }
 
-    /** Encrypted where anything is said about certificates, or plain text is not allowed. */
+    /** Uses TLS if any certificate option is set or plaintext is not allowed. */
     private @Nullable SSLContext tls() throws IOException, GeneralSecurityException {
         boolean said = !(flags.certificate() + flags.key() + flags.authorities() + flags.serverName()).isEmpty();
         if (!said && flags.insecureTransport()) return null;

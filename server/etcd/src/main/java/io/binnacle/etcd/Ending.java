@@ -6,8 +6,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The end of the process: what is to be closed, the last lines of the log, and a parent that hears of the signal that
- * ended it.
+ * Process shutdown: closes resources, flushes the log and makes the terminating signal visible to the parent process.
  */
 final class Ending {
 
@@ -15,14 +14,14 @@ final class Ending {
 
     private Ending() {}
 
-    /** From now on the process ends like this. */
+    /** Installs the shutdown hook. */
     static Ending prepared() {
         Ending ending = new Ending();
         Runtime.getRuntime().addShutdownHook(new Thread(ending::run, "shutdown"));
         return ending;
     }
 
-    /** What closes the process; it is given the signal that ends it, if there is one. */
+    /** Sets the shutdown callback, which receives the terminating signal, if any. */
     void closing(Consumer<Optional<Signal>> what) {
         close = what;
     }

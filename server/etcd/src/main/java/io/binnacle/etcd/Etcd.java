@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The program {@code etcd}: reads flags and environment, runs one member, ends it on a signal. Exit codes are etcd's: 0
- * for help and version, 1 for what configuration or directory do not allow, 2 for flag syntax. After a signal it ends
- * by that signal.
+ * The {@code etcd} program: reads flags and environment variables and runs one member until a signal arrives. Exit
+ * codes match etcd: 0 for help and version, 1 for a bad configuration or directory, 2 for flag syntax errors. After a
+ * signal, the process terminates with that signal.
  */
 public final class Etcd {
 
@@ -35,8 +35,8 @@ public final class Etcd {
     private Etcd() {}
 
     /**
-     * A member that has moved is dialled where it is now: the JVM would keep what it knows of names, and that there are
-     * none.
+     * Disables the JVM's positive and negative DNS caches so that a member that has moved is dialled at its new
+     * address.
      */
     private static void lookUpNamesAnew() {
         if (Security.getProperty("networkaddress.cache.ttl") == null) {
@@ -45,7 +45,7 @@ public final class Etcd {
         Security.setProperty("networkaddress.cache.negative.ttl", "0");
     }
 
-    /** Runs until a signal ends it. */
+    /** Runs until terminated by a signal. */
     public static void main(String[] arguments) throws LogError {
         Ending ending = Ending.prepared();
         lookUpNamesAnew();
@@ -54,7 +54,7 @@ public final class Etcd {
         if (code >= 0) System.exit(code);
     }
 
-    /** Starts the member; an exit code, or -1 if it runs. */
+    /** Starts the member. Returns an exit code, or -1 if it is running. */
     private static int run(List<String> arguments, Map<String, String> environment, Ending ending) {
         if (!arguments.isEmpty() && arguments.getFirst().equals("gateway")) {
             Signal.ignoreStray();
@@ -97,10 +97,10 @@ public final class Etcd {
         return serve(config, arguments, ending);
     }
 
-    /** A way of setting the log up, as soon as it is known how. */
+    /** Callback that configures logging as soon as the settings are known. */
     @FunctionalInterface
     interface LogSetUp {
-        /** Sets it up. */
+        /** Applies the log settings. */
         void accept(LogSettings settings) throws LogError;
     }
 
@@ -108,11 +108,11 @@ public final class Etcd {
         Logs.setUp(settings, JournalSocket.SYSTEM);
     }
 
-    /** Says what is wrong, as etcd says it. */
+    /** Reports the error the way etcd does. */
     private static int refused(ConfigError wrong, List<String> arguments) {
         switch (wrong.kind()) {
             case PLAIN -> {
-                Logs.flush(); // what was logged before comes before
+                Logs.flush(); // earlier log lines must appear first
                 System.err.println(wrong.getMessage());
             }
             case PANIC -> LOG.atError().addMarker(Logs.PANIC).log(wrong.getMessage());
@@ -133,13 +133,14 @@ public final class Etcd {
     }
 
     /**
-     * The configuration from the file, or from flags and environment; on the way the log is set up as they ask.
+     * Builds the configuration from the file, or from flags and environment variables, and configures logging
+     * accordingly.
      *
-     * @throws ConfigError for the first thing wrong, in etcd's order
+     * @throws ConfigError for the first error, in etcd's validation order
      */
     static ServerConfig configure(Flags given, Map<String, String> environment, LogSetUp logs) throws ConfigError {
         if (!given.strays().isEmpty()) throw ConfigError.stray(given.strays());
-        // A file makes all other flags and variables void, so nothing may be said of them first.
+        // A config file replaces all other flags and variables, so check for one before logging anything about them.
         String named = given.text("config-file", "");
         String file = named.isEmpty() ? environment.getOrDefault(Flags.variable("config-file"), "") : named;
         Flags flags = file.isEmpty() ? given : ConfigFile.read(EtcdFlags.all(), file);
@@ -176,7 +177,7 @@ public final class Etcd {
         }
     }
 
-    /** What is wrong with a file is told as if it had said nothing of the log, as by etcd. */
+    /** As in etcd, errors in a config file are reported without applying the file's log settings. */
     private static void backToBuiltIn(LogSetUp logs) {
         try {
             logs.accept(LogSettings.BUILT_IN);
@@ -264,7 +265,7 @@ public final class Etcd {
             Signal.heedIgnored();
             Server server = Server.start(
                     config, commandLine, why -> Runtime.getRuntime().halt(1), () -> {
-                        new Thread(() -> System.exit(0), "removed").start(); // an agent cannot wait for its own end
+                        new Thread(() -> System.exit(0), "removed").start(); // an agent cannot wait for itself to stop
                     });
             ending.closing(signal -> {
                 signal.ifPresent(which -> LOG.atInfo()
@@ -287,7 +288,7 @@ public final class Etcd {
         }
     }
 
-    /** The member runs already when what clients need of it is found wanting. */
+    /** Errors in the client listener setup surface only here, when the member is already running. */
     private static int serveWhenReady(Server server) throws InterruptedException {
         try {
             server.serveWhenReady();
@@ -304,7 +305,7 @@ public final class Etcd {
         }
     }
 
-    /** Says why the member cannot start; what its own data is to blame for has been said already. */
+    /** Logs why the member cannot start. Problems with its own data have already been logged. */
     private static int refused(StartError refused, DiscoveryFlags discovery) {
         if (String.valueOf(refused.getMessage()).startsWith(DiscoveryService.REFUSED)) {
             LOG.atWarn()

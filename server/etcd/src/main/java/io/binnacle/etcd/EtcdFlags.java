@@ -5,7 +5,7 @@ import io.binnacle.etcd.Flags.Support;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Every flag of etcd 3.7's server, and of 3.5's and 3.6's, with its type and what this release does with it. */
+/** Every server flag of etcd 3.5, 3.6 and 3.7, with its type and how this release handles it. */
 final class EtcdFlags {
 
     private static final Map<String, Definition> ALL = new LinkedHashMap<>();
@@ -107,7 +107,7 @@ final class EtcdFlags {
         obeyed(FlagValue.CLUSTER_STATE, "initial-cluster-state");
 
         harmless(FlagValue.TEXT, "backend-bbolt-freelist-type");
-        obeyed(FlagValue.V2_STAGES, "v2-deprecation"); // read, warned of and set aside, as by etcd
+        obeyed(FlagValue.V2_STAGES, "v2-deprecation"); // parsed, then ignored with a warning, as in etcd
         obeyed(FlagValue.FALLBACK, "discovery-fallback");
         obeyed(FlagValue.DURATION, "raft-read-timeout", "raft-write-timeout");
         obeyed(FlagValue.BOOL, "unsafe-no-fsync", "socket-reuse-port", "socket-reuse-address");
@@ -161,12 +161,12 @@ final class EtcdFlags {
 
     private EtcdFlags() {}
 
-    /** By name. */
+    /** All flags, keyed by name. */
     static Map<String, Definition> all() {
         return ALL;
     }
 
-    /** Whether the flag is one of etcd before version 1, accepted ever since and without effect. */
+    /** Whether this is a pre-1.0 etcd flag, which is still accepted but has no effect. */
     static boolean isAncient(Map<String, Definition> definitions, String name) {
         Definition definition = definitions.get(name);
         return definition != null && definition.type() == FlagValue.IGNORED;

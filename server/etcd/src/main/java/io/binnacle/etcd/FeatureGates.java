@@ -9,7 +9,7 @@ import java.util.TreeMap;
 /**
  * etcd's feature gates as set by {@code --feature-gates}. Immutable.
  *
- * @param set those that were set, the ones switched by AllAlpha or AllBeta included
+ * @param set the gates that were set, directly or through AllAlpha or AllBeta
  */
 record FeatureGates(Map<String, Boolean> set) {
 
@@ -22,7 +22,7 @@ record FeatureGates(Map<String, Boolean> set) {
             "SetMemberLocalAddr",
             "StopGRPCServiceOnDefrag");
     private static final List<String> BETA = List.of("FastLeaseKeepAlive", "TxnModeWriteWithSharedBuffer");
-    /** Those that do something here. */
+    /** The gates that have an effect in this implementation. */
     private static final List<String> OBEYED = List.of(
             "AllAlpha",
             "AllBeta",
@@ -32,7 +32,7 @@ record FeatureGates(Map<String, Boolean> set) {
             "SetMemberLocalAddr",
             "StopGRPCServiceOnDefrag");
 
-    /** Reads the flag's words, which were checked when it was parsed; a later word wins. */
+    /** Reads the flag's value, which was validated during flag parsing. Later entries win. */
     static FeatureGates of(String words) {
         Map<String, Boolean> named = new TreeMap<>();
         for (String item : words.split(",", -1)) {
@@ -45,36 +45,36 @@ record FeatureGates(Map<String, Boolean> set) {
         Map<String, Boolean> set = new TreeMap<>();
         if (named.containsKey("AllAlpha")) ALPHA.forEach(gate -> set.put(gate, named.get("AllAlpha")));
         if (named.containsKey("AllBeta")) BETA.forEach(gate -> set.put(gate, named.get("AllBeta")));
-        set.putAll(named); // one named by itself is as it says
+        set.putAll(named); // individually named gates take precedence
         return new FeatureGates(Map.copyOf(set));
     }
 
-    /** Whether the gate is on, as set or by default. */
+    /** Whether the gate is enabled, explicitly or by default. */
     boolean isOn(String gate) {
         return set.getOrDefault(gate, BETA.contains(gate));
     }
 
-    /** Whether the leader compares what compactions hash. */
+    /** Whether the leader compares compaction hashes. */
     boolean compactHashCheck() {
         return isOn("CompactHashCheck");
     }
 
-    /** Whether a member that starts again compares its keys with the others first. */
+    /** Whether a restarting member first compares its keys with those of its peers. */
     boolean initialCorruptCheck() {
         return isOn("InitialCorruptCheck");
     }
 
-    /** Those that were set, as etcd's log shows them. */
+    /** The gates that were set, formatted as in etcd's log. */
     String text() {
         List<String> words = new ArrayList<>();
         new TreeMap<>(set).forEach((gate, on) -> words.add(gate + "=" + on));
         return String.join(",", words);
     }
 
-    /** How a gate stands. */
+    /** A gate's stage and whether it is enabled. */
     record State(String stage, boolean on) {}
 
-    /** All gates there are, by name. */
+    /** All known gates, keyed by name. */
     Map<String, State> all() {
         Map<String, State> all = new TreeMap<>();
         all.put("AllAlpha", new State("ALPHA", set.getOrDefault("AllAlpha", false)));
@@ -84,7 +84,7 @@ record FeatureGates(Map<String, Boolean> set) {
         return all;
     }
 
-    /** Gates that were named with another value than this release behaves by. */
+    /** Gates set to a value that this release ignores. */
     List<String> withoutEffect() {
         List<String> names = new ArrayList<>();
         new TreeMap<>(set).forEach((gate, on) -> {

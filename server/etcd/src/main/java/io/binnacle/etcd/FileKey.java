@@ -8,23 +8,23 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a key of the configuration file holds. Values have strict types there, those of JSON. */
+/** Describes the value of a configuration file key. Values in the file have strict JSON types. */
 sealed interface FileKey {
 
-    /** The name of the type as it stands in an error. */
+    /** The type name used in error messages. */
     String goType();
 
     /**
-     * A value of its own.
+     * A single value.
      *
-     * @param flag under whose name the value is kept
+     * @param flag the flag name under which the value is stored
      */
     record Leaf(String flag, Kind kind, String goType) implements FileKey {}
 
     /**
-     * Further keys.
+     * A group of nested keys.
      *
-     * @param goName of the Go struct, without its package, that an error inside names
+     * @param goName unqualified name of the Go struct, used in errors about nested keys
      */
     record Group(String goName, String goType, Map<String, FileKey> keys) implements FileKey {
 
@@ -34,23 +34,23 @@ sealed interface FileKey {
         }
     }
 
-    /** The types of values. */
+    /** Value types. */
     enum Kind {
-        /** A text. */
+        /** A string. */
         TEXT,
         /** True or false. */
         BOOL,
-        /** A whole number of 64 bits with a sign; durations too, in nanoseconds. */
+        /** A signed 64-bit integer; also used for durations, in nanoseconds. */
         SIGNED,
-        /** A whole number of 64 bits without a sign. */
+        /** An unsigned 64-bit integer. */
         UNSIGNED,
-        /** A whole number of 32 bits without a sign. */
+        /** An unsigned 32-bit integer. */
         UNSIGNED32,
-        /** A list of texts. */
+        /** A list of strings. */
         TEXTS
     }
 
-    /** The value is of another type; the message says of which, without the place. */
+    /** The value has the wrong type. The message gives the actual type but not the location. */
     final class Mismatch extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -61,13 +61,13 @@ sealed interface FileKey {
             this.goType = goType;
         }
 
-        /** The type that was wanted. */
+        /** The expected type. */
         String goType() {
             return goType;
         }
     }
 
-    /** The value as flags keep it: String, Boolean, Long or List of String. */
+    /** Converts the value to its flag representation: String, Boolean, Long or List of String. */
     static Object read(Leaf leaf, Object json) throws Mismatch {
         return switch (leaf.kind()) {
             case TEXT -> text(json, leaf.goType());
@@ -103,7 +103,7 @@ sealed interface FileKey {
         return number.bitLength() > 63 ? Long.MAX_VALUE : number.longValue();
     }
 
-    /** A number as Go writes it into JSON. */
+    /** Formats a number as Go's JSON encoder does. */
     static String number(BigDecimal number) {
         BigDecimal shortest = number.stripTrailingZeros();
         int magnitude = shortest.precision() - shortest.scale() - 1; // the exponent in scientific notation
@@ -116,7 +116,7 @@ sealed interface FileKey {
                 + String.format(Locale.ROOT, "%02d", Math.abs(magnitude));
     }
 
-    /** What JSON calls the value. */
+    /** The value's JSON type name. */
     static String kindOf(@Nullable Object json) {
         return switch (json) {
             case String _ -> "string";

@@ -12,10 +12,7 @@ import java.util.Set;
 /** The keys of the configuration file: mostly the names of the flags, some in groups. */
 final class FileKeys {
 
-    /**
-     * Flags whose values stand as one text in the file and are read later; the place that errors name is another for
-     * them.
-     */
+    /** Flags stored as a single string in the file and parsed later. Errors report a different field path for them. */
     static final Set<String> TEXTS_READ_LATER = Set.of(
             "listen-peer-urls",
             "listen-client-urls",
@@ -28,7 +25,7 @@ final class FileKeys {
             "client-transport-security",
             "peer-transport-security");
 
-    /** Flags that a file cannot set, besides those that are in groups. */
+    /** Flags with no top-level key in the file, in addition to those nested in groups. */
     private static final Set<String> WITHOUT_KEY = Set.of(
             "config-file",
             "version",
@@ -45,7 +42,7 @@ final class FileKeys {
 
     private FileKeys() {}
 
-    /** All keys at the top of the file. */
+    /** All top-level keys. */
     static Map<String, FileKey> all(Map<String, Definition> definitions) {
         Map<String, FileKey> keys = new HashMap<>();
         Map<String, FileKey> groups = Map.of(
@@ -66,7 +63,7 @@ final class FileKeys {
         }
         keys.putAll(groups);
         FileKey catchUp = keys.get("experimental-snapshot-catchup-entries");
-        // how files of etcd 3.5 and 3.6 spell it
+        // spelling in etcd 3.5 and 3.6 config files
         if (catchUp != null) keys.put("experimental-snapshot-catch-up-entries", catchUp);
         return keys;
     }

@@ -1,6 +1,8 @@
 package io.binnacle.etcd;
 
-/** The command line is wrong in its syntax or a value's type: the text is shown with the usage, exit code 2. */
+/**
+ * A syntax or value type error on the command line. The message is printed with the usage text, and the exit code is 2.
+ */
 final class FlagError extends Exception {
     private static final long serialVersionUID = 1L;
 

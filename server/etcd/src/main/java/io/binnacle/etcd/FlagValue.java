@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * The types of flag values, each reading one word as Go's {@code flag} package and etcd's own types do. A reader throws
- * {@link Invalid} with the reason that etcd gives.
+ * Flag value types. Each parses one argument the way Go's {@code flag} package and etcd's own types do, and throws
+ * {@link Invalid} with etcd's message on failure.
  */
 enum FlagValue {
-    /** Any text. */
+    /** Any string. */
     TEXT {
         @Override
         Object read(String word) {
@@ -33,14 +33,14 @@ enum FlagValue {
             return GoNumbers.signed(word);
         }
     },
-    /** An unsigned 64-bit number; those above {@link Long#MAX_VALUE} read as that. */
+    /** An unsigned 64-bit integer, clamped to {@link Long#MAX_VALUE}. */
     UINT {
         @Override
         Object read(String word) throws Invalid {
             return GoNumbers.unsigned(word);
         }
     },
-    /** An unsigned 32-bit number, with texts of its own. */
+    /** An unsigned 32-bit integer, with its own error messages. */
     UINT32 {
         @Override
         Object read(String word) throws Invalid {
@@ -54,7 +54,7 @@ enum FlagValue {
             return GoNumbers.durationNanos(word);
         }
     },
-    /** A comma-separated list of URLs, sorted and without repetition. */
+    /** A comma-separated list of URLs, sorted and deduplicated. */
     URLS {
         @Override
         Object read(String word) throws Invalid {
@@ -64,21 +64,21 @@ enum FlagValue {
             return List.copyOf(urls);
         }
     },
-    /** A comma-separated list of texts, sorted and without repetition. */
+    /** A comma-separated list of strings, sorted and deduplicated. */
     TEXTS {
         @Override
         Object read(String word) {
             return List.copyOf(new TreeSet<>(Arrays.asList(word.split(",", -1))));
         }
     },
-    /** A comma-separated list of texts, in the order given. */
+    /** A comma-separated list of strings, in the order given. */
     WORDS {
         @Override
         Object read(String word) {
             return List.of(word.split(",", -1));
         }
     },
-    /** new or existing. */
+    /** Either "new" or "existing". */
     CLUSTER_STATE {
         @Override
         Object read(String word) throws Invalid {
@@ -86,7 +86,7 @@ enum FlagValue {
             return word;
         }
     },
-    /** Words of the removal of the version 2 store, separated by commas. */
+    /** Comma-separated deprecation stages of the v2 store. */
     V2_STAGES {
         @Override
         Object read(String word) throws Invalid {
@@ -99,7 +99,7 @@ enum FlagValue {
             return word;
         }
     },
-    /** exit or proxy. */
+    /** Either "exit" or "proxy". */
     FALLBACK {
         @Override
         Object read(String word) throws Invalid {
@@ -137,7 +137,7 @@ enum FlagValue {
             return word;
         }
     },
-    /** Boolean-like, accepted and without effect. */
+    /** Parsed like a boolean, then ignored. */
     IGNORED {
         @Override
         Object read(String word) {
@@ -145,7 +145,7 @@ enum FlagValue {
         }
     };
 
-    /** The word is not a value of the type; the message is the reason. */
+    /** The argument is invalid for the type; the message gives the reason. */
     static final class Invalid extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -154,10 +154,10 @@ enum FlagValue {
         }
     }
 
-    /** The value that the word stands for: String, Boolean, Long or List of String. */
+    /** Parses the argument into a String, Boolean, Long or List of String. */
     abstract Object read(String word) throws Invalid;
 
-    /** Whether the flag may stand without a value, and then means true. */
+    /** Whether the flag may appear without a value, meaning true. */
     boolean isBoolean() {
         return this == BOOL || this == IGNORED;
     }
@@ -178,7 +178,7 @@ enum FlagValue {
             "StopGRPCServiceOnDefrag",
             "TxnModeWriteWithSharedBuffer");
 
-    /** Checks one URL by etcd's rules and gives it back as it will be printed. */
+    /** Validates a URL by etcd's rules and returns its printed form. */
     static String checkedUrl(String text) throws Invalid {
         try {
             return MemberUrl.of(text).text();

@@ -15,21 +15,22 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the command line and the environment say, in the syntax of Go's {@code flag} package: one or two dashes, a value
- * after {@code =} or as the next word, booleans never taking the next word, the last of repeated flags winning.
+ * Settings from the command line and the environment. The syntax is that of Go's {@code flag} package: one or two
+ * dashes, with the value after {@code =} or in the next argument. Booleans never consume the next argument, and the
+ * last occurrence of a flag wins.
  */
 final class Flags {
 
-    /** A flag that exists: its type and whether this release gives it an effect. */
+    /** A known flag: its type and whether it has an effect in this release. */
     record Definition(String name, FlagValue type, Support support) {}
 
-    /** What this release does with a flag. */
+    /** How this release handles a flag. */
     enum Support {
-        /** Obeyed. */
+        /** Implemented. */
         OBEYED,
-        /** Accepted, without effect here and by its nature harmless. */
+        /** Accepted but has no effect; safe to ignore. */
         HARMLESS,
-        /** Obeyed under another name: {@link OldFlags}. */
+        /** Implemented under another name; see {@link OldFlags}. */
         RENAMED
     }
 
@@ -45,7 +46,7 @@ final class Flags {
         this.ofFile = ofFile;
     }
 
-    /** What a configuration file says, in place of the command line and the environment. */
+    /** Wraps the settings of a configuration file, which replace the command line and the environment. */
     static Flags ofFile(Map<String, Definition> definitions, Map<String, Object> values, List<String> unknownKeys) {
         Flags flags = new Flags(definitions, true);
         flags.values.putAll(values);
@@ -54,9 +55,9 @@ final class Flags {
     }
 
     /**
-     * Reads the arguments.
+     * Parses the arguments.
      *
-     * @throws FlagError for the first wrong one, with the text that etcd prints
+     * @throws FlagError for the first invalid argument, with etcd's message
      */
     static Flags parse(Map<String, Definition> definitions, List<String> arguments) throws FlagError {
         Flags flags = new Flags(definitions, false);
@@ -77,7 +78,7 @@ final class Flags {
         return flags;
     }
 
-    /** Takes one flag; true if it used the next word. */
+    /** Parses one flag. Returns true if it consumed the next argument. */
     private boolean take(String body, @Nullable String next) throws FlagError {
         int equals = body.indexOf('=');
         String name = equals < 0 ? body : body.substring(0, equals);
@@ -110,7 +111,7 @@ final class Flags {
 
     private void set(Definition definition, String word) throws Invalid {
         Object value = definition.type().read(word);
-        // Gates are the one kind whose values add up.
+        // Feature gates are the only type whose repeated values accumulate.
         if (definition.type() == FlagValue.GATES && values.get(definition.name()) instanceof String before) {
             value = before + "," + word;
         }
@@ -125,13 +126,13 @@ final class Flags {
     private static final Object KEEP_DEFAULT = new Object();
 
     /**
-     * Takes variables {@code ETCD_…} for flags that were not given. As in etcd the flags are gone through by name, a
-     * wrong value does not keep the others from being taken, and of several wrong ones the last is told.
+     * Fills in unset flags from {@code ETCD_…} variables. As in etcd, flags are processed in name order, an invalid
+     * value does not stop the rest from being read, and the last invalid value is the one reported.
      *
-     * @param used takes what was used, by variable name
-     * @param unrecognized takes {@code NAME=value} of variables that stand for no flag, or have no value; without
-     *     passwords
-     * @throws ConfigError for a variable beside its flag, or a wrong value
+     * @param used receives the name and value of each variable used
+     * @param unrecognized receives {@code NAME=value} for variables that match no flag or are empty, with passwords
+     *     removed
+     * @throws ConfigError if both a variable and its flag are set, or a value is invalid
      */
     void takeEnvironment(
             Map<String, String> environment, BiConsumer<String, String> used, Consumer<String> unrecognized)
@@ -160,37 +161,37 @@ final class Flags {
         if (wrong != null) throw wrong;
     }
 
-    /** The variable that stands for a flag. */
+    /** The environment variable name for a flag. */
     static String variable(String flag) {
         return "ETCD_" + flag.toUpperCase(Locale.ROOT).replace('-', '_');
     }
 
-    /** Lets flags of earlier releases count as those of today: {@link OldFlags#take}. */
+    /** Maps flags from earlier releases to their current equivalents; see {@link OldFlags#take}. */
     void takeOldNames(BiConsumer<String, String> told) throws ConfigError {
         OldFlags.take(values, told);
     }
 
-    /** Whether these are the settings of a configuration file. */
+    /** Whether these settings came from a configuration file. */
     boolean ofFile() {
         return ofFile;
     }
 
-    /** Keys of the file that mean nothing; inner ones with those around them, parted by dots. */
+    /** Unrecognized keys in the file. Nested keys are given as dotted paths. */
     List<String> unknownKeys() {
         return unknownKeys;
     }
 
-    /** Whether the usage was asked for. */
+    /** Whether help was requested. */
     boolean helpAsked() {
         return helpAsked;
     }
 
-    /** Words that are not flags. */
+    /** Non-flag arguments. */
     List<String> strays() {
         return strays;
     }
 
-    /** The flags that were given and that have no effect here; those of etcd before version 1 are not worth a word. */
+    /** Flags that were set but have no effect. Excludes pre-1.0 etcd flags, which are ignored silently. */
     List<String> harmless() {
         List<String> names = new ArrayList<>();
         for (String name : values.keySet()) {
@@ -204,7 +205,7 @@ final class Flags {
         return names;
     }
 
-    /** Whether the flag was given, by whichever way. */
+    /** Whether the flag was set, from any source. */
     boolean isSet(String name) {
         return values.containsKey(name);
     }

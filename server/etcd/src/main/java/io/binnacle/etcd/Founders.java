@@ -11,18 +11,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who founds a new cluster, as far as it is known before the member's files are looked at.
+ * The initial members of a new cluster, as far as they are known before the member's files are read.
  *
- * @param peerUrls by name
- * @param token the salt of ids
+ * @param peerUrls keyed by member name
+ * @param token salt for ids
  */
 record Founders(Map<String, List<String>> peerUrls, String token) {
 
     private static final Logger LOG = LoggerFactory.getLogger(Founders.class);
 
     /**
-     * For a member that has a log. The configuration counts only where that log holds no entry yet, so nothing in it is
-     * an error, and nobody is asked.
+     * For a member that already has a log. The configuration matters only if that log has no entries yet, so errors in
+     * it are ignored and no discovery is done.
      */
     static Founders ofOld(ServerConfig config) {
         try {
@@ -33,14 +33,14 @@ record Founders(Map<String, List<String>> peerUrls, String token) {
     }
 
     /**
-     * From the configuration or, where that says so, from the domain name system.
+     * Reads the initial members from the configuration or, if so configured, from DNS.
      *
-     * @throws StartError in etcd's words
+     * @throws StartError with etcd's message
      */
     static Founders of(ServerConfig config) throws StartError {
         DiscoveryFlags discovery = config.discovery();
         if (discovery.byService()) {
-            // The others are not known yet; until then this member stands for all.
+            // The other members are not known yet, so start with just this one.
             return new Founders(Map.of(config.name(), config.advertisePeerUrls()), discovery.token());
         }
         String text = config.initialCluster();
@@ -54,9 +54,9 @@ record Founders(Map<String, List<String>> peerUrls, String token) {
     }
 
     /**
-     * The founders of a new member's cluster, asked of the discovery service where the configuration names one.
+     * Returns the initial members of a new member's cluster, querying the discovery service if one is configured.
      *
-     * @throws StartError in etcd's words
+     * @throws StartError with etcd's message
      */
     Founders discovered(ServerConfig config, boolean restarted) throws StartError, InterruptedException {
         if (!config.discovery().byService()) return this;

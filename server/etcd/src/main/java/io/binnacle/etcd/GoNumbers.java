@@ -37,7 +37,7 @@ final class GoNumbers {
         return number.longValue();
     }
 
-    /** Nanoseconds of such as {@code 1h30m}, {@code 1.5s}, {@code 300ms} or a bare {@code 0}. */
+    /** Parses a duration such as {@code 1h30m}, {@code 1.5s}, {@code 300ms} or a bare {@code 0} into nanoseconds. */
     static long durationNanos(String word) throws Invalid {
         try {
             return GoDuration.parse(word);

@@ -85,7 +85,7 @@ final class HealthHttp {
         PlainAnswers.text(exchange, 503, json + "\n");
     }
 
-    /** Answers one of the {@link #PROBES}. */
+    /** Serves one of the {@link #PROBES}. */
     void probe(HttpExchange exchange, String path) {
         Map<String, List<String>> query = query(exchange);
         List<String> checks = path.startsWith("/livez")
@@ -136,7 +136,7 @@ final class HealthHttp {
         return self != null && self.learner();
     }
 
-    /** A read of what is here: fails only if the store does. */
+    /** A local read, which fails only if the store does. */
     private String readLocally(String prefix) {
         Published now = member.hold();
         try {
@@ -197,7 +197,7 @@ final class HealthHttp {
                 values.computeIfAbsent(URLDecoder.decode(name, StandardCharsets.UTF_8), same -> new ArrayList<>())
                         .add(URLDecoder.decode(value, StandardCharsets.UTF_8));
             } catch (IllegalArgumentException malformed) {
-                values.putIfAbsent("malformed", new ArrayList<>()); // a query that cannot be decoded asks for nothing
+                values.putIfAbsent("malformed", new ArrayList<>()); // an undecodable query selects nothing
             }
         }
         return values;

@@ -4,13 +4,13 @@ import io.binnacle.etcd.log.LogSettings;
 import java.util.List;
 
 /**
- * What the client side serves over HTTP besides gRPC, and to whom.
+ * Settings for the non-gRPC HTTP endpoints on client ports and for access to them.
  *
- * @param cors origins whose pages may ask; {@code *} for any
- * @param hostWhitelist names that a plain-text request may be sent to; {@code *}, or an empty list, for any
+ * @param cors allowed origins; {@code *} for any
+ * @param hostWhitelist host names allowed in plaintext requests; {@code *} or an empty list for any
  * @param grpcGateway whether the JSON gateway is served
- * @param pprof whether profiles are served; also where the log level is debug
- * @param listenUrls where HTTP is served apart from gRPC; empty for on the same URLs
+ * @param pprof whether profiles are served; also enabled by the debug log level
+ * @param listenUrls URLs that serve HTTP separately from gRPC; empty to share the gRPC URLs
  */
 record HttpFlags(
         List<String> cors, List<String> hostWhitelist, boolean grpcGateway, boolean pprof, List<String> listenUrls) {

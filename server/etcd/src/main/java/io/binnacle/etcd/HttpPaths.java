@@ -8,7 +8,7 @@ import java.util.ArrayDeque;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** Paths of requests as Go's HTTP library sees them. Pure functions. */
+/** Request path handling that matches Go's HTTP library. Pure functions. */
 final class HttpPaths {
 
     private static final String PLAIN_MARKS = "-_.~$&+,/:;=@";
@@ -17,7 +17,7 @@ final class HttpPaths {
 
     private HttpPaths() {}
 
-    /** The path without percent-encoding; null if that is malformed. */
+    /** Percent-decodes the path. Returns null if the encoding is malformed. */
     static @Nullable String decoded(String path) {
         if (path.indexOf('%') < 0) return path;
         byte[] bytes = bytes(path);
@@ -29,7 +29,7 @@ final class HttpPaths {
         for (int at = 0; at < path.length(); at++) {
             char c = path.charAt(at);
             if (c != '%') {
-                bytes.write(c); // one char for each byte of the request
+                bytes.write(c); // each char holds one request byte
                 continue;
             }
             int high = at + 2 < path.length() ? Character.digit(path.charAt(at + 1), 16) : -1;
@@ -41,7 +41,7 @@ final class HttpPaths {
         return bytes.toByteArray();
     }
 
-    /** The path as it may stand in a URL: one that may already is given back as it is, any other is encoded anew. */
+    /** Returns the path unchanged if it is valid in a URL; otherwise re-encodes it. */
     static String presentable(String path) {
         for (int at = 0; at < path.length(); at++) {
             char c = path.charAt(at);
@@ -50,7 +50,7 @@ final class HttpPaths {
         return path;
     }
 
-    /** A path with all encoded that has or might have a meaning in a URL, percent signs too. */
+    /** Encodes every character that may have a special meaning in a URL, including percent signs. */
     static String encoded(String path) {
         return encoded(path.getBytes(StandardCharsets.ISO_8859_1));
     }
@@ -74,7 +74,7 @@ final class HttpPaths {
                 || PLAIN_MARKS.indexOf(c) >= 0;
     }
 
-    /** The path with neither empty parts nor dots; one that has none is given back as it is. */
+    /** Removes empty segments and resolves dot segments. A path that is already clean is returned unchanged. */
     static String clean(String path) {
         if (path.isEmpty()) return "/";
         if (path.startsWith("/") && !path.contains("//") && !path.contains("/.")) return path;

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A member inside another program, with etcd's flags and no environment. Any thread; what it logs goes where the
- * program's log goes.
+ * A member embedded in another program. Takes etcd's flags and ignores environment variables. Thread-safe; logs to the
+ * host program's log.
  */
 public final class InProcessMember implements AutoCloseable {
     private final Server server;
@@ -24,9 +24,9 @@ public final class InProcessMember implements AutoCloseable {
     }
 
     /**
-     * Sends what members log to standard error as JSON lines, from this level on; for the whole program.
+     * Sends member logs at this level and above to standard error as JSON lines. Applies to the whole process.
      *
-     * @throws IllegalArgumentException if there is no such level
+     * @throws IllegalArgumentException if the level is unknown
      */
     public static void log(String level) {
         try {
@@ -37,9 +37,9 @@ public final class InProcessMember implements AutoCloseable {
     }
 
     /**
-     * Starts a member; it serves clients once {@link #ready} is done.
+     * Starts a member, which serves clients once {@link #ready} completes.
      *
-     * @throws IOException if flags, directory or a port do not allow it, or the disk fails
+     * @throws IOException if the flags, the directory or a port are unusable, or on a disk error
      */
     public static InProcessMember start(List<String> flags) throws IOException, InterruptedException {
         Server server;
@@ -71,12 +71,12 @@ public final class InProcessMember implements AutoCloseable {
         }
     }
 
-    /** Done when clients are let in; failed when the member cannot go on. */
+    /** Completes when the member accepts clients, or exceptionally on a fatal error. */
     public CompletableFuture<Void> ready() {
         return ready.copy();
     }
 
-    /** Ends it in order. */
+    /** Shuts the member down gracefully. */
     @Override
     public void close() {
         server.close();

@@ -7,14 +7,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells the init system that the process is ready, where one asks for that. */
+/** Notifies the init system that the process is ready, if it expects a notification. */
 final class InitDaemon {
 
     private static final Logger LOG = LoggerFactory.getLogger(InitDaemon.class);
 
     private InitDaemon() {}
 
-    /** {@code socket} is where it listens, null or empty if nobody asks. A failure is told and changes nothing. */
+    /**
+     * Sends the notification to {@code socket}, which is null or empty if none is expected. A failure is only logged.
+     */
     static void ready(@Nullable String socket) {
         LOG.info("notifying init daemon");
         try {

@@ -7,15 +7,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Reads the founders of a cluster, {@code name=url,name=url…}: a name may stand more than once. */
+/** Parses a cluster's initial members from {@code name=url,name=url…}. A name may appear more than once. */
 final class InitialCluster {
 
     private InitialCluster() {}
 
     /**
-     * Peer URLs by name, each list sorted.
+     * Returns sorted peer URLs, keyed by member name.
      *
-     * @throws StartError in etcd's words for what is no URL
+     * @throws StartError with etcd's message if a URL is invalid
      */
     static Map<String, List<String>> of(String text) throws StartError {
         Map<String, TreeSet<String>> members = new TreeMap<>();
@@ -36,7 +36,7 @@ final class InitialCluster {
         return sorted;
     }
 
-    /** The founders where only a name is given: this member with its advertised URLs. */
+    /** The initial cluster when only a name is given: this member with its advertised URLs. */
     static String ofName(String name, List<String> advertisedUrls) {
         String shown = name.isEmpty() ? "default" : name;
         return String.join(

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 /** The local socket of systemd's journal. */
 record JournalSocket(String path) implements Logs.Journal {
 
-    /** Where systemd has it. */
+    /** systemd's standard socket path. */
     static final JournalSocket SYSTEM = new JournalSocket("/run/systemd/journal/socket");
 
     @Override

@@ -4,8 +4,8 @@ import io.binnacle.io.Waker;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A waker that is handed out before the thread that it wakes exists. Before that, waking does nothing: all work is done
- * at the start.
+ * A waker that can be handed out before its target thread exists. Until then waking is a no-op, because the thread
+ * picks up all pending work when it starts.
  */
 final class LateWaker implements Waker {
 

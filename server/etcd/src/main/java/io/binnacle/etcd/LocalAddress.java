@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The address from which other members are dialled: with the gate SetMemberLocalAddr the first of the advertised ones
- * that is an address and not this machine's alone.
+ * The source address for connections to peers. With the SetMemberLocalAddr gate, this is the first advertised host that
+ * is an IP address and is neither loopback nor a wildcard.
  */
 final class LocalAddress {
 
@@ -40,7 +40,7 @@ final class LocalAddress {
         try {
             return InetAddress.ofLiteral(host);
         } catch (IllegalArgumentException _) {
-            return null; // a name
+            return null; // a host name
         }
     }
 }

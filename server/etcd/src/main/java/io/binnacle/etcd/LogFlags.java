@@ -5,12 +5,12 @@ import io.binnacle.etcd.log.LogSettings;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the flags about logging say, checked in etcd's order. */
+/** Reads the logging flags, validating them in etcd's order. */
 final class LogFlags {
 
     private LogFlags() {}
 
-    /** Where lines go and how they look. */
+    /** Returns the log outputs and format. */
     static LogSettings settings(Flags flags) throws ConfigError {
         String logger = flags.text("logger", "zap");
         if (logger.equals("capnslog")) throw new ConfigError("--logger=capnslog is removed in v3.5");

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** {@code /metrics} of a proxy: those of any member that answers, passed on as they come. Safe for all loops. */
+/** A proxy's {@code /metrics}: streams the metrics of any member that responds. Safe to use from any event loop. */
 final class MemberMetrics implements HttpHandler {
 
     private static final long CONNECT_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
@@ -24,7 +24,7 @@ final class MemberMetrics implements HttpHandler {
     private final HttpClient client;
     private final List<HttpTarget> members;
 
-    /** {@code secured}: how an endpoint is asked that does not say it. */
+    /** {@code secured} selects TLS for endpoints that do not specify a scheme. */
     MemberMetrics(HttpClient client, List<Endpoint> endpoints, boolean secured) {
         this.client = client;
         this.members = endpoints.stream()
@@ -40,7 +40,7 @@ final class MemberMetrics implements HttpHandler {
         new Attempt(exchange, turn.iterator()).next();
     }
 
-    /** One request, at one member after the other; on the exchange's loop. */
+    /** Tries one request against each member in turn. Runs on the exchange's event loop. */
     private final class Attempt implements HttpClientReceiver {
         private final HttpExchange exchange;
         private final Iterator<HttpTarget> left;
@@ -96,7 +96,7 @@ final class MemberMetrics implements HttpHandler {
         @Override
         public void failed(String why) {
             if (begun) {
-                exchange.abort(); // what was sent is not the whole
+                exchange.abort(); // the response is incomplete
             } else {
                 next();
             }

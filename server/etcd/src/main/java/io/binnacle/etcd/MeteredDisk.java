@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A disk that counts how long writes and syncs of the log and of snapshot files take, and says when a sync of the log
- * was slow. The database is passed through: its committer counts by itself. Safe for all threads.
+ * A disk that measures write and sync latency of the WAL and snapshot files and logs slow WAL syncs. Database I/O is
+ * passed through, since the committer keeps its own metrics. Thread-safe.
  */
 final class MeteredDisk implements Disk {
 
@@ -34,14 +34,14 @@ final class MeteredDisk implements Disk {
     private final Histogram snapSyncs = Histogram.doubling(0.001, 14);
     private final Histogram databaseSyncs = Histogram.doubling(0.001, 14);
 
-    /** What lies in {@code logDirectory} counts as the log. */
+    /** Files in {@code logDirectory} are counted as WAL files. */
     MeteredDisk(Disk disk, Clock clock, Path logDirectory) {
         this.disk = disk;
         this.clock = clock;
         this.logDirectory = logDirectory;
     }
 
-    /** Adds what was counted. */
+    /** Registers the disk metrics. */
     void addTo(Series series) {
         series.histogram(
                 "etcd_disk_wal_fsync_duration_seconds", "The latency distributions of fsync called by WAL.", logSyncs);
@@ -67,7 +67,7 @@ final class MeteredDisk implements Disk {
         return received ? new Metered(file, databaseSyncs, null) : file;
     }
 
-    /** A file whose syncs are counted, and its writes if it is one of the log's. */
+    /** Measures a file's syncs and, for WAL files, its writes. */
     private final class Metered implements DiskFile {
         private final DiskFile file;
         private final Histogram syncs;

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Our own metrics page as messages of type {@code io.prometheus.client.MetricFamily}
- * (github.com/prometheus/client_model), each after its length. Owned by one thread, used once.
+ * Converts our own metrics page to length-prefixed {@code io.prometheus.client.MetricFamily} messages
+ * (github.com/prometheus/client_model). Single-use and confined to one thread.
  */
 final class MetricMessages {
 
@@ -18,17 +18,17 @@ final class MetricMessages {
     private String family = "";
     private String help = "";
     private String type = "";
-    // of the family, by labels but for the bound
+    // current family, keyed by labels minus the bound
     private final Map<List<Label>, List<Sample>> samples = new LinkedHashMap<>();
 
     private record Label(String name, String value) {}
 
-    /** A value; the bound is that of a bucket or a quantile, empty for others. */
+    /** One sample. The bound is a bucket bound or a quantile, and is empty for other samples. */
     private record Sample(String name, String bound, double value) {}
 
     private MetricMessages() {}
 
-    /** Turns the text into messages. */
+    /** Converts the text format to messages. */
     static byte[] of(byte[] page) {
         MetricMessages messages = new MetricMessages();
         new String(page, StandardCharsets.UTF_8).lines().forEach(messages::line);
@@ -63,7 +63,7 @@ final class MetricMessages {
                 .add(new Sample(name, bound, number(line.substring(blank + 1))));
     }
 
-    /** Names with values in quotes, with commas in between. */
+    /** Parses comma-separated label names with quoted values. */
     private static List<Label> labels(String text) {
         List<Label> labels = new ArrayList<>();
         int at = 0;
@@ -72,12 +72,12 @@ final class MetricMessages {
             int end = value;
             while (text.charAt(end) != '"') end += text.charAt(end) == '\\' ? 2 : 1;
             labels.add(new Label(text.substring(at, value - 2), plain(text.substring(value, end))));
-            at = end + 2; // past the comma
+            at = end + 2; // skip the comma
         }
         return labels;
     }
 
-    /** Without the escapes of the text format. */
+    /** Unescapes a string from the text format. */
     private static String plain(String escaped) {
         if (escaped.indexOf('\\') < 0) return escaped;
         StringBuilder plain = new StringBuilder();
@@ -100,7 +100,7 @@ final class MetricMessages {
         };
     }
 
-    /** Ends the family. */
+    /** Writes out the current family. */
     private void write() {
         if (!samples.isEmpty()) {
             ProtoWriter message = new ProtoWriter(256);
@@ -173,7 +173,7 @@ final class MetricMessages {
         message.bytesField(field, Bytes.utf8(text));
     }
 
-    /** A field of eight bytes, the least significant first. */
+    /** Writes an eight-byte little-endian field. */
     private static void real(ProtoWriter message, int field, double value) {
         message.tag(field, 1);
         message.bigEndian(Long.reverseBytes(Double.doubleToLongBits(value)));

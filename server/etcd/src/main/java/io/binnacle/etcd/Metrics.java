@@ -17,7 +17,10 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** The process's metrics: etcd's names for what exists here, the process series of Prometheus, and a few of the JVM. */
+/**
+ * The process's metrics: the applicable etcd metrics under etcd's names, the Prometheus process metrics, and a few JVM
+ * metrics.
+ */
 final class Metrics {
 
     private final Series series = new Series();
@@ -144,7 +147,7 @@ final class Metrics {
         scrapes();
     }
 
-    /** What etcd's server exposes and never moves: dashboards and its tests look for the names. */
+    /** Metrics that the etcd server exposes but never updates. Dashboards and etcd's tests expect the names. */
     private void never() {
         series.read("etcd_debugging_store_expires_total", "counter", "Total number of expired keys.", () -> 0);
         series.read(
@@ -196,7 +199,7 @@ final class Metrics {
         });
     }
 
-    /** Of scrapes there is one under way whenever the series is read, and none fails. */
+    /** One scrape is always in flight when this series is read, and scrapes never fail. */
     private void scrapes() {
         String name = "promhttp_metric_handler_requests";
         series.read(name + "_in_flight", "gauge", "Current number of scrapes being served.", () -> 1);
@@ -209,7 +212,7 @@ final class Metrics {
         });
     }
 
-    /** One series for each member, this one too; a removed one keeps its own, at 0. */
+    /** One series per member, including this one. A removed member keeps its series, with value 0. */
     private static void knownPeers(StringBuilder out, LocalMember member) {
         Map<Long, Integer> known = new TreeMap<>(Long::compareUnsigned);
         Membership.State cluster = member.membership();
@@ -225,7 +228,7 @@ final class Metrics {
         return self != null && self.learner();
     }
 
-    /** Counts what became of promotions; before the first scrape. */
+    /** Registers the promotion outcome counters. Call before the first scrape. */
     void promotions(Reconfiguration changes) {
         series.read(
                 "etcd_server_learner_promote_successes",
@@ -251,23 +254,23 @@ final class Metrics {
         });
     }
 
-    /** Adds a family of series; before the first scrape. */
+    /** Registers a metric family. Call before the first scrape. */
     void add(Series.Family family) {
         series.family(family);
     }
 
-    /** What the transport reports to. */
+    /** The observer that the transport reports to. */
     RpcObserver rpc() {
         return rpc;
     }
 
-    /** Adds the series of watchers and of clients; before the first scrape. */
+    /** Registers the watcher and client metrics. Call before the first scrape. */
     void serving(WatchHub watches, ClientRequests clients) {
         StoreSeries.watchers(series, watches);
         RequestSeries.clients(series, clients);
     }
 
-    /** Adds the series of files; before the first scrape. */
+    /** Registers the file metrics. Call before the first scrape. */
     void files(MeteredDisk disk, PeerSeries peers) {
         disk.addTo(series);
         series.histogram(
@@ -276,19 +279,19 @@ final class Metrics {
                 peers.databaseSaves());
     }
 
-    /** A part of a probe was run. */
+    /** Records the result of one check within a probe. */
     void checked(String type, String name, boolean good) {
         CheckCounts counts = healthChecks.computeIfAbsent(new HealthCheck(name, type), same -> new CheckCounts());
         counts.good = good;
         (good ? counts.passed : counts.failed).increment();
     }
 
-    /** A health check was answered. */
+    /** Records the result of a health check. */
     void health(boolean good) {
         (good ? healthSuccess : healthFailures).increment();
     }
 
-    /** The whole scrape. */
+    /** Renders the full metrics page. */
     String text() {
         String text = series.text();
         scrapes.increment();

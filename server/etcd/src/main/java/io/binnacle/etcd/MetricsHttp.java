@@ -13,15 +13,15 @@ import java.util.function.Supplier;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * {@code /metrics}, in the form and the encoding that the client accepts. The page is long, so it is made off the
- * loops: requests on the same loop do not wait for it. Safe for all loops.
+ * Serves {@code /metrics} in a format and encoding the client accepts. The page is large, so it is rendered off the
+ * event loops to avoid delaying other requests. Safe to use from any event loop.
  */
 final class MetricsHttp implements HttpHandler {
 
     private final Supplier<String> series;
     private final Offload offload;
 
-    /** Answers with this text, which is made anew for each request. */
+    /** Serves the supplied text, regenerated for each request. */
     MetricsHttp(Supplier<String> series, Offload offload) {
         this.series = series;
         this.offload = offload;
@@ -45,7 +45,7 @@ final class MetricsHttp implements HttpHandler {
     private static void answer(HttpExchange exchange, ScrapeForm form, Bytes page) {
         Metadata fields = Metadata.of("Content-Type", form.contentType());
         if (form.gzip()) fields = Metadata.of("Content-Encoding", "gzip").and(fields);
-        exchange.start(200, fields); // its length is not told, as etcd's is not
+        exchange.start(200, fields); // no Content-Length, as in etcd
         exchange.write(page);
         exchange.end();
     }

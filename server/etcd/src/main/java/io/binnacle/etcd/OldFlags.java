@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 
 /**
- * Flags of etcd 3.5 and 3.6 that etcd 3.7 has no more, as manifests written for those releases have them. Most have
- * only lost the word {@code experimental} or become feature gates: their values count for the flags of today.
+ * Flags from etcd 3.5 and 3.6 that etcd 3.7 dropped but that still appear in manifests written for those releases. Most
+ * just lost the {@code experimental} prefix or became feature gates; their values are applied to the current flags.
  */
 final class OldFlags {
 
@@ -50,7 +50,7 @@ final class OldFlags {
 
     private OldFlags() {}
 
-    /** Adds them to the flags of today. */
+    /** Adds the old flags to the current definitions. */
     static void define(Map<String, Definition> flags) {
         Map<String, Definition> old = new HashMap<>();
         for (String name : RENAMED) {
@@ -62,8 +62,8 @@ final class OldFlags {
             old.put(PREFIX + name, new Definition(PREFIX + name, FlagValue.BOOL, Support.RENAMED));
         }
         flags.putAll(old);
-        // What belonged to API version 2: a member without it is the same member. A proxy is none, hence refused below;
-        // so is --discovery, as a flag that does not exist.
+        // v2 API flags, which a member can safely ignore. A proxy is not a member, so proxy mode is rejected below;
+        // --discovery is rejected as an unknown flag.
         define(flags, FlagValue.BOOL, "enable-v2");
         define(flags, FlagValue.TEXT, "experimental-enable-v2v3", "proxy");
         define(
@@ -81,10 +81,10 @@ final class OldFlags {
     }
 
     /**
-     * Gives values under old names to the flags of today.
+     * Moves values from old flag names to the current flags.
      *
-     * @param told takes each old name and what to write now
-     * @throws ConfigError if both say something, or if it makes no sense without API version 2
+     * @param told receives each old name and its replacement
+     * @throws ConfigError if both the old and the current flag are set, or a setting requires the v2 API
      */
     static void take(Map<String, Object> values, BiConsumer<String, String> told) throws ConfigError {
         for (String old : List.copyOf(values.keySet())) {

@@ -6,13 +6,13 @@ import io.binnacle.member.consensus.StartError;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What a member does beside serving, and what it says of itself.
+ * Settings for a member's background maintenance and diagnostics.
  *
  * @param autoCompactionMode {@code periodic} or {@code revision}
- * @param autoCompactionRetention as given: read when the member starts, as etcd does it
- * @param warningApplyNanos what takes longer to apply or to read is logged; 0 logs everything
- * @param warningUnaryNanos calls that take longer are logged
- * @param tracing whether and whereto spans are sent
+ * @param autoCompactionRetention the raw value, parsed when the member starts, as in etcd
+ * @param warningApplyNanos applies and reads slower than this are logged; 0 logs all of them
+ * @param warningUnaryNanos calls slower than this are logged
+ * @param tracing whether and where to export spans
  */
 record OperationSettings(
         String autoCompactionMode,
@@ -26,7 +26,7 @@ record OperationSettings(
     /**
      * Reads the flags.
      *
-     * @throws ConfigError for the first one that is wrong
+     * @throws ConfigError for the first invalid flag
      */
     static OperationSettings of(Flags flags) throws ConfigError {
         String mode = flags.text("auto-compaction-mode", "periodic");
@@ -44,7 +44,7 @@ record OperationSettings(
     }
 
     /**
-     * What history the member keeps.
+     * The member's history retention policy.
      *
      * @throws StartError if the retention is neither a number nor a duration
      */

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** The etcd_network_* series about other members. A series begins with its first event. */
+/** The etcd_network_* peer metrics. Each series appears with its first event. */
 final class PeerSeries implements PeerEvents, Series.Family {
 
     private static final String ROUND_TRIP = "etcd_network_peer_round_trip_time_seconds";
@@ -35,14 +35,14 @@ final class PeerSeries implements PeerEvents, Series.Family {
     private final Map<String, LongAdder> snapshotsUnreceived = new ConcurrentHashMap<>();
     private final Map<String, Histogram> snapshotReceipts = new ConcurrentHashMap<>();
     private final Histogram databaseSaves = snapshotDurations();
-    private volatile String local = ""; // the label of this member
+    private volatile String local = ""; // this member's label
 
-    /** Receiving and keeping of databases, whoever sent them. */
+    /** Time taken to receive and save a database, across all senders. */
     Histogram databaseSaves() {
         return databaseSaves;
     }
 
-    /** Sets who counts here. */
+    /** Sets the local member id used in labels. */
     void local(long id) {
         local = "Local=\"" + Member.hex(id) + "\",";
     }
@@ -110,7 +110,7 @@ final class PeerSeries implements PeerEvents, Series.Family {
         of(snapshotsUnreceived, from).increment();
     }
 
-    /** Addresses of strangers are labels too: past a number of them new ones are not counted. */
+    /** Addresses of unknown peers also become labels, so new labels are dropped once the limit is reached. */
     private static <K> LongAdder of(Map<K, LongAdder> family, K key) {
         LongAdder known = family.get(key);
         if (known != null) return known;
@@ -121,7 +121,7 @@ final class PeerSeries implements PeerEvents, Series.Family {
         return Histogram.doubling(0.1, 10);
     }
 
-    /** A label with its value: ids in hexadecimal, texts with what would end them escaped. */
+    /** Formats a label and its value: ids in hexadecimal, strings escaped. */
     private static String label(String name, Object key) {
         String value = key instanceof Long id ? Member.hex(id) : Series.escaped(key.toString());
         return name + "=\"" + value + "\"";
@@ -223,7 +223,7 @@ final class PeerSeries implements PeerEvents, Series.Family {
         histograms(out, RECEIVE, RECEIVE_HELP, "From", snapshotReceipts);
     }
 
-    /** A family that has no value yet is left out, as etcd's client library does it. */
+    /** Omits a family that has no values yet, as etcd's metrics library does. */
     private static <K> void values(
             StringBuilder out,
             String shortName,

@@ -32,7 +32,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** What ties a member to the others of its cluster: the way to their peer ports, and what its own peer port answers. */
+/** A member's peer networking: outbound connections to other members and the handlers of its own peer port. */
 final class PeerSide {
 
     private final ServerConfig config;
@@ -46,10 +46,10 @@ final class PeerSide {
     private @Nullable RaftTransport transport;
 
     /**
-     * The way to the others.
+     * Sets up the client for connections to peers.
      *
-     * @param from the address that connections come from; null for any
-     * @throws StartError if a file for TLS cannot be used
+     * @param from source address for connections; null for any
+     * @throws StartError if a TLS file is unusable
      */
     PeerSide(
             ServerConfig config,
@@ -69,7 +69,7 @@ final class PeerSide {
         this.requests = new PeerRequests(http, List.copyOf(loops.loops()));
     }
 
-    /** Carries raft's messages; made once, when it is known who this member is. */
+    /** Creates the Raft transport. Call once, when the member's identity is known. */
     Transport open(long memberId, long clusterId) {
         series.local(memberId);
         RaftTransport made = new RaftTransport(
@@ -84,22 +84,22 @@ final class PeerSide {
         return made;
     }
 
-    /** What passes between the members, counted. */
+    /** Peer traffic metrics. */
     PeerSeries series() {
         return series;
     }
 
-    /** A cluster that this member does not belong to yet. */
+    /** A client for a cluster that this member has not joined yet. */
     RemoteCluster remote() {
         return new HttpRemoteCluster(requests::call);
     }
 
-    /** The members of its own cluster. */
+    /** A client for the other members of this cluster. */
     OtherMembers others(LocalMember member) {
         return new HttpMembers(requests::call, member.clusterId());
     }
 
-    /** How long another member may leave something unfinished. */
+    /** How long a peer may stall mid-transfer. */
     private long silenceNanos() {
         return Math.max(config.raftReadNanos(), config.raftWriteNanos());
     }
@@ -109,7 +109,7 @@ final class PeerSide {
         return RpcConfig.defaults().withBodySilence(silenceNanos());
     }
 
-    /** What the peer port answers. */
+    /** The peer port's HTTP handler. */
     HttpHandler routes(LocalMember member, Services services, Reconfiguration changes) {
         HttpHandler duties = new PeerHttp(
                         member, changes, why -> RefusalStatus.of(why).message(), services::mayAdminister, offload)

@@ -6,14 +6,14 @@ import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.Metadata;
 import java.util.HexFormat;
 
-/** Answers in plain text, as Go's HTTP library gives them. */
+/** Plain-text responses that match those of Go's HTTP library. */
 final class PlainAnswers {
 
     private static final String TYPE = "text/plain; charset=utf-8";
 
     private PlainAnswers() {}
 
-    /** A text that no browser may take for anything else. */
+    /** Responds with plain text and disables content sniffing in browsers. */
     static void text(HttpExchange exchange, int status, String text) {
         exchange.respond(
                 status, Metadata.of("Content-Type", TYPE, "X-Content-Type-Options", "nosniff"), Bytes.utf8(text));
@@ -23,7 +23,7 @@ final class PlainAnswers {
         text(exchange, 404, "404 page not found\n");
     }
 
-    /** A handler that is asked for {@code GET} requests alone. */
+    /** Restricts a handler to {@code GET} requests. */
     static HttpHandler getOnly(HttpHandler handler) {
         return exchange -> {
             if (exchange.method().equals("GET")) {
@@ -35,12 +35,12 @@ final class PlainAnswers {
         };
     }
 
-    /** A target that is not a path. */
+    /** Rejects a request whose target is not a path. */
     static void badRequest(HttpExchange exchange) {
         exchange.respond(400, Metadata.of("Content-Type", TYPE, "Connection", "close"), Bytes.utf8("400 Bad Request"));
     }
 
-    /** The resource is at another path, where the request is to be made again. */
+    /** Redirects the client to repeat the request at another path. */
     static void redirect(HttpExchange exchange, String path) {
         String query = exchange.query();
         String location = HttpPaths.encoded(path) + (query == null ? "" : "?" + visible(query));
@@ -53,7 +53,7 @@ final class PlainAnswers {
         exchange.respond(307, fields, get ? Bytes.utf8(text) : Bytes.EMPTY);
     }
 
-    /** A query goes back as it came, but for bytes that no field may hold. */
+    /** Echoes the query, escaping only bytes that are not allowed in a header. */
     private static String visible(String query) {
         StringBuilder text = new StringBuilder(query.length());
         for (int at = 0; at < query.length(); at++) {

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Binds each address once and lets it go, before anything is read or written: a port that is taken is told at once, and
- * a new directory does not keep the ids that come of a wrong URL.
+ * Binds and releases each address before any data is read or written. A port in use is thus reported immediately, and a
+ * new directory never stores ids derived from a wrong URL.
  */
 final class PortTrial {
 
@@ -19,9 +19,9 @@ final class PortTrial {
     private PortTrial() {}
 
     /**
-     * Tries all that a member listens on.
+     * Tries all of the member's listen addresses.
      *
-     * @throws StartError if a port is taken
+     * @throws StartError if a port is in use
      * @throws IOException if an address can't be bound for another reason
      */
     static void run(ServerConfig config, RpcLoops loops) throws StartError, IOException {

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The series of the process, those of the JVM, and of Go's those that can be said of a JVM as well; why the others are
- * not here is said in docs/compat.md. Read when asked for.
+ * Process metrics, JVM metrics, and the Go runtime metrics that have a JVM equivalent; docs/compat.md explains why the
+ * rest are omitted. Values are read at scrape time.
  */
 final class ProcessSeries {
 
@@ -81,7 +81,7 @@ final class ProcessSeries {
                 () -> started);
     }
 
-    /** Under Go's names, what a JVM has too. */
+    /** Registers JVM values under the equivalent Go metric names. */
     private static void runtime(Series series) {
         MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
         var threads = ManagementFactory.getThreadMXBean();
@@ -170,7 +170,7 @@ final class ProcessSeries {
                 / MILLIS_PER_SECOND;
     }
 
-    /** 0 before the first. */
+    /** Returns 0 before the first collection. */
     private static double lastCollectionSeconds(List<GarbageCollectorMXBean> collectors) {
         long newest = 0;
         for (GarbageCollectorMXBean one : collectors) {
@@ -202,7 +202,7 @@ final class ProcessSeries {
                 () -> collectionSeconds(collectors));
     }
 
-    /** A line of {@code /proc/self/status}; 0 where there is no such file, that is outside Linux. */
+    /** Reads a value from {@code /proc/self/status}. Returns 0 outside Linux, where the file does not exist. */
     private static double statusKiB(String name) {
         for (String line : linesOf("status")) {
             if (line.startsWith(name)) return Long.parseLong(line.replaceAll("\\D", ""));
@@ -219,7 +219,10 @@ final class ProcessSeries {
         return 0;
     }
 
-    /** A column of the second pair of lines for IP in {@code /proc/self/net/netstat}: names, then values. */
+    /**
+     * Reads a column from the second pair of lines (IpExt) in {@code /proc/self/net/netstat}: one line of names, one of
+     * values.
+     */
     private static double octets(String name) {
         List<String> lines = linesOf("net/netstat").stream()
                 .filter(line -> line.startsWith("IpExt:"))

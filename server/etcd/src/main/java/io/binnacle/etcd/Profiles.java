@@ -22,24 +22,27 @@ import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
 
 /**
- * {@code /debug/pprof/}: under the names of Go's profiles what a JVM has of the kind. Recordings are made one at a
- * time, off the loops. Safe for all loops.
+ * Serves {@code /debug/pprof/}: the JVM counterparts of Go's profiles, under Go's names. Recordings run one at a time,
+ * off the event loops. Safe to use from any event loop.
  */
 final class Profiles {
 
-    /** What the paths begin with. */
+    /** The common path prefix. */
     static final String PREFIX = "/debug/pprof/";
 
     private static final long SECONDS_MAX = 300;
     private static final long RECORDING_BYTES_MAX = 64 << 20;
-    /** Events that hold environments and command lines, also those of other processes; Go's profiles have neither. */
+    /**
+     * Events that expose environment variables and command lines, including those of other processes. Go's profiles
+     * contain neither.
+     */
     private static final Set<String> SECRET = Set.of(
             "jdk.InitialEnvironmentVariable",
             "jdk.InitialSystemProperty",
             "jdk.JVMInformation",
             "jdk.ProcessStart",
             "jdk.SystemProcess");
-    /** Names and what is behind them, as the index tells. */
+    /** Profile names and descriptions for the index page. */
     private static final List<Map.Entry<String, String>> INDEX = List.of(
             Map.entry("cmdline", "the command line"),
             Map.entry("goroutine", "the stacks of all platform threads"),
@@ -57,7 +60,7 @@ final class Profiles {
         this.offload = offload;
     }
 
-    /** Answers a request; {@code name} is what follows the prefix. */
+    /** Handles a request; {@code name} is the path after the prefix. */
     void handle(HttpExchange exchange, String name) {
         switch (name) {
             case "" -> index(exchange);
@@ -116,7 +119,7 @@ final class Profiles {
 
     private static String classes() {
         try {
-            Object[] arguments = {new String[] {"-all"}}; // without a collection first
+            Object[] arguments = {new String[] {"-all"}}; // avoids triggering a GC first
             return (String) ManagementFactory.getPlatformMBeanServer()
                     .invoke(
                             new ObjectName("com.sun.management:type=DiagnosticCommand"),
@@ -183,7 +186,8 @@ final class Profiles {
     }
 
     /**
-     * The recording could leave them out by itself, but its file also has what other recordings of the process ask for.
+     * Disabling the secret events in this recording is not enough, because its file also contains events enabled by
+     * other recordings in the process.
      */
     private static byte[] withoutSecrets(Recording made, String name) throws IOException {
         Path whole = Files.createTempFile("etcd-" + name, ".jfr");

@@ -19,21 +19,21 @@ import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
-/** The commands {@code etcd grpc-proxy} and {@code etcd grpc-proxy start}: texts, flags and codes are etcd's. */
+/** The {@code etcd grpc-proxy} and {@code etcd grpc-proxy start} commands. Output, flags and exit codes match etcd. */
 final class ProxyCommand {
 
     private final OutputStream out;
     private final PrintStream err;
     private final Runnable ready;
 
-    /** Writes to these streams; {@code ready} runs when clients are let in. */
+    /** Writes to the given streams; {@code ready} runs once the proxy accepts clients. */
     ProxyCommand(OutputStream out, PrintStream err, Runnable ready) {
         this.out = out;
         this.err = err;
         this.ready = ready;
     }
 
-    /** Runs a command line, whose first word is {@code grpc-proxy}, to its end; the exit code. */
+    /** Runs a command line starting with {@code grpc-proxy} to completion and returns the exit code. */
     int run(List<String> line) {
         return SubCommands.run(
                 new Command("grpc-proxy <subcommand>", "grpc-proxy related command")
@@ -170,7 +170,7 @@ final class ProxyCommand {
             ProxyProcess proxy = ProxyProcess.start(flags, ShownLine.of(call.line()));
             Runtime.getRuntime().addShutdownHook(new Thread(proxy::close, "proxy"));
             ready.run();
-            new CountDownLatch(1).await(); // a signal ends the process
+            new CountDownLatch(1).await(); // until a signal terminates the process
         } catch (ConfigError | LogError | StartError | IOException | GeneralSecurityException refused) {
             call.err().print(refused.getMessage() + "\n");
             throw CommandFailure.silent(1);
@@ -179,7 +179,7 @@ final class ProxyCommand {
         }
     }
 
-    /** What is wrong with the flags alone, in etcd's order. */
+    /** Runs the checks that depend only on the flags, in etcd's order. */
     private static void check(FlagValues flags) throws ConfigError {
         for (String name : new String[] {"tls-min-version", "tls-max-version"}) {
             try {

@@ -11,7 +11,7 @@ import io.binnacle.rpc.Metadata;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a proxy answers over HTTP: about the cluster, and under {@code /proxy} about itself. */
+/** A proxy's HTTP endpoints. Those under {@code /proxy} describe the proxy itself; the rest describe the cluster. */
 final class ProxyHttp {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProxyHttp.class);
@@ -21,7 +21,7 @@ final class ProxyHttp {
     private final ProxySeries series;
     private final HttpHandler memberMetrics;
 
-    /** {@code self} is the way to the proxy that its clients take. */
+    /** {@code self} connects to the proxy the same way its clients do. */
     ProxyHttp(Upstream cluster, Upstream self, ProxySeries series, HttpHandler memberMetrics) {
         this.cluster = cluster;
         this.self = self;

@@ -40,13 +40,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A running {@code etcd grpc-proxy}: its listeners, and the ways to the cluster. Started once and stopped once. */
+/**
+ * A running {@code etcd grpc-proxy}: its listeners and its connections to the cluster. Started once and stopped once.
+ */
 final class ProxyProcess implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProxyProcess.class);
     private static final String NO_CERTIFICATE = "cannot listen on TLS for %s: KeyFile and CertFile are not presented";
     private static final Pattern ADDRESS = Pattern.compile("(\\[[0-9a-fA-F:.]+]|[A-Za-z0-9.-]*):[0-9]{1,5}");
-    /** What gRPC puts around a message of the longest kind. */
+    /** Allowance for gRPC overhead on top of the maximum message size. */
     private static final int OVERHEAD_BYTES = 512 * 1024;
 
     private static final int RECEIVE_BYTES_MIN = 4 << 20;
@@ -57,7 +59,7 @@ final class ProxyProcess implements AutoCloseable {
     private final FlagValues flags;
     private final UnexpectedErrors unexpected = new UnexpectedErrors(new SystemClock());
     private final RpcLoops loops;
-    private final List<Runnable> endings = new ArrayList<>(); // of its parts, in the order of their start
+    private final List<Runnable> endings = new ArrayList<>(); // component shutdown actions, in start order
     private @Nullable RpcServer server;
 
     private ProxyProcess(FlagValues flags) {
@@ -65,17 +67,17 @@ final class ProxyProcess implements AutoCloseable {
         this.loops = RpcLoops.start(RpcLoops.defaultCount(), "client", unexpected);
     }
 
-    /** A broken invariant, which nobody may go on from. */
+    /** Halts on a broken invariant, since it is unsafe to continue. */
     private static void failed(Throwable failed) {
         LOG.atError().addMarker(Logs.FATAL).setCause(failed).log("the proxy cannot go on: " + failed.getMessage());
         Runtime.getRuntime().halt(1);
     }
 
     /**
-     * Starts the proxy; clients are let in.
+     * Starts the proxy and begins accepting clients.
      *
-     * @param flags of the command, each right in itself
-     * @param commandLine for those who ask
+     * @param flags the command's flags, already validated individually
+     * @param commandLine shown by the debug endpoints
      */
     static ProxyProcess start(FlagValues flags, List<String> commandLine)
             throws StartError, IOException, GeneralSecurityException, ConfigError, InterruptedException {
@@ -101,7 +103,8 @@ final class ProxyProcess implements AutoCloseable {
         List<String> endpoints = endpoints();
         ClientFiles files = memberFiles();
         boolean said = !(files.certificate() + files.authorities()).isEmpty() || files.unchecked();
-        // Encrypted as the first endpoint says, else where anything is said about certificates.
+        // The first endpoint's scheme decides whether to use TLS. Without a scheme, use TLS if any certificate option
+        // is set.
         SSLContext context = Endpoint.of(endpoints.getFirst()).secured(said) ? files.context() : null;
         Upstream upstream = upstream(endpoints, context, !files.unchecked());
         GrpcProxy proxy = new GrpcProxy(upstream, settings());
@@ -154,8 +157,8 @@ final class ProxyProcess implements AutoCloseable {
     }
 
     /**
-     * Connects to the cluster and asks it something, so that the first client finds the way open. A proxy that reaches
-     * no member starts as well.
+     * Connects to the cluster and sends a request to warm up the connection for the first client. The proxy starts even
+     * if no member is reachable.
      */
     private static void greet(Upstream cluster) throws InterruptedException {
         if (!cluster.connect(CONNECT_NANOS_MAX)) return;
@@ -239,7 +242,7 @@ final class ProxyProcess implements AutoCloseable {
         return given;
     }
 
-    /** With which the members are spoken to. */
+    /** The TLS files for connections to members. */
     private ClientFiles memberFiles() throws IOException, GeneralSecurityException, StartError {
         String certificate = flags.string("cert");
         String key = flags.string("key");
@@ -251,7 +254,7 @@ final class ProxyProcess implements AutoCloseable {
         return new ClientFiles(certificate, key, flags.string("cacert"), flags.bool("insecure-skip-tls-verify"));
     }
 
-    /** With a name the cluster would take everybody behind the proxy for that user. */
+    /** If the certificate had a common name, the cluster would authenticate every client of the proxy as that user. */
     private static void refuseNamed(String file) throws IOException, GeneralSecurityException, StartError {
         for (X509Certificate certificate : ClientFiles.certificates(file)) {
             String name = HostNames.commonName(certificate);
@@ -259,7 +262,7 @@ final class ProxyProcess implements AutoCloseable {
         }
     }
 
-    /** The way that clients take. Whose certificate is shown there needs no proof. */
+    /** Connects to this proxy as a client would. Its certificate does not need to be verified. */
     private Upstream self(boolean secure) throws IOException, GeneralSecurityException {
         String advertised = flags.string("advertise-client-url");
         boolean files = !flags.string("cert-file").isEmpty()
@@ -310,13 +313,13 @@ final class ProxyProcess implements AutoCloseable {
                 : java.net.InetAddress.getLocalHost().getHostName();
     }
 
-    /** Where clients are served, with the port that the system chose for port 0. */
+    /** The client listener's address, with the OS-assigned port if port 0 was requested. */
     InetSocketAddress address() {
         return (InetSocketAddress)
                 io.binnacle.base.Check.present(server).addresses().getFirst();
     }
 
-    /** Lets open calls end for a short time. */
+    /** Gives in-flight calls a short grace period to finish. */
     @Override
     public void close() {
         if (server != null) {

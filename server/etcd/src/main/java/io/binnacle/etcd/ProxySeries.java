@@ -3,10 +3,7 @@ package io.binnacle.etcd;
 import io.binnacle.proxy.grpc.GrpcProxy;
 import io.binnacle.rpc.RpcObserver;
 
-/**
- * The metrics of a proxy itself: those of calls, of the process, and under etcd's names of the cache and of shared
- * watching.
- */
+/** The proxy's own metrics: calls, the process and, under etcd's names, the cache and watch coalescing. */
 final class ProxySeries {
 
     private final Series series = new Series();
@@ -27,12 +24,12 @@ final class ProxySeries {
         ProcessSeries.add(series);
     }
 
-    /** What the transport reports to. */
+    /** The observer that the transport reports to. */
     RpcObserver rpc() {
         return rpc;
     }
 
-    /** The whole scrape. */
+    /** Renders the full metrics page. */
     String text() {
         return series.text();
     }

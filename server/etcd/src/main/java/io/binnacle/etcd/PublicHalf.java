@@ -19,8 +19,7 @@ import java.security.spec.NamedParameterSpec;
 import java.security.spec.RSAPublicKeySpec;
 
 /**
- * The public key that belongs to a private one, for who gives only the latter. Once, at start: not made to be fast or
- * constant in time.
+ * Derives the public key when only a private key is configured. Runs once at startup; neither fast nor constant-time.
  */
 final class PublicHalf {
 
@@ -46,7 +45,7 @@ final class PublicHalf {
         }
     }
 
-    /** The JDK makes a key pair of whatever its source of chance yields; here that is the private key. */
+    /** The JDK derives a key pair from the bytes of its random source, so supply the private key as those bytes. */
     private static PublicKey edwards(EdECPrivateKey key) throws GeneralSecurityException {
         byte[] seed = key.getBytes().orElseThrow(() -> new InvalidKeyException("a private key that shows no bytes"));
         KeyPairGenerator generator = KeyPairGenerator.getInstance("Ed25519");
@@ -61,7 +60,7 @@ final class PublicHalf {
         return generator.generateKeyPair().getPublic();
     }
 
-    /** The generator of the curve added to itself, by doubling and adding. */
+    /** Multiplies the curve's generator by a scalar using double-and-add. */
     private static ECPoint times(BigInteger factor, ECParameterSpec curve) {
         BigInteger prime = ((ECFieldFp) curve.getCurve().getField()).getP();
         BigInteger a = curve.getCurve().getA();

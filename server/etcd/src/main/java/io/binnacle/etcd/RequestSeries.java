@@ -8,7 +8,7 @@ import io.binnacle.member.service.ClientRequests;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The series of requests on their way through a member. */
+/** Metrics for request processing within a member. */
 final class RequestSeries {
 
     private RequestSeries() {}
@@ -96,7 +96,7 @@ final class RequestSeries {
         }
     }
 
-    /** A family that has no value yet is left out, as etcd's client library does it. */
+    /** Omits a family that has no values yet, as etcd's metrics library does. */
     private static void write(StringBuilder out, String name, String help, Map<String, Histogram> histograms) {
         if (histograms.isEmpty()) return;
         Series.head(out, name, "histogram", help);
@@ -113,7 +113,7 @@ final class RequestSeries {
         if (watches > 0) Series.line(out, name, "API=\"watch\",Type=\"receive\"", (double) watches);
     }
 
-    /** The series of clients by the version they name. */
+    /** Registers request counts by reported client version. */
     static void clients(Series series, ClientRequests clients) {
         series.family(out -> {
             Map<String, Long> sorted = new TreeMap<>();

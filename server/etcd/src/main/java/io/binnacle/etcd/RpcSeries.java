@@ -9,13 +9,10 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/**
- * The grpc_server_* series, under the names of the usual Go interceptor, and etcd's byte counters. Safe for all
- * threads.
- */
+/** The grpc_server_* metrics, named as in the standard Go interceptor, and etcd's byte counters. Thread-safe. */
 final class RpcSeries implements RpcObserver, Series.Family {
 
-    /** Upper bounds of call durations in seconds: those of Prometheus' client libraries. */
+    /** Upper bucket bounds for call durations, in seconds, as in the Prometheus client libraries. */
     private static final double[] BOUNDS = {0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10};
 
     private static final double NANOS_PER_SECOND = 1e9;
@@ -25,7 +22,7 @@ final class RpcSeries implements RpcObserver, Series.Family {
     private final LongAdder receivedBytes = new LongAdder();
     private final LongAdder sentBytes = new LongAdder();
 
-    /** {@code extensive}: with the durations of calls, as {@code --metrics=extensive} asks. */
+    /** {@code extensive} adds call durations, as requested by {@code --metrics=extensive}. */
     RpcSeries(boolean extensive) {
         this.extensive = extensive;
     }
@@ -39,7 +36,7 @@ final class RpcSeries implements RpcObserver, Series.Family {
         }
     }
 
-    /** Series of Lock and Election begin with their first call, as in etcd; all others are there from the start. */
+    /** As in etcd, Lock and Election series appear with their first call; all others exist from startup. */
     private static boolean isUnusedRecipe(String labels, MethodCounts counts) {
         return labels.contains("grpc_service=\"v3") && counts.started.sum() == 0;
     }

@@ -9,12 +9,12 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * In what form a scrape is answered, as Prometheus' Go library chooses it: text, or delimited messages for clients that
- * prefer them; OpenMetrics is not offered.
+ * The format of a scrape response, negotiated as in the Prometheus Go library: text, or delimited protobuf if the
+ * client prefers it. OpenMetrics is not supported.
  *
- * @param delimited whether it is messages
- * @param escaping what the client says about names, given back to it
- * @param gzip whether it is compressed
+ * @param delimited whether to send delimited protobuf
+ * @param escaping the name escaping scheme the client requested, echoed in the response
+ * @param gzip whether to compress the response
  */
 record ScrapeForm(boolean delimited, String escaping, boolean gzip) {
 
@@ -22,7 +22,7 @@ record ScrapeForm(boolean delimited, String escaping, boolean gzip) {
     private static final String FAMILY = "io.prometheus.client.MetricFamily";
     private static final List<String> ESCAPINGS = List.of("allow-utf-8", "underscores", "dots", "values");
 
-    /** One of the things accepted. */
+    /** One entry of an accept header. */
     private record Clause(String type, Map<String, String> parameters, double quality) {}
 
     static ScrapeForm of(Metadata headers) {
@@ -42,7 +42,7 @@ record ScrapeForm(boolean delimited, String escaping, boolean gzip) {
         return new ScrapeForm(false, escaping, gzip);
     }
 
-    /** Of equally good encodings none at all is the first. */
+    /** Prefers no compression when the quality values are equal. */
     private static boolean isZipped(Metadata headers) {
         double plain = -1;
         double zipped = -1;

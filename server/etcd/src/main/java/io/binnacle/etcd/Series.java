@@ -9,13 +9,13 @@ import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Metric families in Prometheus' text format. Values that exist anyway are read when they are asked for; the rest are
- * adders that threads do not contend for. The common client library refuses several of etcd's names (gauges that end in
- * {@code _total}, counters that do not), which is why this is written by hand; see the decision record on metrics.
+ * Metric families in the Prometheus text format. Values that are tracked anyway are read at scrape time; the rest use
+ * contention-free adders. Hand-written because the standard client library rejects several of etcd's names (gauges that
+ * end in {@code _total}, counters that do not); see the decision record on metrics.
  */
 final class Series {
 
-    /** Of a histogram or a labelled value. */
+    /** A metric family, such as a histogram or a labelled value. */
     interface Family {
         /** Appends all lines. */
         void write(StringBuilder out);
@@ -23,7 +23,7 @@ final class Series {
 
     private final List<Family> families = new ArrayList<>();
 
-    /** A family of one value, read at each scrape. */
+    /** Registers a single value that is read on each scrape. */
     void read(String name, String type, String help, DoubleSupplier value) {
         families.add(out -> {
             head(out, name, type, help);
@@ -31,7 +31,7 @@ final class Series {
         });
     }
 
-    /** A family of one labelled value that never changes. */
+    /** Registers a single labelled constant. */
     void constant(String name, String help, String labels, double value) {
         families.add(out -> {
             head(out, name, "gauge", help);
@@ -39,19 +39,19 @@ final class Series {
         });
     }
 
-    /** A family that writes itself. */
+    /** Registers a family that renders itself. */
     void family(Family family) {
         families.add(family);
     }
 
-    /** A counter. */
+    /** Registers a counter. */
     LongAdder counter(String name, String help) {
         LongAdder adder = new LongAdder();
         read(name, "counter", help, adder::sum);
         return adder;
     }
 
-    /** A family of one histogram. */
+    /** Registers a single histogram. */
     void histogram(String name, String help, Histogram histogram) {
         families.add(out -> {
             head(out, name, "histogram", help);
@@ -59,7 +59,7 @@ final class Series {
         });
     }
 
-    /** Everything, in the order of registration. */
+    /** Renders all families in registration order. */
     String text() {
         StringBuilder out = new StringBuilder(64 << 10);
         for (Family family : families) family.write(out);
@@ -77,12 +77,14 @@ final class Series {
         out.append(' ').append(number(value)).append('\n');
     }
 
-    /** A label's value with what would end it escaped. */
+    /** Escapes a label value. */
     static String escaped(String value) {
         return value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
     }
 
-    /** Numbers as Go prints them: the shortest digits that read back, with an exponent below 1e-4 and from 1e6 on. */
+    /**
+     * Formats a number as Go does: the fewest digits that round-trip, in exponent form below 1e-4 and from 1e6 upward.
+     */
     static String number(double value) {
         if (Double.isInfinite(value)) return value > 0 ? "+Inf" : "-Inf";
         if (Double.isNaN(value)) return "NaN";
@@ -98,7 +100,7 @@ final class Series {
         return text.append(Math.abs(exponent)).toString();
     }
 
-    /** The lines of one histogram; {@code labels} tell it from others of its family, if there are others. */
+    /** Writes one histogram; {@code labels} distinguish it from any others in its family. */
     static void lines(StringBuilder out, String name, String labels, Histogram histogram) {
         long below = 0;
         for (int at = 0; at <= histogram.bounds(); at++) {

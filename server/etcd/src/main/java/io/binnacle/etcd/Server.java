@@ -71,8 +71,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * A member with its threads and listeners: what {@code bin/etcd} runs and what can be embedded. Started once and
- * stopped once, by whichever threads.
+ * A member with its threads and listeners, run by {@code bin/etcd} or embedded. Started once and stopped once, from any
+ * thread.
  */
 public final class Server implements AutoCloseable {
 
@@ -80,15 +80,15 @@ public final class Server implements AutoCloseable {
 
     private static final String NO_PEER_CERTIFICATE =
             "cannot listen on TLS for %s: KeyFile and CertFile are not presented";
-    /** What of the log is kept in memory at most. */
+    /** Maximum size of the in-memory Raft log. */
     private static final long LOG_BYTES_MAX = 256L << 20;
-    /** Of a thousand keys each. */
+    /** Each batch holds 1,000 keys. */
     private static final int READ_AHEAD_BATCHES = 4;
 
-    /** What an agent may take for its last turn. */
+    /** Time allowed for an agent to finish its last duty cycle. */
     private static final long AGENT_END_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-    /** Half of what a clock can hold, so that sums with it do not overflow. */
+    /** Half the clock's range, so that deadline arithmetic cannot overflow. */
     private static final long NEVER_NANOS = Long.MAX_VALUE / 2;
 
     private final ServerConfig config;
@@ -190,8 +190,8 @@ public final class Server implements AutoCloseable {
                     peerTls);
             peers.encrypt();
             watchWaker.target(thread(watches.catchUp()));
-            // Members that start together ask each other for their hashes: who did not answer yet would hold up the
-            // others, and they it.
+            // Members that start together request each other's hashes, so serve peers first or they would block each
+            // other.
             peers.serveQuietly();
             if (restarted && config.gates().initialCorruptCheck()) InitialHashCheck.run(member, others);
             startThreads(
@@ -226,14 +226,14 @@ public final class Server implements AutoCloseable {
     }
 
     /**
-     * Starts a member; when this returns it is on its way to be ready ({@link #serveWhenReady}).
+     * Starts a member. It may not be ready yet when this returns; see {@link #serveWhenReady}.
      *
-     * @param commandLine what the process was started with, for those who ask it
-     * @param fatal told once, on any thread, why the member cannot go on after it had started
-     * @param afterRemoval told once, on an agent's thread, that this member does not belong to its cluster any more and
-     *     is to be closed
-     * @throws StartError if the configuration, the directory or a port does not allow it
-     * @throws IOException if the disk fails
+     * @param commandLine the process's command line, shown by the debug endpoints
+     * @param fatal called once, on any thread, with the reason for a fatal error after startup
+     * @param afterRemoval called once, on an agent thread, when this member has been removed from its cluster and
+     *     should be closed
+     * @throws StartError if the configuration, the directory or a port is unusable
+     * @throws IOException on a disk error
      */
     static Server start(ServerConfig config, List<String> commandLine, Consumer<String> fatal, Runnable afterRemoval)
             throws StartError, IOException, InterruptedException {
@@ -277,9 +277,9 @@ public final class Server implements AutoCloseable {
     }
 
     /**
-     * Waits until the member has found its place in the cluster, then lets clients in.
+     * Waits until the member has joined the cluster, then starts accepting clients.
      *
-     * @throws StartError if files for TLS cannot be used
+     * @throws StartError if the TLS files are unusable
      */
     void serveWhenReady() throws StartError, InterruptedException {
         member.awaitReady();
@@ -290,12 +290,12 @@ public final class Server implements AutoCloseable {
         InitDaemon.ready(System.getenv("NOTIFY_SOCKET"));
     }
 
-    /** Where the first client listener listens, with the port that the system chose for port 0. */
+    /** The first client listener's address, with the OS-assigned port if port 0 was requested. */
     InetSocketAddress clientAddress() {
         return clients.firstAddress();
     }
 
-    /** All that is offered to clients over gRPC. */
+    /** All gRPC methods served to clients. */
     static List<RpcMethod> methods(
             ServerConfig config,
             Services services,
@@ -376,7 +376,7 @@ public final class Server implements AutoCloseable {
         return thread;
     }
 
-    /** Members may have agreed on what an older program like this one does not know. */
+    /** The cluster may have agreed on a newer version than this binary supports. */
     private static void checkVersion(LocalMember member) throws StartError {
         SemVer cluster = member.membership().clusterVersion();
         if (cluster == null || !SemVer.SERVER.isBelow(cluster)) return;
@@ -384,16 +384,16 @@ public final class Server implements AutoCloseable {
                 + " is lower than determined cluster version " + cluster.majorMinor());
     }
 
-    /** An event loop goes on after what was thrown there, unless nobody could read on in the database. */
+    /** An event loop survives an exception unless it shows that the database is unreadable. */
     private void onLoop(Throwable thrown, UnexpectedErrors unexpected) {
         unexpected.accept(thrown);
         BoltException damage = StoreDamage.in(thrown);
         if (damage != null) failed(damage, "the database");
     }
 
-    /** Only the first failure is told: others are its consequences. */
+    /** Reports only the first failure; later ones are its consequences. */
     private void failed(Throwable why, String where) {
-        if (why instanceof MemberClosed) return; // who still reads while it ends
+        if (why instanceof MemberClosed) return; // a read racing with shutdown
         if (!failed.compareAndSet(false, true)) return;
         LOG.atError()
                 .addMarker(Logs.FATAL)
@@ -469,12 +469,12 @@ public final class Server implements AutoCloseable {
         };
     }
 
-    /** The member inside, for embedding and tests. */
+    /** The underlying member, for embedding and tests. */
     LocalMember member() {
         return member;
     }
 
-    /** Ends calls, agents and files in etcd's order; clients get up to the request timeout to leave. */
+    /** Shuts down calls, agents and files in etcd's order. Clients get up to the request timeout to disconnect. */
     @Override
     public void close() {
         LOG.atInfo()
@@ -484,7 +484,7 @@ public final class Server implements AutoCloseable {
                 .addKeyValue("advertise-client-urls", config.advertiseClientUrls())
                 .log("closing etcd server");
         for (RpcServer listener : listeners) {
-            if (peers.contains(listener)) continue; // the others are needed to the end
+            if (peers.contains(listener)) continue; // peers are needed until the end
             listener.shutdownGracefully(config.requestTimeoutNanos())
                     .completeOnTimeout(null, 2 * config.requestTimeoutNanos(), TimeUnit.NANOSECONDS)
                     .join();
@@ -509,7 +509,7 @@ public final class Server implements AutoCloseable {
         }
     }
 
-    /** Lets go of the log and of what else an agent's end does where no agent has begun. */
+    /** Releases the log and runs the agents' other cleanup when they were never started. */
     private static void closeUnstarted(LocalMember member) {
         try {
             new AgentGroup("core", member.coreAgents()).onClose();
@@ -521,20 +521,20 @@ public final class Server implements AutoCloseable {
     }
 
     private void release() {
-        if (member != null) member.leaveOthers(); // before their connections end
-        // before the threads: their handlers need what those keep up to date
+        if (member != null) member.leaveOthers(); // before peer connections close
+        // before the threads, which maintain state the handlers need
         for (RpcServer listener : listeners) listener.close();
         listeners.clear();
         if (tracing != null) tracing.close();
         List<String> late = AgentThread.end(threads, AGENT_END_NANOS);
         threads.clear();
-        // an agent that is late finds its files closed, and whoever still reads the member: neither is a failure of it
+        // late agents and readers will find the files closed; that is not a member failure
         failed.set(true);
         if (member != null) {
             if (!running) closeUnstarted(member);
             member.close();
         }
-        loops.close(); // last: what ends above may still answer calls
+        loops.close(); // last: the components above may still respond to calls
         if (!late.isEmpty()) throw new IllegalStateException("agents do not end their turns: " + late);
     }
 }

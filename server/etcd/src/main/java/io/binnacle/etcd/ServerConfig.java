@@ -10,21 +10,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The validated configuration of one member; fields are named as etcd's flags. Times say their unit in their name.
+ * The validated configuration of one member. Fields are named after etcd's flags, and durations carry their unit in the
+ * name.
  *
- * @param walDirText as given, empty for the usual place
+ * @param walDirText as given, empty for the default location
  * @param snapshotCount as given, 0 for the default
  * @param snapshotCatchupEntries as given, 0 for the default
- * @param initialCluster names and peer URLs as given; empty where the founders are to be discovered
- * @param corruptCheckNanos between two comparisons of all keys, 0 for none
- * @param compactHashCheckNanos between two comparisons of what compactions hashed
- * @param downgradeCheckNanos as given; 0 or less for never
+ * @param initialCluster names and peer URLs as given; empty if discovery is used
+ * @param corruptCheckNanos interval between hash checks of all keys, 0 to disable
+ * @param compactHashCheckNanos interval between compaction hash checks
+ * @param downgradeCheckNanos as given; 0 or less to disable
  * @param watchProgressNanos as given, 0 for the default
- * @param quotaBackendBytes as given: 0 means the default of 2 GiB, negative no limit
- * @param raftReadNanos how long a stream between members may be silent, at least 5 s
- * @param raftWriteNanos how long a write to another member may take, at least 5 s
- * @param bootstrapDefragMegabytes what a defragmentation at start must give back to be made; 0 for none
- * @param defaultHost what was advertised instead of localhost, if anything
+ * @param quotaBackendBytes as given: 0 for the default of 2 GiB, negative for no limit
+ * @param raftReadNanos idle timeout of a peer stream, at least 5 s
+ * @param raftWriteNanos timeout of a write to a peer, at least 5 s
+ * @param bootstrapDefragMegabytes minimum reclaimable space for defragmenting at startup; 0 to disable
+ * @param defaultHost the host advertised instead of localhost, if any
  */
 record ServerConfig(
         String name,
@@ -92,45 +93,45 @@ record ServerConfig(
     private static final String CLIENT_URL = "http://localhost:2379";
     private static final String NAME = "default";
 
-    /** The founders where neither they nor a name are given. */
+    /** The initial cluster when neither it nor a name is configured. */
     static final String INITIAL_CLUSTER_DEFAULT = NAME + "=" + PEER_URL;
 
     static final long QUOTA_DEFAULT_BYTES = 2L << 30;
 
-    /** Ticks of the heartbeat interval in an election timeout. */
+    /** The election timeout, in heartbeat ticks. */
     int electionTicks() {
         return (int) (electionMillis / heartbeatMillis);
     }
 
-    /** How long a request may wait for its outcome: 5 s and two election timeouts. */
+    /** The request timeout: 5 s plus two election timeouts. */
     long requestTimeoutNanos() {
         return TimeUnit.SECONDS.toNanos(5) + 2 * TimeUnit.MILLISECONDS.toNanos(electionMillis);
     }
 
-    /** The quota in force; negative for none. */
+    /** The effective quota; negative for no limit. */
     long quotaBytes() {
         return quotaBackendBytes == 0 ? QUOTA_DEFAULT_BYTES : quotaBackendBytes;
     }
 
-    /** How often watchers that ask for it hear of the progress. */
+    /** Interval between progress notifications for watchers that request them. */
     long progressNanos() {
         return Math.max(TimeUnit.MILLISECONDS.toNanos(100), positive(watchProgressNanos, TimeUnit.MINUTES.toNanos(10)));
     }
 
-    /** After how many entries a snapshot of the log is made. */
+    /** Number of log entries between snapshots. */
     long snapshotEntries() {
         return positive(snapshotCount, SNAPSHOT_COUNT_DEFAULT);
     }
 
-    /** How many entries before it are kept for members that are behind. */
+    /** Number of entries kept before a snapshot for lagging members. */
     long catchupEntries() {
         return positive(snapshotCatchupEntries, CATCHUP_ENTRIES_DEFAULT);
     }
 
     /**
-     * Makes the configuration from flags or from a file, checking in etcd's order and warning where it does.
+     * Builds the configuration from flags or a file, with the same validation order and warnings as etcd.
      *
-     * @throws ConfigError for the first thing wrong, with etcd's text
+     * @throws ConfigError for the first error, with etcd's message
      */
     static ServerConfig of(Flags flags) throws ConfigError {
         LogSettings log = LogFlags.settings(flags);
@@ -145,7 +146,7 @@ record ServerConfig(
         warnOfOnePort(http);
         checkBindable(listenMetrics);
         List<String> advertisePeer = flags.list("initial-advertise-peer-urls", List.of(PEER_URL));
-        // On the command line listening URLs without advertised ones are a mistake; in a file they are not.
+        // Listen URLs without advertise URLs are an error on the command line, but not in a file.
         boolean clientGiven =
                 !flags.ofFile() && flags.isSet("listen-client-urls") && !flags.isSet("advertise-client-urls");
         List<String> advertiseClient =
@@ -167,7 +168,7 @@ record ServerConfig(
         warnOfName(name);
         TlsFlags clientTls = TlsFlags.client(flags);
         long corruptCheck = flags.number("corrupt-check-time", 0);
-        if (corruptCheck < 0) { // etcd panics on it once it serves
+        if (corruptCheck < 0) { // etcd panics on this once it starts serving
             throw new ConfigError(
                     "--corrupt-check-time must not be negative (set to " + GoDuration.format(corruptCheck) + ")");
         }
@@ -267,7 +268,7 @@ record ServerConfig(
                         + "Note that etcd might run into issue when multiple members have the same default name");
     }
 
-    /** The founders as given; none where they are to be discovered and only the default stands against it. */
+    /** The configured initial cluster; empty if discovery is enabled and the setting was left at its default. */
     private static String cluster(Flags flags, DiscoveryFlags discovery) {
         String cluster = flags.text("initial-cluster", INITIAL_CLUSTER_DEFAULT);
         boolean discovers = discovery.byRecords() || discovery.byService();

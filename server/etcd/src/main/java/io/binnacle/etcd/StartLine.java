@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/** The one log line that says how a member was configured, with etcd's field names. */
+/** The startup log line that lists the member's configuration, with etcd's field names. */
 final class StartLine {
 
     private static final Logger LOG = LoggerFactory.getLogger(StartLine.class);
@@ -24,10 +24,10 @@ final class StartLine {
     /**
      * Writes the line.
      *
-     * @param initialized whether the member has a log already
-     * @param founders of a new cluster; not shown for a member that has a log
-     * @param localAddress from which other members are dialled; empty for any
-     * @param compaction what history is kept
+     * @param initialized whether the member already has a log
+     * @param founders the initial members of a new cluster; omitted if the member has a log
+     * @param localAddress source address for connections to peers; empty for any
+     * @param compaction the history retention policy
      */
     static void log(
             ServerConfig config,
@@ -112,7 +112,7 @@ final class StartLine {
         return String.join(",", pairs);
     }
 
-    /** The system's name, as Go calls it. */
+    /** The operating system name, as Go reports it. */
     static String os() {
         return System.getProperty("os.name").toLowerCase(Locale.ROOT);
     }

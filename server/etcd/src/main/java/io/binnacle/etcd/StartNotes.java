@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What etcd says of settings when a member starts: defaults that take the place of zeros, limits that are exceeded. */
+/** etcd's startup log messages about settings: zeros replaced by defaults, and exceeded limits. */
 final class StartNotes {
 
     private static final Logger LOG = LoggerFactory.getLogger(StartNotes.class);
@@ -18,7 +18,7 @@ final class StartNotes {
 
     private StartNotes() {}
 
-    /** Before the member's files are opened. */
+    /** Call before the member's files are opened. */
     static void early(ServerConfig config) {
         if (config.maxRequestBytes() > REQUEST_BYTES_RECOMMENDED) {
             LOG.atWarn()
@@ -30,7 +30,7 @@ final class StartNotes {
         }
     }
 
-    /** After they were. */
+    /** Call after the member's files are opened. */
     static void late(ServerConfig config, TokenScheme tokens) {
         if (tokens instanceof TokenScheme.Simple) LOG.warn("simple token is not cryptographically signed");
         quota(config.quotaBackendBytes());

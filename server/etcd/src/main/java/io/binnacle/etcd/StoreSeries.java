@@ -11,7 +11,7 @@ import io.binnacle.mvcc.watch.WatchCounts;
 import io.binnacle.mvcc.watch.WatchHub;
 import java.util.TreeMap;
 
-/** The series of store, database, leases and watchers. */
+/** Store, database, lease and watcher metrics. */
 final class StoreSeries {
 
     private StoreSeries() {}
@@ -107,7 +107,7 @@ final class StoreSeries {
                 "etcd_disk_backend_commit_duration_seconds",
                 "The latency distributions of commit called by backend.",
                 counts.commits());
-        // Pages are put right as they are filled here: there is no phase that only does that.
+        // Pages are rebalanced as they are filled, so there is no separate rebalance phase.
         series.histogram(
                 "etcd_debugging_disk_backend_commit_rebalance_duration_seconds",
                 "The latency distributions of commit.rebalance called by bboltdb backend.",
@@ -191,7 +191,7 @@ final class StoreSeries {
         sorted.forEach((labels, count) -> Series.line(out, "etcd_debugging_server_alarms", labels, (double) count));
     }
 
-    /** The series of watchers, once there can be any. */
+    /** Registers the watcher metrics once the watch hub exists. */
     static void watchers(Series series, WatchHub hub) {
         WatchCounts counts = hub.counts();
         series.read("etcd_debugging_mvcc_watch_stream_total", "gauge", "Total number of watch streams.", hub::streams);

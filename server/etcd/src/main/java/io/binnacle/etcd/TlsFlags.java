@@ -4,22 +4,22 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The flags about TLS on one side of a member, towards clients or towards other members, as given and checked.
+ * The validated TLS flags for a member's client side or peer side.
  *
- * @param certificate file; empty for none
- * @param key file; empty for none
- * @param clientCertificate file of what is shown to others; empty for the same as above
- * @param clientKey file; empty for the same as above
- * @param clientCertAuth whether clients must show a certificate, whose name is that of a user
- * @param authorities file of the authorities of others' certificates; empty for those of the system
- * @param revocations file; empty for none
- * @param clientHosts of which another's certificate must cover one; empty for any
- * @param allowedNames of which another's certificate must have one as its common name; empty for any
- * @param skipSanCheck whether a member's certificate may be shown from any address
- * @param suites for TLS 1.2; empty for the usual ones
- * @param versions allowed, the lower first
- * @param auto whether to make a certificate where none is given
- * @param autoYears how long such a one is valid
+ * @param certificate certificate file; empty for none
+ * @param key key file; empty for none
+ * @param clientCertificate certificate file for outbound connections; empty to use the one above
+ * @param clientKey key file for outbound connections; empty to use the one above
+ * @param clientCertAuth whether clients must present a certificate, whose name identifies the user
+ * @param authorities file of trusted CAs; empty for the system CAs
+ * @param revocations CRL file; empty for none
+ * @param clientHosts the remote certificate must be valid for one of these hosts; empty for any
+ * @param allowedNames common names allowed in the remote certificate; empty for any
+ * @param skipSanCheck whether a peer may present its certificate from any address
+ * @param suites TLS 1.2 cipher suites; empty for the defaults
+ * @param versions allowed TLS versions, lowest first
+ * @param auto whether to generate a certificate if none is given
+ * @param autoYears validity period of a generated certificate
  */
 record TlsFlags(
         String certificate,
@@ -40,7 +40,10 @@ record TlsFlags(
     private static final String TLS12 = "TLS1.2";
     private static final String TLS13 = "TLS1.3";
 
-    /** Names that Go knows, with the short forms of two; some of them no other library offers any more. */
+    /**
+     * The cipher suite names Go recognizes, two of which also have short forms. Some are no longer offered by any other
+     * library.
+     */
     private static final Set<String> SUITES = Set.of(
             "TLS_RSA_WITH_RC4_128_SHA",
             "TLS_RSA_WITH_3DES_EDE_CBC_SHA",
@@ -70,12 +73,12 @@ record TlsFlags(
 
     private static final String SHORT_FORM = "CHACHA20_POLY1305";
 
-    /** Those towards clients. */
+    /** Reads the client TLS flags. */
     static TlsFlags client(Flags flags) throws ConfigError {
         return of(flags, "", "client-crl-file", "client-cert-allowed-hostname");
     }
 
-    /** Those towards other members. */
+    /** Reads the peer TLS flags. */
     static TlsFlags peer(Flags flags) throws ConfigError {
         return of(flags, "peer-", "peer-crl-file", "peer-cert-allowed-hostname");
     }
@@ -110,7 +113,7 @@ record TlsFlags(
                 .toList();
     }
 
-    /** What holds with a certificate of one's own making: nothing but versions and suites is kept, as by etcd. */
+    /** The settings for a self-signed certificate. As in etcd, only the versions and cipher suites are kept. */
     TlsFlags selfMade(String itsCertificate, String itsKey) {
         return new TlsFlags(
                 itsCertificate,
@@ -129,7 +132,7 @@ record TlsFlags(
                 autoYears);
     }
 
-    /** The versions between two as flags name them; empty for the usual bound. */
+    /** The TLS versions in a range given as flag values. An empty bound means the default. */
     static List<String> versions(String min, String max) throws ConfigError {
         String least = version(min);
         String most = version(max);
@@ -141,7 +144,7 @@ record TlsFlags(
         return from.equals(to) ? List.of(name(from)) : List.of(name(from), name(to));
     }
 
-    /** The word itself, if it is a version. */
+    /** Validates a TLS version string and returns it unchanged. */
     static String version(String word) throws ConfigError {
         if (word.isEmpty() || word.equals(TLS12) || word.equals(TLS13)) return word;
         throw new ConfigError("unexpected TLS version \"" + word + "\" (must be one of: TLS1.2, TLS1.3)");
@@ -151,12 +154,12 @@ record TlsFlags(
         return version.replace("TLS", "TLSv");
     }
 
-    /** Whether files of a certificate are named, be it only one of the two. */
+    /** Whether a certificate file or a key file is configured. */
     boolean filesGiven() {
         return !certificate.isEmpty() || !key.isEmpty();
     }
 
-    /** The first cipher suite that nobody knows; empty if all are known. */
+    /** The first unknown cipher suite; empty if all are known. */
     String unknownSuite() {
         for (String suite : suites) {
             if (!SUITES.contains(suite) && !SUITES.contains(suite + "_SHA256")) return suite;
@@ -164,7 +167,7 @@ record TlsFlags(
         return "";
     }
 
-    /** The suites by their full names. */
+    /** The cipher suites, with short names expanded. */
     List<String> fullSuites() {
         return suites.stream()
                 .map(name -> name.endsWith(SHORT_FORM) ? name + "_SHA256" : name)

@@ -31,14 +31,14 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * TLS on one side of a member, towards clients or towards other members: made from flags and files, with etcd's texts
- * for what is wrong with them. Files are checked when something is made from them.
+ * TLS for a member's client side or peer side, built from flags and files. Errors use etcd's messages. Files are
+ * validated when they are used.
  */
 final class TlsSide {
 
     private static final Logger LOG = LoggerFactory.getLogger(TlsSide.class);
     private static final Duration YEAR = Duration.ofDays(365);
-    /** What is agreed on; clients that ask for HTTP/1.1 or for nothing get HTTP/1.1 without an agreement. */
+    /** ALPN protocols. Clients that offer HTTP/1.1 or nothing get HTTP/1.1 without negotiation. */
     private static final List<String> PROTOCOLS = List.of("h2");
 
     private static final List<String> HTTP2_SUITES =
@@ -57,12 +57,12 @@ final class TlsSide {
     }
 
     /**
-     * Gets the side ready, making a certificate where that is asked for.
+     * Prepares one side, generating a certificate if requested.
      *
      * @param name {@code client} or {@code peer}
-     * @param urls that will be listened on
-     * @param offload for look-ups of names
-     * @throws StartError for a cipher suite that nobody knows, or a certificate that cannot be made
+     * @param urls the listen URLs
+     * @param offload runs DNS lookups
+     * @throws StartError if a cipher suite is unknown or the certificate cannot be generated
      */
     static TlsSide of(
             String name, TlsFlags flags, List<String> urls, Path dataDir, SecureRandom random, Offload offload)
@@ -99,7 +99,7 @@ final class TlsSide {
         List<String> hosts = new ArrayList<>();
         for (String url : urls) {
             String host = Addresses.hostOf(url);
-            if (!host.isEmpty()) hosts.add(host); // else a file, which has no name
+            if (!host.isEmpty()) hosts.add(host); // a socket file has no host name
         }
         Instant now = Instant.now();
         Instant end = now.plus(YEAR.multipliedBy(years));
@@ -118,12 +118,12 @@ final class TlsSide {
         LOG.atInfo().addKeyValue("path", key.toString()).log("created key file");
     }
 
-    /** Whether there is a certificate, given or made. */
+    /** Whether there is a certificate, configured or generated. */
     boolean hasCertificate() {
         return flags.filesGiven();
     }
 
-    /** Says what TLS will be made from, if anything is. */
+    /** Logs the TLS configuration, if any. */
     void announce() {
         if (!hasCertificate()) return;
         LOG.atInfo()
@@ -139,10 +139,10 @@ final class TlsSide {
     }
 
     /**
-     * Warns of plain URLs beside files for TLS.
+     * Warns about plaintext URLs when TLS files are configured.
      *
-     * @param plain how the schemes of such URLs are called
-     * @param authFlag the flag that asks for certificates
+     * @param plain the plaintext scheme names to show in the warning
+     * @param authFlag the flag that requires client certificates
      */
     void warnOfPlain(List<String> urls, String plain, String authFlag) {
         for (String url : urls) {
@@ -162,7 +162,7 @@ final class TlsSide {
         }
     }
 
-    /** Says that a suite is missing that HTTP/2 cannot do without; with TLS 1.3 alone no list is allowed. */
+    /** Fails if the list lacks a cipher suite that HTTP/2 requires. A TLS 1.3-only configuration cannot have a list. */
     void checkSuites() throws StartError {
         List<String> suites = flags.fullSuites();
         if (suites.isEmpty() || suites.stream().anyMatch(HTTP2_SUITES::contains)) return;
@@ -173,9 +173,9 @@ final class TlsSide {
     }
 
     /**
-     * The encryption of connections that come here.
+     * Creates the TLS setup for inbound connections.
      *
-     * @param plainToo whether the same address serves plain text
+     * @param plainToo whether the same address also serves plaintext
      */
     TlsEncryption listening(boolean plainToo) throws StartError {
         try {
@@ -202,7 +202,7 @@ final class TlsSide {
         }
     }
 
-    /** The encryption of connections that are made from here. Without a certificate none is shown. */
+    /** Creates the TLS setup for outbound connections. No certificate is presented if this side has none. */
     TlsDialling dialling() throws StartError {
         try {
             if (hasCertificate()) checkPairs();
@@ -259,7 +259,7 @@ final class TlsSide {
     }
 
     private void refused(String remote, String serverName, List<X509Certificate> shown, String why) {
-        if (selfMade) return; // etcd logs none of these there
+        if (selfMade) return; // etcd does not log these with auto TLS
         LoggingEventBuilder line =
                 LOG.atWarn().addKeyValue("remote-addr", remote).addKeyValue("server-name", serverName);
         if (!shown.isEmpty()) {

@@ -7,11 +7,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether and whereto spans are sent.
+ * Whether and where to export spans.
  *
- * @param address of the collector, {@code host:port}
- * @param instanceId of this member among those of the service's name; empty for none
- * @param samplingPerMillion of a million requests that bring no decision of their own, how many are traced
+ * @param address the collector's {@code host:port}
+ * @param instanceId distinguishes this member from others with the same service name; empty for none
+ * @param samplingPerMillion sampling rate, per million, for requests that carry no sampling decision
  */
 record TracingFlags(boolean enabled, String address, String serviceName, String instanceId, int samplingPerMillion) {
 
@@ -31,7 +31,7 @@ record TracingFlags(boolean enabled, String address, String serviceName, String 
                 enabled ? (int) rate : 0);
     }
 
-    /** Begins to trace; null where nobody wants it, and then nothing of OpenTelemetry is loaded. */
+    /** Starts tracing. If tracing is disabled, returns null without loading any OpenTelemetry classes. */
     @Nullable
     Tracing start() {
         if (!enabled) return null;

@@ -31,10 +31,10 @@ import java.util.stream.IntStream;
 import javax.net.SocketFactory;
 
 /**
- * Run by the launcher in the background to train the ahead-of-time cache (ADR 0005): a lone member and a cluster with
- * TLS everywhere, on directories of their own and on free loopback ports, driven through their sockets by the calls
- * that a cluster's first minutes are made of, then closed. Runs on the main thread; ends with 0 if every call was
- * answered, and by an exception otherwise.
+ * Run by the launcher in the background to train the ahead-of-time cache (ADR 0005). Starts a single member and an
+ * all-TLS cluster in their own directories on free loopback ports, sends the calls typical of a cluster's first minutes
+ * over their sockets, then closes them. Runs on the main thread; exits with 0 if every call got a response and throws
+ * otherwise.
  */
 final class Training {
     private static final int ROUNDS = 150;
@@ -47,7 +47,7 @@ final class Training {
         this.connection = connection;
     }
 
-    /** The argument: a directory to make. */
+    /** Takes one argument: the directory to create. */
     public static void main(String[] arguments) throws Exception {
         Path directory = Path.of(arguments[0]);
         train(directory.resolve("alone"), 1, "http", List.of(), SocketFactory.getDefault());
@@ -160,7 +160,7 @@ final class Training {
         unary("Cluster/MemberList", MemberListRequest.getDefaultInstance());
     }
 
-    /** What a Kubernetes control plane writes with. */
+    /** The transaction a Kubernetes control plane uses for writes. */
     private static TxnRequest guardedUpdate(int i) {
         return TxnRequest.newBuilder()
                 .addCompare(Compare.newBuilder()

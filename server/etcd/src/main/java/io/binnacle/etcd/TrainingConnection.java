@@ -13,9 +13,9 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
 /**
- * As much of an HTTP/2 client (RFC 9113) as {@link Training} needs, on one blocking socket: one call at a time, answers
- * are read and thrown away, header fields are sent uncompressed. Not for other use. One thread; each read waits at most
- * a minute, since the training has the lowest priority of all.
+ * A minimal HTTP/2 client (RFC 9113) on one blocking socket, for {@link Training} only. Makes one call at a time,
+ * discards responses and sends headers uncompressed. Single-threaded. Reads wait up to a minute because training runs
+ * at the lowest priority.
  */
 final class TrainingConnection implements AutoCloseable {
     private static final byte[] PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
@@ -29,10 +29,10 @@ final class TrainingConnection implements AutoCloseable {
     private static final int PING = 6;
     private static final int GOAWAY = 7;
     private static final int WINDOW_UPDATE = 8;
-    private static final int ACK = 1; // of settings and pings
-    private static final int END_STREAM = 1; // of data and headers
+    private static final int ACK = 1; // for SETTINGS and PING
+    private static final int END_STREAM = 1; // for DATA and HEADERS
     private static final int END_HEADERS = 4;
-    private static final int WINDOW_BYTES = 1 << 30; // more than all answers together
+    private static final int WINDOW_BYTES = 1 << 30; // larger than all responses combined
 
     private final Socket socket;
     private final DataInputStream in;
@@ -47,7 +47,7 @@ final class TrainingConnection implements AutoCloseable {
         this.authority = authority;
     }
 
-    /** Over the sockets of a factory, be they encrypted or not. */
+    /** Connects using the given socket factory, which may be plaintext or TLS. */
     static TrainingConnection open(InetSocketAddress address, SocketFactory sockets) throws IOException {
         TrainingConnection connection =
                 new TrainingConnection(connect(address, sockets, "h2"), "127.0.0.1:" + address.getPort());
@@ -57,7 +57,7 @@ final class TrainingConnection implements AutoCloseable {
         return connection;
     }
 
-    /** An HTTP/1.1 request on a connection of its own. */
+    /** Sends an HTTP/1.1 request on a separate connection. */
     static void get(InetSocketAddress address, SocketFactory sockets, String path) throws IOException {
         try (Socket socket = connect(address, sockets, "http/1.1")) {
             socket.getOutputStream()
@@ -83,12 +83,15 @@ final class TrainingConnection implements AutoCloseable {
         return socket;
     }
 
-    /** Makes a gRPC call of one message and waits for its end. */
+    /** Makes a single-message gRPC call and waits for it to complete. */
     void call(String path, byte[] message) throws IOException {
         await(send(path, message, END_STREAM), END_STREAM);
     }
 
-    /** Starts a gRPC call, sends one message and waits for the first answer, or for the end; the call stays open. */
+    /**
+     * Starts a gRPC call, sends one message and waits for the first response or the end of the stream. Leaves the call
+     * open.
+     */
     void open(String path, byte[] message) throws IOException {
         await(send(path, message, 0), 0);
     }
@@ -104,7 +107,7 @@ final class TrainingConnection implements AutoCloseable {
         field(block, "content-type", "application/grpc");
         field(block, "te", "trailers");
         frame(HEADERS, END_HEADERS, stream, block.toString().getBytes(StandardCharsets.ISO_8859_1));
-        byte[] prefixed = new byte[5 + message.length]; // not compressed, then the length in four bytes
+        byte[] prefixed = new byte[5 + message.length]; // compression flag (0), then a four-byte length
         prefixed[3] = (byte) (message.length >> 8);
         prefixed[4] = (byte) message.length;
         System.arraycopy(message, 0, prefixed, 5, message.length);
@@ -132,7 +135,7 @@ final class TrainingConnection implements AutoCloseable {
 
     private void await(int stream, int flagsWanted) throws IOException {
         out.flush();
-        while (true) { // ends with the stream, or by a read that waited too long
+        while (true) { // until the stream ends or a read times out
             int typed = in.readInt();
             int type = typed & 0xff;
             int flags = in.readUnsignedByte();

@@ -11,17 +11,17 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * What was thrown on an event loop and not expected. It has ended the request that it was for, and the process goes on:
- * so it is counted, and told in the log, a few times a minute at most, since whoever can provoke it once can do so
- * often. Safe for all threads.
+ * Records unexpected exceptions on event loops. Each one fails its request but not the process, so it is counted and
+ * logged. Logging is limited to a few lines per minute, since a client that can trigger an error once can do so
+ * repeatedly. Thread-safe.
  */
 final class UnexpectedErrors implements Consumer<Throwable>, Series.Family {
 
     private static final Logger LOG = LoggerFactory.getLogger(UnexpectedErrors.class);
     private static final String NAME = "binnacle_unexpected_errors_total";
-    private static final int LINES_MAX = 10; // a minute
+    private static final int LINES_MAX = 10; // per minute
     private static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
-    private static final int FRAMES_MAX = 30; // an overflown stack has thousands, mostly alike
+    private static final int FRAMES_MAX = 30; // a stack overflow has thousands, mostly identical
     private static final int PATH_CHARS_MAX = 200;
 
     private final Clock clock;
@@ -66,7 +66,7 @@ final class UnexpectedErrors implements Consumer<Throwable>, Series.Family {
         return path.length() <= PATH_CHARS_MAX ? path : path.substring(0, PATH_CHARS_MAX) + "...";
     }
 
-    /** How many errors were not told since the last line; -1 if this one is not to be told either. */
+    /** The number of errors suppressed since the last log line; -1 if this one should be suppressed too. */
     private synchronized long leftOut() {
         long now = clock.nanoTime();
         if (now - minuteStartNanos >= MINUTE_NANOS) {

@@ -5,12 +5,15 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/** What {@code --help} shows: etcd's own texts, which scripts and people know. They lie beside this class. */
+/**
+ * The {@code --help} output. Uses etcd's own text, which users and scripts expect, stored as resources next to this
+ * class.
+ */
 final class Usage {
 
     private Usage() {}
 
-    /** How the program is called; shown after an error of syntax too. */
+    /** The usage synopsis; also shown after a syntax error. */
     static String block() {
         return text("usage.txt");
     }

@@ -23,9 +23,8 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
 /**
- * Reads the first document of a YAML text as JSON values, with the meaning that Go's YAML library gives to plain words:
- * that of YAML 1.1 ({@code yes}, {@code 010}, {@code 1_0}, {@code <<}). Values are maps sorted by key, lists, texts,
- * booleans, numbers and null.
+ * Parses the first YAML document into JSON values. Plain scalars follow YAML 1.1, as in Go's YAML library ({@code yes},
+ * {@code 010}, {@code 1_0}, {@code <<}). Values are maps sorted by key, lists, strings, booleans, numbers and null.
  */
 final class YamlText {
 
@@ -45,9 +44,9 @@ final class YamlText {
     private YamlText() {}
 
     /**
-     * The first document's value; null for an empty text.
+     * Returns the first document's value, or null for empty input.
      *
-     * @throws ConfigError for what is not YAML, in etcd's words
+     * @throws ConfigError with etcd's message if the YAML is invalid
      */
     static @Nullable Object read(String text) throws ConfigError {
         try {
@@ -73,10 +72,7 @@ final class YamlText {
         return new ConfigError("error converting YAML to JSON: yaml: " + why);
     }
 
-    /**
-     * Go's library counts the lines of its parser from zero, those of its scanner from one, and does not name line
-     * zero.
-     */
+    /** Go's library numbers lines from zero for parser errors and from one for scanner errors, and omits line zero. */
     private static String place(MarkedYamlEngineException wrong) {
         int problem = line(wrong.getProblemMark().orElse(null));
         int line = problem > 0 && wrong instanceof ScannerException ? problem + 1 : problem;
@@ -88,7 +84,7 @@ final class YamlText {
         return mark == null ? 0 : mark.getLine();
     }
 
-    /** The reason in the words of Go's library, where they are known; else in those of ours. */
+    /** Returns the Go library's message for the error if it is known, otherwise our library's. */
     private static String words(MarkedYamlEngineException wrong) {
         String problem = wrong.getProblem();
         boolean sequence = String.valueOf(wrong.getContext()).contains("block collection")
@@ -108,7 +104,7 @@ final class YamlText {
     }
 
     private @Nullable Object value(Node node, int depth) throws ConfigError {
-        // An alias is the same node again, so a short text can stand for a huge value, or for one without an end.
+        // An alias reuses a node, so a short document can expand to a huge or infinite value.
         if (++nodes > NODES_MAX || depth > DEPTH_MAX) throw malformed("document contains excessive aliasing");
         return switch (node) {
             case MappingNode mapping -> map(mapping, depth);
@@ -141,7 +137,7 @@ final class YamlText {
         return map;
     }
 
-    /** Takes over what one map or several hold; the first of them wins. */
+    /** Merges in the entries of one or more maps; earlier maps win. */
     private static void merge(Map<String, @Nullable Object> merged, @Nullable Object from) throws ConfigError {
         switch (from) {
             case Map<?, ?> one -> one.forEach((key, value) -> merged.putIfAbsent((String) key, value));
@@ -161,7 +157,7 @@ final class YamlText {
         };
     }
 
-    /** The engine gives plain words the meaning of YAML 1.2, which does not count here. */
+    /** Resolves plain scalars here, because the engine's YAML 1.2 rules do not apply. */
     private static @Nullable Object scalar(ScalarNode scalar) {
         String text = scalar.getValue();
         if (scalar.getScalarStyle() != ScalarStyle.PLAIN) return text;
@@ -176,7 +172,7 @@ final class YamlText {
         if (text.startsWith("_") || digits.isEmpty()) return text;
         if (INTEGER.matcher(digits).matches()) {
             BigInteger number = integer(digits);
-            // What no 64 bits hold is a floating-point number for Go.
+            // Go treats an integer that does not fit in 64 bits as a floating-point number.
             return number.bitLength() <= (number.signum() < 0 ? 63 : 64)
                     ? new BigDecimal(number)
                     : new BigDecimal(Double.toString(number.doubleValue()));

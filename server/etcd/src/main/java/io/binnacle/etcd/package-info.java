@@ -1,8 +1,8 @@
 /**
- * Flags, configuration and {@code main}: wires the agents of one member and decides nothing else; health, metrics and
- * logs of the process.
+ * Flags, configuration and {@code main}, plus the process's health, metrics and logs. Wires up one member's agents and
+ * makes no other decisions.
  *
- * <p>Entry point is {@code Etcd}. This is the one package that knows all others.
+ * <p>The entry point is {@code Etcd}. This is the only package that depends on all the others.
  */
 @NullMarked
 package io.binnacle.etcd;

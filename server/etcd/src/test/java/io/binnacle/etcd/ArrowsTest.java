@@ -15,7 +15,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The arrows between rooms, and what the rooms that must be deterministic may not touch. */
+/** Enforces the allowed dependencies between modules, and the APIs that deterministic modules must not use. */
 class ArrowsTest {
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
@@ -35,7 +35,7 @@ class ArrowsTest {
         "io.binnacle.raft..", "io.binnacle.mvcc..", "io.binnacle.member.apply.."
     };
 
-    /** Where time, chance and order come from that no seed repeats. */
+    /** Sources of time, randomness and ordering that a seed cannot reproduce. */
     private static final DescribedPredicate<JavaAccess<?>> UNREPEATABLE =
             DescribedPredicate.describe("clocks, threads, unseeded chance, parallel streams", access -> {
                 AccessTarget target = access.getTarget();
@@ -270,7 +270,7 @@ class ArrowsTest {
                                 .contains(type.getFullName()))));
     }
 
-    /** Where this class was loaded from: the tests, which may know everything. */
+    /** The location this class was loaded from, that is, the test classes, which may depend on anything. */
     private static String ownPlace() {
         return ArrowsTest.class
                 .getProtectionDomain()

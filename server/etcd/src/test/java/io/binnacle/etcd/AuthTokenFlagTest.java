@@ -15,7 +15,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code --auth-token} is read, and refused, as by etcd. */
+/** {@code --auth-token} is parsed and validated as in etcd. */
 class AuthTokenFlagTest {
 
     @TempDir

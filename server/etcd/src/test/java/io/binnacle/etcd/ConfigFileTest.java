@@ -14,7 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * What the configuration file says, beyond the recorded cases; errors are those that etcd 3.7.3 gave for the same text.
+ * Tests configuration file parsing beyond the recorded cases. The expected errors are those etcd 3.7.3 gave for the
+ * same input.
  */
 class ConfigFileTest {
 

@@ -15,14 +15,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** A member that has its place in a cluster needs nobody to find it. */
+/** A member that already belongs to a cluster does not need discovery. */
 class DiscoveryRestartTest {
 
     @TempDir
     @SuppressWarnings("NullAway.Init") // set before each test
     private Path directory;
 
-    /** The warnings about founders of a member that starts again with more flags, and serves. */
+    /** Restarts a member with extra flags, waits until it serves, and returns its warnings about founding members. */
     private List<ILoggingEvent> warningsOfRestart(String... more) throws Exception {
         MemberUnderTest.start(directory, MemberUnderTest.freePort(), MemberUnderTest.freePort())
                 .close();

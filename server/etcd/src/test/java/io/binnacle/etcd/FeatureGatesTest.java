@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Feature gates add up, and what they ask for in vain is told. */
+/** Feature gates accumulate, and those that have no effect are reported. */
 class FeatureGatesTest {
 
     private static ServerConfig config(String... flags) throws Exception {

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** The command line is read as real etcd reads it, and every flag that etcd ever had is accounted for. */
+/** The command line is parsed as in real etcd, and every flag etcd has ever had is accounted for. */
 class FlagSyntaxTest {
 
     @Test
@@ -69,7 +69,8 @@ class FlagSyntaxTest {
     void everyFlagThatKubeadmWritesIsKnown() throws IOException {
         for (String[] row : SharedFolder.table("conformance/kubeadm-etcd-flags.tsv")) {
             String name = row[0].substring(2);
-            if (!name.startsWith("<")) assertThat(EtcdFlags.all()).containsKey(name); // the rest is what the user adds
+            // skips placeholders for user-supplied flags
+            if (!name.startsWith("<")) assertThat(EtcdFlags.all()).containsKey(name);
         }
     }
 
@@ -79,7 +80,7 @@ class FlagSyntaxTest {
             Definition definition = EtcdFlags.all().get(row[0]);
             if (definition == null) continue;
             String type = row[1];
-            if (type.equals("-")) continue; // of 3.5
+            if (type.equals("-")) continue; // a 3.5 flag
             FlagValue is = definition.type();
             boolean fits = type.startsWith("ignored")
                     ? is == FlagValue.IGNORED

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A database that has reached its quota takes writes again once old revisions are compacted, without a defragmentation.
+ * A database that has reached its quota accepts writes again once old revisions are compacted, without defragmentation.
  */
 @Timeout(120)
 class FullDatabaseTest {
@@ -19,7 +19,7 @@ class FullDatabaseTest {
     private static final long QUOTA = 4_000_000;
     private static final String VALUE = Base64.getEncoder().encodeToString(new byte[30_000]);
 
-    /** Puts until there is no more room; how often. */
+    /** Puts until the database is out of space and returns the number of puts. */
     private static int fill(int port) throws Exception {
         int puts = 0;
         JsonNode answer = MemberUnderTest.ask(port, "kv/put", "{\"key\":\"YQ==\",\"value\":\"" + VALUE + "\"}");

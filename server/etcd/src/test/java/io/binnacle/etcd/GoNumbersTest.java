@@ -7,7 +7,7 @@ import io.binnacle.etcd.FlagValue.Invalid;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Numbers and durations are read in Go's notations. */
+/** Numbers and durations are parsed with Go's syntax. */
 class GoNumbersTest {
 
     @Test

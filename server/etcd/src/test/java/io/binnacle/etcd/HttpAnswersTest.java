@@ -18,10 +18,10 @@ import java.util.Map;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 
-/** Health, version and metrics are answered over HTTP/1.1 as real etcd answers them. */
+/** Health, version and metrics responses over HTTP/1.1 match real etcd's. */
 class HttpAnswersTest {
 
-    /** What cannot be equal, by its path: what stands instead is compared by shape. */
+    /** Patterns, by path, for responses that cannot match exactly and are compared by shape instead. */
     private static final Map<String, String> SHAPES = Map.of(
             "/debug/vars", """
             \\{
@@ -65,7 +65,7 @@ class HttpAnswersTest {
         assertThat(compared).isGreaterThan(190);
     }
 
-    /** The pairs were observed at etcd 3.7.3. */
+    /** These pairs were observed with etcd 3.7.3. */
     @Test
     void aRedirectNamesAPathThatAFieldMayHold() throws Exception {
         Map<String, String> locations = Map.of(
@@ -111,7 +111,7 @@ class HttpAnswersTest {
         recorded.sort(null);
         String theirs = row.get("status").asInt() + " " + recorded;
         boolean head = exchange.method().equals("HEAD");
-        if (head) { // a length is told or not; there is no body to measure
+        if (head) { // the length is optional, as there is no body to measure
             ours = ours.replaceAll("Content-Length: \\d+(, )?", "");
             theirs = theirs.replaceAll("Content-Length: \\d+(, )?", "");
         }
@@ -127,7 +127,7 @@ class HttpAnswersTest {
         }
     }
 
-    /** The page, in whichever form and encoding it has. */
+    /** Checks the metrics page in any format and encoding. */
     private static void metrics(FakeExchange exchange) throws Exception {
         byte[] page = exchange.body.toByteArray();
         if ("gzip".equals(exchange.answered.get("content-encoding"))) {
@@ -148,7 +148,7 @@ class HttpAnswersTest {
         return fields;
     }
 
-    /** The checks of a probe come in any order. */
+    /** Sorted because a probe lists its checks in any order. */
     private static List<String> sorted(String text) {
         return Arrays.stream(text.split("\n", -1)).sorted().toList();
     }

@@ -28,7 +28,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/** What the ports of one simulated member answer over HTTP; its gRPC services refuse everything. */
+/** The HTTP handlers for one simulated member's ports. Its gRPC services reject every call. */
 final class HttpListeners {
 
     private final SimMember sim = new SimMember(new Random(1), new SimTime());
@@ -59,14 +59,14 @@ final class HttpListeners {
         return sim;
     }
 
-    /** The client port, the metrics port or the peer port. */
+    /** The handler for the client, metrics or peer port. */
     HttpHandler listener(String name) {
         HttpHandler listener = listeners.get(name);
         if (listener == null) throw new AssertionError("no listener " + name);
         return listener;
     }
 
-    /** A client port with other flags. */
+    /** A client port handler configured with different flags. */
     HttpHandler client(List<String> flags) throws Exception {
         ServerConfig config = configOf(flags);
         JsonApi gateway = config.http().grpcGateway()

@@ -16,17 +16,17 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Every row of the table of etcd's HTTP paths is implemented, or refused for a reason; none is missing. */
+/** Every row in the table of etcd's HTTP paths is either implemented or rejected for a stated reason. */
 class HttpTableTest {
 
-    /** Paths that are refused, and why; docs/compat.md says so too. */
+    /** Unsupported paths and the reasons, also listed in docs/compat.md. */
     private static final Map<String, String> REFUSED = Map.of(
             "/debug/requests", "pages of the trace library of Go's gRPC",
             "/debug/events", "pages of the trace library of Go's gRPC",
             "/debug/pprof/symbol", "addresses of a Go program",
             "/debug/pprof/block", "no such profile of a JVM; a recording of Flight Recorder has its events",
             "/debug/pprof/mutex", "no such profile of a JVM; a recording of Flight Recorder has its events");
-    /** Rows that other tests bring about. */
+    /** Rows covered by other tests. */
     private static final Map<String, String> ELSEWHERE = Map.of(
             "(gRPC: any /pkg.Service/Method)", "scenario grpc-wire of TranscriptIT",
             "/livez 503", "the read of what is here fails with the store only, and then the member ends",
@@ -79,7 +79,7 @@ class HttpTableTest {
         return expected && alike;
     }
 
-    /** Makes the request that a row is about. */
+    /** Sends the request that a row describes. */
     private FakeExchange askClient(String[] row) throws Exception {
         HttpHandler client = http.listener("client");
         String method = switch (row[1]) {
@@ -143,7 +143,7 @@ class HttpTableTest {
                         : askWithCertificate(client);
             default -> {
                 FakeExchange answer = ask(client, method, row[2], Metadata.EMPTY, "{}");
-                // here all services refuse, which shows that one was asked
+                // all services reject here, which proves one was called
                 if (row[2].startsWith("/v3/") && !row[5].equals("404")) {
                     assertThat(answer.body.toUtf8()).contains("nobody is here");
                     answer.status = 200;
@@ -171,7 +171,7 @@ class HttpTableTest {
         return exchange;
     }
 
-    /** Raft's own paths are those of RaftTransportTest; here is asked whether the others are served. */
+    /** Whether the path is served to peers. The Raft paths are covered by RaftTransportTest instead. */
     private boolean isAnsweredToPeers(String[] row) throws Exception {
         if (row[2].startsWith("/raft")) return true;
         String path = row[2].split(",", -1)[0].replaceFirst("<.*>", "1").replace("(unknown path)", "/nope");

@@ -36,16 +36,13 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/**
- * Whatever is sent to the HTTP side of a client port is answered, with a body where it is refused, and the member goes
- * on.
- */
+/** Any HTTP request to a client port gets a response, rejections include a body, and the member keeps running. */
 class JsonApiFuzzTest {
 
     private static final long SEED = Long.getLong("test.seed", System.nanoTime());
     private static final int REQUESTS = Integer.getInteger("test.count", 4_000);
     private static final int TURNS_MAX = 4_000;
-    /** These may wait for what does not come. */
+    /** Requests to these paths may wait indefinitely. */
     private static final Set<String> PATIENT = Set.of(
             "/v3/watch", "/v3/lease/keepalive", "/v3/election/observe", "/v3/lock/lock", "/v3/election/campaign");
 
@@ -217,7 +214,7 @@ class JsonApiFuzzTest {
         return mutated;
     }
 
-    /** Whether an answer was complete before the client had enough. */
+    /** Returns whether the response completed before the client gave up. */
     private boolean serve(FakeExchange exchange) throws Exception {
         http.handle(exchange);
         HttpBody socket = exchange.upgraded;

@@ -15,21 +15,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** How tests start a whole member on loopback, and ask it in JSON. */
+/** Test helpers that start a complete member on loopback and send it JSON requests. */
 public final class MemberUnderTest {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     private MemberUnderTest() {}
 
-    /** A port that nobody listens on. */
+    /** Returns an unused port. */
     public static int freePort() throws IOException {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return socket.getLocalPort();
         }
     }
 
-    /** Begins to start one alone in its cluster; port 0 is any. */
+    /** Starts a single-member cluster without waiting for it to be ready. Port 0 means any port. */
     static EmbeddedMember begin(Path directory, int peerPort, int clientPort, String... more)
             throws IOException, InterruptedException {
         String peer = "http://127.0.0.1:" + peerPort;
@@ -45,7 +45,7 @@ public final class MemberUnderTest {
         return EmbeddedMember.start(flags);
     }
 
-    /** Starts one that serves clients. */
+    /** Starts a member and waits until it serves clients. */
     public static EmbeddedMember start(Path directory, int peerPort, int clientPort, String... more) throws Exception {
         EmbeddedMember member = begin(directory, peerPort, clientPort, more);
         member.ready().get(60, TimeUnit.SECONDS);

@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The page of metrics says the same as messages; read here without their schema, by the numbers of their fields. */
+/**
+ * The protobuf form of the metrics page matches the text form. Messages are decoded by field number, without their
+ * schema.
+ */
 class MetricMessagesTest {
 
     private static final String PAGE = """

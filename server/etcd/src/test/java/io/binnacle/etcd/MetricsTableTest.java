@@ -41,17 +41,17 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /**
- * What is scraped has the names, types, labels and buckets of etcd's, row by row of the table and of the recorded
+ * Scraped metrics have etcd's names, types, labels and buckets, checked against each row of the table and the recorded
  * scrapes.
  */
 class MetricsTableTest {
 
-    /** Names of ours and of the JVM, which no table of etcd's holds. */
+    /** Prefixes of Binnacle and JVM metrics, which are not in etcd's tables. */
     private static final List<String> OURS = List.of("binnacle_", "jvm_");
 
     private static final Path REFUSED = Path.of("../../docs/compat.md");
 
-    /** Names that compat.md refuses with a reason. */
+    /** Names that compat.md lists as unsupported, with a reason. */
     private static List<String> refused() throws Exception {
         String text = Files.readString(REFUSED);
         int from = text.indexOf("## Metrics");
@@ -85,7 +85,7 @@ class MetricsTableTest {
             }
             implemented++;
             List<String> bounds = cells[4].equals("-") ? List.of() : List.of(cells[4].split(",", -1));
-            boolean summary = family.type().equals("summary"); // its quantiles are refused
+            boolean summary = family.type().equals("summary"); // quantiles are unsupported
             if (!family.type().equals(cells[1])
                     || !(summary || family.labels().equals(Scrape.labels(cells[2])))
                     || !family.bounds().equals(bounds)) {
@@ -148,7 +148,9 @@ class MetricsTableTest {
                         "grpc_server_handling_seconds_count{" + labels + "} 2\n");
     }
 
-    /** Of a member that runs, with one event at least of each kind, and two calls reported: of 6 ms and of 20 s. */
+    /**
+     * Scrapes a running member that has recorded at least one event of each kind and two calls, taking 6 ms and 20 s.
+     */
     private static String scrape(String kind) throws Exception {
         SimDisk disk = new SimDisk(new Random(1));
         disk.createDirectories(Path.of("/d"));

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What manifests, files and environments written for etcd 3.5 and 3.6 say is obeyed. */
+/** Manifests, files and environment variables written for etcd 3.5 and 3.6 are honored. */
 class OldFlagsTest {
 
     private static final String[] KUBEADM = {
@@ -44,8 +44,8 @@ class OldFlagsTest {
     }
 
     /**
-     * The release of Kubernetes, and what its kubeadm adds to the flags that all of them write; from 1.34 on that
-     * depends on the image's tag.
+     * Each row is a Kubernetes release and the flags its kubeadm adds to the common set. From 1.34 on, these depend on
+     * the image tag.
      */
     @ParameterizedTest
     @CsvSource(

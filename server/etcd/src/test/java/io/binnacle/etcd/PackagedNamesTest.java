@@ -17,14 +17,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Alerts, dashboard and handbook speak of metrics that there are. */
+/** The alerts, dashboard and handbook refer only to metrics that exist. */
 class PackagedNamesTest {
 
     private static final Path PACKAGES = Path.of("../../packages");
     private static final Pattern NAME =
             Pattern.compile("\\b(?:etcd|grpc|process|go|jvm|binnacle|os|promhttp)_[a-z0-9_]+\\b");
 
-    /** Names of the table, less those that compat.md refuses, and ours; with the suffixes that histograms have. */
+    /**
+     * The names in the table, minus those unsupported according to compat.md, plus Binnacle's own. Includes histogram
+     * suffixes.
+     */
     private static Set<String> known() throws Exception {
         Map<String, String> types = new HashMap<>();
         for (String row : Files.readAllLines(SharedFolder.file("conformance/metrics.tsv"))) {

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** The series about other members. */
+/** Tests the per-peer metric series. */
 class PeerSeriesTest {
 
     private static String text(PeerSeries series) {

@@ -24,7 +24,7 @@ import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Recordings tell what the process does, and nothing of environments and command lines. */
+/** Recordings show the process's activity but contain no environment variables or command lines. */
 class ProfilesTest {
 
     @Test

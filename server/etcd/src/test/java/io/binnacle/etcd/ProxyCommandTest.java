@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The command line of {@code etcd grpc-proxy} answers as etcd's. */
+/** The {@code etcd grpc-proxy} command line behaves as in etcd. */
 class ProxyCommandTest {
 
     private static String run(List<String> line) {

@@ -16,11 +16,11 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A whole {@code etcd grpc-proxy} in this process. */
+/** Runs a complete {@code etcd grpc-proxy} in-process. */
 class ProxyProcessTest {
-    private static final long SLOWNESS_MILLIS = 1_500; // more than a question about health may take
+    private static final long SLOWNESS_MILLIS = 1_500; // longer than the health check timeout
 
-    /** What the first to ask a new proxy hears. */
+    /** The response to a new proxy's first health request. */
     private static HttpResponse<String> firstHealth(String endpoint) throws Exception {
         int port = MemberUnderTest.freePort();
         CompletableFuture<Boolean> serving = new CompletableFuture<>();

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A start that a port does not allow leaves nothing behind: no file where there was none, and nothing that the next
- * start waits for.
+ * A start that fails on an unavailable port leaves nothing behind: no new files, and nothing that blocks the next
+ * start.
  */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 class RefusedStartTest {
@@ -50,7 +50,7 @@ class RefusedStartTest {
             assertThat(data()).doesNotExist();
         }
 
-        starts(); // with another URL, so nothing may have been made from the first
+        starts(); // uses a different URL, so nothing may remain of the first
     }
 
     @Test
@@ -76,7 +76,7 @@ class RefusedStartTest {
 
     @Test
     void aMemberMayBeNamedByNameHereAndByAddressThere() throws Exception {
-        InetAddress self = InetAddress.getLocalHost(); // its name stands in the machine's own table
+        InetAddress self = InetAddress.getLocalHost(); // its name is in the local hosts table
         String advertised = "--initial-advertise-peer-urls=http://" + self.getHostAddress() + ":2380";
 
         assertThatThrownBy(() ->

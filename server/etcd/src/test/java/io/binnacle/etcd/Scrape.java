@@ -8,14 +8,14 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** What a scrape is made of, without its values. */
+/** The structure of a scrape, without its values. */
 record Scrape(Map<String, Family> families) {
 
     /**
      * One metric.
      *
-     * @param labels names of labels, but for those of buckets and quantiles
-     * @param bounds upper bounds as written, but for the infinite one; empty where there are no buckets
+     * @param labels label names, excluding bucket and quantile labels
+     * @param bounds upper bounds as written, excluding infinity; empty if there are no buckets
      */
     record Family(String name, String type, TreeSet<String> labels, List<String> bounds) {}
 
@@ -47,7 +47,7 @@ record Scrape(Map<String, Family> families) {
         return new Scrape(families);
     }
 
-    /** The labels of a row of the table. */
+    /** Parses the labels of a table row. */
     static TreeSet<String> labels(String cell) {
         return Arrays.stream(cell.split(",", -1))
                 .filter(name -> !name.equals("-"))

@@ -64,7 +64,7 @@ class SeriesTest {
         Histogram histogram = new Histogram(0.001, 1);
         series.histogram("h_seconds", "Help.", histogram);
         histogram.observeNanos(500_000);
-        histogram.observeNanos(1_000_000); // a bound belongs to its bucket
+        histogram.observeNanos(1_000_000); // upper bounds are inclusive
         histogram.observeNanos(2_000_000_000);
 
         assertThat(series.text()).isEqualTo("""

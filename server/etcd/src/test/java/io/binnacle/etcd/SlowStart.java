@@ -8,10 +8,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A way to a port of this machine on which every new connection is silent for a time, like one to a server that is busy
- * or far.
- */
+/** A proxy to a local port that delays every new connection, simulating a busy or distant server. */
 final class SlowStart implements AutoCloseable {
 
     private final ServerSocket socket = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
@@ -47,7 +44,7 @@ final class SlowStart implements AutoCloseable {
             copy(near, far);
             back.join();
         } catch (IOException _) {
-            // one side has gone, and the other one is told by the end of its connection
+            // one side disconnected; the other finds out when its connection closes
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }

@@ -29,13 +29,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** What real etcd makes of flags, environment and file, up to the line that says how it was configured. */
+/**
+ * Flags, environment and configuration file are handled as in real etcd, up to the log line that reports the
+ * configuration.
+ */
 class StartupTest {
 
-    /** Decided after the flags, or by the machine: the address of the default route, a panic while it serves. */
+    /**
+     * Cases whose outcome is decided after flag parsing or by the machine: the default route's address, and a panic
+     * while serving.
+     */
     private static final Set<String> NOT_OF_FLAGS = Set.of("default-host2", "corrupt-neg");
 
-    /** Flags of etcd 3.5 and 3.6, which 3.7 refuses. */
+    /** Flags from etcd 3.5 and 3.6 that 3.7 rejects. */
     private static final Set<String> TAKEN_HERE = Set.of("removed-experimental", "removed-enable-v2", "removed-proxy");
 
     private final List<String> differing = new ArrayList<>();
@@ -189,11 +195,11 @@ class StartupTest {
         return filled;
     }
 
-    /** The outcome as far as the configuration decides it; null if the start failed later. */
+    /** The outcome as far as the configuration determines it; null if startup failed at a later stage. */
     private @Nullable String recordedOutcome(JsonNode row) {
         if (row.path("started").asBoolean()) return "started";
         int exit = row.path("exit").asInt(-1);
-        if (exit == -1) return "started"; // it kept running without being ready
+        if (exit == -1) return "started"; // kept running but never became ready
         JsonNode first = row.path("stderr").path(0);
         if (first.asText().startsWith("unexpected error")) return "1 " + filled(first.asText());
         if (exit == 0) return row.path("stdout").asText().startsWith("etcd Version") ? "version" : "help";
@@ -218,7 +224,7 @@ class StartupTest {
             JsonNode ours = line.path(field.getKey());
             String theirs = filled(field.getValue().toString());
             if (ours.toString().equals(theirs)) continue;
-            // Whatever the shape, we name directories with their whole path.
+            // Binnacle logs directories as absolute paths, however they were given.
             boolean relative = field.getKey().endsWith("-dir")
                     && ours.asText().endsWith(field.getValue().asText());
             boolean awaitedField = ours.isMissingNode() && field.getKey().startsWith("auto-compaction");

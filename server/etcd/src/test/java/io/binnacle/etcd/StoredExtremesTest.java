@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Whatever a client may store, the member serves and starts again with it. The URLs of other members here have ports
- * that there are not, so nobody is dialled.
+ * The member can serve, and restart with, anything a client may store. Other members' URLs use invalid ports here, so
+ * nothing is dialed.
  */
 @Timeout(180)
 class StoredExtremesTest {
@@ -105,7 +105,7 @@ class StoredExtremesTest {
     @Test
     void recordsOfOtherReleasesAreLivedWith() throws Exception {
         start().close();
-        // etcd 3.6 takes what is no UTF-8
+        // etcd 3.6 accepts invalid UTF-8
         write(Bucket.AUTH_USERS, new byte[] {'u', -2}, new byte[] {10, 2, 'u', -2, 26, 2, 'r', -1});
         write(Bucket.ALARM, new byte[] {8, 5, 16, 77, 32, 1}, new byte[0]);
         write(Bucket.LEASE, new byte[] {0, 0, 0, 0, 0, 0, 0, 7}, new byte[] {

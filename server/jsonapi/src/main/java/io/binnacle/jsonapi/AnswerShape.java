@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The fields of a message type by number, as they are written in JSON. Immutable once made. */
+/** The JSON encoding of a message type's fields, indexed by field number. Immutable after construction. */
 final class AnswerShape {
 
     /** How a value is written. */
@@ -18,7 +18,7 @@ final class AnswerShape {
         TEXT,
         BOOL,
         ENUM,
-        /** In quotes. */
+        /** As a quoted string. */
         SIGNED_64,
         UNSIGNED_64,
         /** As a number. */
@@ -39,10 +39,10 @@ final class AnswerShape {
 
     private static AnswerShape of(Descriptor type, Map<String, AnswerShape> known) {
         AnswerShape existing = known.get(type.getFullName());
-        if (existing != null) return existing; // a transaction holds transactions
+        if (existing != null) return existing; // transactions are recursive
         int maxNumber = 0;
         for (FieldDescriptor each : type.getFields()) {
-            // Go writes fields as they are declared, we as they come: both are the order of the numbers.
+            // Go writes fields in declaration order and we write them in wire order; both must be field number order.
             Check.that(each.getNumber() > maxNumber, "fields out of order in %s", type.getFullName());
             maxNumber = each.getNumber();
         }
@@ -85,7 +85,7 @@ final class AnswerShape {
         return names;
     }
 
-    /** The field of a number; null for one that is not known. */
+    /** The field with this number; null if unknown. */
     @Nullable
     Field field(int number) {
         return number < fields.length ? fields[number] : null;
@@ -94,9 +94,9 @@ final class AnswerShape {
     /**
      * One field.
      *
-     * @param label its name as it stands before a value: quoted, with a colon
-     * @param showsZero whether zero is a value like others
-     * @param names of an enumeration's values
+     * @param label the quoted field name, followed by a colon
+     * @param showsZero whether a zero value is written rather than omitted
+     * @param names enum value names
      */
     record Field(
             String label,

@@ -9,8 +9,8 @@ import io.binnacle.rpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer of one call as it goes to the client: whole, or a line a message. A long one is turned into JSON piece by
- * piece as the client takes it. Owned by the exchange's loop.
+ * Writes one call's response to the client, as a single object or one line per message. A large message is converted to
+ * JSON in chunks as the client reads it. Confined to the exchange's event loop.
  */
 final class CallAnswer {
 
@@ -18,7 +18,7 @@ final class CallAnswer {
     private static final Metadata PLAIN = Metadata.of("Content-Type", JSON);
     private static final Metadata GOOD =
             Metadata.of("Content-Type", JSON, "Grpc-Metadata-Content-Type", "application/grpc");
-    private static final int PIECE_BYTES = 48 * 1024; // three quarters of what it is in base64
+    private static final int PIECE_BYTES = 48 * 1024; // 64 KiB once base64-encoded
 
     private final HttpExchange exchange;
     private final Route route;
@@ -26,13 +26,13 @@ final class CallAnswer {
     private final Runnable resumed;
     private final JsonOutput out;
     private boolean started;
-    private @Nullable Bytes only; // the answer of a call that has one, until its end
+    private @Nullable Bytes only; // a unary response, held until the call ends
     private @Nullable MessageBody body;
     private @Nullable JsonAnswer bodyJson;
     private long bodyLeft;
     private boolean endsWithBody;
 
-    /** {@code resumed} hears that the answer is writable again. */
+    /** {@code resumed} runs when the response becomes writable again. */
     CallAnswer(HttpExchange exchange, Route route, Runnable resumed) {
         this.exchange = exchange;
         this.route = route;
@@ -73,7 +73,7 @@ final class CallAnswer {
         exchange.write(out.take());
     }
 
-    /** One long message; nothing but the end may follow. */
+    /** Sends one large message. Only the end of the call may follow. */
     void message(long length, MessageBody source) {
         if (!started) exchange.start(200, GOOD);
         started = true;
@@ -97,7 +97,7 @@ final class CallAnswer {
             try {
                 piece = source.next((int) Math.min(bodyLeft, PIECE_BYTES));
             } catch (RuntimeException failed) {
-                // as MessageBody says; in the middle of an answer there is no way to tell why
+                // per MessageBody's contract; the cause cannot be reported mid-response
                 closeBody();
                 exchange.abort();
                 return;
@@ -124,19 +124,19 @@ final class CallAnswer {
         if (source != null) source.close();
     }
 
-    /** The call has ended well. */
+    /** Completes a successful call. */
     void end() {
         if (body != null) {
             endsWithBody = true;
         } else if (only != null) {
             exchange.respond(200, GOOD, only);
         } else {
-            if (!started) exchange.start(200, Metadata.EMPTY); // a stream without a message
+            if (!started) exchange.start(200, Metadata.EMPTY); // an empty stream
             exchange.end();
         }
     }
 
-    /** The call was refused before it began. */
+    /** Rejects a call that has not started. */
     void refuse(Status why) {
         Metadata fields = why.code() == Code.UNAUTHENTICATED
                 ? Metadata.of("Content-Type", JSON, "Www-Authenticate", why.message())
@@ -145,10 +145,10 @@ final class CallAnswer {
         exchange.respond(HttpCodes.of(why.code()), fields, out.take());
     }
 
-    /** The call has failed. */
+    /** Reports a failed call. */
     void fail(Status why) {
         if (!lines && started) {
-            exchange.abort(); // in the middle of an answer there is no other way to tell
+            exchange.abort(); // the only way to signal failure mid-response
             return;
         }
         if (!lines) {

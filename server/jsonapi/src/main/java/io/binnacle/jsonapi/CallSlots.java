@@ -4,8 +4,8 @@ import io.binnacle.rpc.Loop;
 import java.util.ArrayDeque;
 
 /**
- * How many calls of the gateway may be open at once: etcd's gateway makes them all over one connection, so that they
- * share the limit of one. Further ones wait, in the order they came. Safe for all threads.
+ * Limits concurrent gateway calls. etcd's gateway makes all its calls over one connection, so they share that
+ * connection's limit. Excess calls wait in arrival order. Thread-safe.
  */
 final class CallSlots {
 
@@ -17,12 +17,15 @@ final class CallSlots {
 
     private record Waiter(Loop loop, Runnable then) {}
 
-    /** Allows a number of calls at once; 0 and 2^32-1 mean no limit. */
+    /** Takes the maximum number of concurrent calls; 0 and 2^32-1 mean no limit. */
     CallSlots(long openMax) {
         this.openMax = openMax == 0 || openMax == 0xffffffffL ? Long.MAX_VALUE : openMax;
     }
 
-    /** Goes on with a slot, on the loop whose caller this is, now or later; false if too many wait already. */
+    /**
+     * Runs the callback on the caller's event loop once a slot is acquired, possibly immediately. Returns false if the
+     * wait queue is full.
+     */
     boolean take(Loop loop, Runnable then) {
         synchronized (this) {
             if (open >= openMax) return waiting.size() < WAITING_MAX && waiting.add(new Waiter(loop, then));
@@ -32,7 +35,7 @@ final class CallSlots {
         return true;
     }
 
-    /** Gives a slot back. */
+    /** Releases a slot. */
     synchronized void release() {
         Waiter next = waiting.poll();
         if (next == null) {

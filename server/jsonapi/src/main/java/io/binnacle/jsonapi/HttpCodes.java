@@ -2,7 +2,7 @@ package io.binnacle.jsonapi;
 
 import io.binnacle.rpc.Code;
 
-/** The HTTP status that stands for a code of gRPC. */
+/** Maps gRPC status codes to HTTP status codes. */
 final class HttpCodes {
 
     private HttpCodes() {}

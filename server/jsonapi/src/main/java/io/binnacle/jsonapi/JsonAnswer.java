@@ -9,13 +9,13 @@ import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns an answer of our own services, as it comes piece by piece, into JSON as etcd's gateway writes it: names as
- * declared, numbers of 64 bits in quotes, bytes in base64, enumerations by name, zeros left out, no blanks. Holds no
- * more than what the pieces given since the last {@link JsonOutput#take} amount to. Owned by one loop.
+ * Incrementally converts a response from our own services to JSON in the format of etcd's gateway: declared field
+ * names, quoted 64-bit numbers, base64 bytes, enum names, no zero values and no whitespace. Buffers only the output of
+ * the chunks added since the last {@link JsonOutput#take}. Confined to one event loop.
  */
 final class JsonAnswer {
 
-    /** What the next byte belongs to. */
+    /** The part of a field expected next. */
     private enum Part {
         TAG,
         NUMBER,
@@ -26,7 +26,7 @@ final class JsonAnswer {
 
     private final JsonOutput out;
     private AnswerShape[] shapes = new AnswerShape[8];
-    private long[] ends = new long[8]; // where in the answer each open message ends
+    private long[] ends = new long[8]; // end offset of each open message
     private int[] lists = new int[8]; // the repeated field whose array is open, 0 for none
     private boolean[] filled = new boolean[8]; // whether a field has been written
     private int depth;
@@ -38,16 +38,16 @@ final class JsonAnswer {
     private int wireType;
     private @Nullable Field field;
     private long contentLeft;
-    private final byte[] carried = new byte[3]; // of base64, what does not fill a group
+    private final byte[] carried = new byte[3]; // leftover bytes of an incomplete base64 group
     private int carriedBytes;
 
-    /** For an answer of this type. */
+    /** Creates a converter for a response of this type. */
     JsonAnswer(AnswerShape type, JsonOutput out) {
         this.out = out;
         open(type, Long.MAX_VALUE);
     }
 
-    /** The next bytes of the answer. */
+    /** Converts the next chunk of the response. */
     void add(Bytes piece) {
         byte[] array = piece.array();
         int at = piece.offset();
@@ -65,7 +65,7 @@ final class JsonAnswer {
         }
     }
 
-    /** The answer is complete. */
+    /** Finishes the output once the response is complete. */
     void end() {
         Check.that(depth == 1 && part == Part.TAG && shift == 0, "an answer ends early");
         close();
@@ -139,7 +139,7 @@ final class JsonAnswer {
         }
     }
 
-    /** What stands before a value. */
+    /** Writes the punctuation and field name that precede a value. */
     private void label(Field present) {
         int inner = depth - 1;
         if (lists[inner] != 0 && lists[inner] != number) {

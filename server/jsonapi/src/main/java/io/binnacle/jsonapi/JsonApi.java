@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Answers requests below {@link #PREFIX}: with JSON over HTTP, or over a WebSocket. Safe for all loops. */
+/** Serves requests under {@link #PREFIX} as JSON over HTTP or a WebSocket. Safe to use from any event loop. */
 public final class JsonApi {
 
-    /** What all paths begin with. */
+    /** The common path prefix. */
     public static final String PREFIX = "/v3/";
 
-    /** A request in JSON may be longer than its message: base64, escapes, blanks. */
+    /** A JSON request can be larger than its protobuf message because of base64, escapes and whitespace. */
     private static final int JSON_FACTOR = 4;
 
     private static final int JSON_BYTES_MAX = 1 << 30;
@@ -28,13 +28,13 @@ public final class JsonApi {
     private final int messageBytesMax;
 
     /**
-     * A gateway to the methods of a member.
+     * Creates a gateway to a member's methods.
      *
-     * @param methods all that are offered
-     * @param observer counts the calls, as it counts those over gRPC
-     * @param loops how many event loops there are
-     * @param messageBytesMax the longest request message, in bytes
-     * @param callsMax calls open at once; 0 and 2^32-1 mean no limit
+     * @param methods all available methods
+     * @param observer records gateway calls just as it does gRPC calls
+     * @param loops the number of event loops
+     * @param messageBytesMax maximum request message size, in bytes
+     * @param callsMax maximum concurrent calls; 0 and 2^32-1 mean no limit
      */
     public JsonApi(List<RpcMethod> methods, RpcObserver observer, int loops, int messageBytesMax, long callsMax) {
         this.routes = new JsonRoutes(methods, observer, loops);
@@ -42,20 +42,20 @@ public final class JsonApi {
         this.messageBytesMax = messageBytesMax;
     }
 
-    /** The full names of all methods that a gateway leads to, by path. */
+    /** The full names of all methods the gateway exposes, keyed by path. */
     public static Map<String, String> methodsByPath() {
         return JsonRoutes.methodsByPath();
     }
 
-    /** All paths, in order. */
+    /** All paths, sorted. */
     public List<String> paths() {
         return routes.paths();
     }
 
     /**
-     * Answers a request, on its loop.
+     * Handles a request on its event loop.
      *
-     * @param path the request's, decoded
+     * @param path the decoded request path
      */
     public void handle(HttpExchange exchange, String path) {
         if (WebSocketExchange.asks(exchange)) {
@@ -81,12 +81,12 @@ public final class JsonApi {
         }
     }
 
-    /** How long the JSON of a message may be. */
+    /** The maximum size of a message's JSON form. */
     static int jsonBytesMax(int messageBytesMax) {
         return (int) Math.min((long) JSON_FACTOR * messageBytesMax, JSON_BYTES_MAX);
     }
 
-    /** A form that is posted may name another method, which then is not allowed either. */
+    /** A form POST may override its method, in which case the override is what gets checked. */
     private static String methodOf(HttpExchange exchange) {
         String other = exchange.headers().get("x-http-method-override");
         if (other == null || other.isEmpty() || !exchange.method().equals("POST")) return exchange.method();

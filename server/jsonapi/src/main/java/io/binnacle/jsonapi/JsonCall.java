@@ -19,9 +19,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call that came over HTTP: its body is the request, or a sequence of requests; its answer is one JSON object, or
- * one a line. A call with one request begins when its body has ended, one with many at once. Owned by the exchange's
- * loop.
+ * A call received over HTTP. The body holds one request or a sequence of them; the response is one JSON object, or one
+ * per line. A single-request call starts when the body ends, and a client-streaming call starts immediately. Confined
+ * to the exchange's event loop.
  */
 final class JsonCall implements Call, HttpBody {
 
@@ -38,7 +38,7 @@ final class JsonCall implements Call, HttpBody {
     private final CallAnswer answer;
     private Loop.@Nullable Timer timer;
     private @Nullable CallReceiver receiver; // null until the call has begun
-    private @Nullable Bytes only; // the request of a call that has one
+    private @Nullable Bytes only; // the request of a single-request call
     private boolean bodyEnded;
     private int requested;
     private boolean delivering;
@@ -57,7 +57,7 @@ final class JsonCall implements Call, HttpBody {
         this.values = new JsonValues(JsonApi.jsonBytesMax(messageBytesMax));
         this.answer = new CallAnswer(exchange, route, this::resumed);
         long timeout = headers.timeoutNanos();
-        // Half the range keeps differences of two times within a long; a wait of 146 years counts as one without end.
+        // Timeouts above half the range (146 years) count as infinite, so that deadline arithmetic cannot overflow.
         this.deadlineNanos =
                 timeout > Long.MAX_VALUE / 2 ? Long.MAX_VALUE : exchange.loop().nanoTime() + timeout;
     }
@@ -69,22 +69,22 @@ final class JsonCall implements Call, HttpBody {
         if (!ended) exchange.read(this);
     }
 
-    /** The client has left, or has only closed its sending side: then an answer under way goes on. */
+    /** Handles a client disconnect or half-close. After a half-close, a response in progress continues. */
     private void left() {
         if (!ended) {
             fail(LEFT);
         } else if (exchange.ended()) {
             answer.closeBody();
         } else {
-            exchange.onClosed(this::left); // it may leave yet
+            exchange.onClosed(this::left); // it may still disconnect
         }
     }
 
-    // The request.
+    // Reading the request.
 
     @Override
     public void chunk(Bytes bytes) {
-        // behind the one request, and what is broken, anything may come
+        // ignore input after the single request or after an error
         if (ended || only != null || halfCloseTold) return;
         values.feed(bytes);
         if (route.method().kind().clientStreams()) {
@@ -107,7 +107,7 @@ final class JsonCall implements Call, HttpBody {
         if (!ended) call();
     }
 
-    /** Looks for the request of a call that has one; a body without any is an empty message. */
+    /** Reads the request of a single-request call. A body with no value is an empty message. */
     private void readOnly() {
         switch (values.next()) {
             case JsonValues.Value(Bytes json) -> only = parsed(json);
@@ -124,7 +124,10 @@ final class JsonCall implements Call, HttpBody {
                 "grpc: received message larger than max (" + bytes + " vs. " + messageBytesMax + ")");
     }
 
-    /** The message of a value; null if there is none, and then the call is refused. */
+    /**
+     * Converts a JSON value to a message. If it is invalid, returns null and, unless the call is client-streaming,
+     * rejects the call.
+     */
     private @Nullable Bytes parsed(Bytes json) {
         try {
             return JsonRequest.parse(route.request(), json);
@@ -134,14 +137,14 @@ final class JsonCall implements Call, HttpBody {
         }
     }
 
-    /** Before the call has begun: no service hears of it. */
+    /** Rejects the call before it starts, so the service never sees it. */
     private void refuse(Status why) {
         if (ended) return;
         over();
         answer.refuse(why);
     }
 
-    /** Makes the call, unless its time is over: only now anybody looks. */
+    /** Starts the call unless its deadline has passed. This is the first deadline check. */
     private void call() {
         if (deadlineNanos != Long.MAX_VALUE) {
             long leftNanos = deadlineNanos - loop().nanoTime();
@@ -155,7 +158,7 @@ final class JsonCall implements Call, HttpBody {
     }
 
     private void start() {
-        if (ended) { // while it waited
+        if (ended) { // ended while waiting for a slot
             slots.release();
             return;
         }
@@ -187,7 +190,7 @@ final class JsonCall implements Call, HttpBody {
         deliver();
     }
 
-    /** Hands over requests as far as the service asks for them; what is broken ends the client's side, in silence. */
+    /** Delivers as many requests as the service has asked for. Malformed input silently half-closes the call. */
     private void deliver() {
         if (delivering || !route.method().kind().clientStreams()) return;
         delivering = true;
@@ -217,11 +220,11 @@ final class JsonCall implements Call, HttpBody {
         exchange.pauseBody(wanted);
     }
 
-    // How it ends.
+    // Ending the call.
 
     /**
-     * The client leaves or does not wait any longer, or the request is none: the service is told, and so is the client
-     * if it is still there.
+     * Fails the call on a disconnect, a timeout or an invalid request. Notifies the service, and the client if it is
+     * still connected.
      */
     private void fail(Status why) {
         if (ended) return;
@@ -254,7 +257,7 @@ final class JsonCall implements Call, HttpBody {
         if (!ended && told != null) told.writable();
     }
 
-    // The service's side.
+    // Called by the service.
 
     @Override
     public String path() {
@@ -286,7 +289,10 @@ final class JsonCall implements Call, HttpBody {
         return exchange.secure();
     }
 
-    /** None: a certificate names nobody here, as etcd's gateway shows its own to its server. */
+    /**
+     * Always empty. Client certificates identify no user here, because etcd's gateway presents its own certificate to
+     * the server.
+     */
     @Override
     public List<X509Certificate> peerCertificates() {
         return List.of();
@@ -294,12 +300,12 @@ final class JsonCall implements Call, HttpBody {
 
     @Override
     public void responseHeaders(Metadata headers) {
-        // no service here has any
+        // no service sets response headers
     }
 
     @Override
     public void sendHeaders() {
-        // they come with the first message
+        // sent with the first message
     }
 
     @Override

@@ -3,16 +3,17 @@ package io.binnacle.jsonapi;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Whole numbers as Go's protojson reads them: {@code 5}, {@code 5.0} and {@code 50e-1} are the same. Pure functions.
- */
+/** Parses integers as Go's protojson does: {@code 5}, {@code 5.0} and {@code 50e-1} are equal. Pure functions. */
 final class JsonNumber {
 
-    private static final int DIGITS_MAX = 20; // of the largest number of 64 bits
+    private static final int DIGITS_MAX = 20; // digits in the largest 64-bit number
 
     private JsonNumber() {}
 
-    /** The number that a string begins with, which nothing but a delimiter may follow; null if there is none. */
+    /**
+     * Extracts the number at the start of a string, which may be followed only by a delimiter. Returns null if there is
+     * none.
+     */
     static @Nullable String within(String text) {
         if (!text.strip().equals(text)) return null;
         int at = text.startsWith("-") ? 1 : 0;
@@ -45,7 +46,8 @@ final class JsonNumber {
     }
 
     /**
-     * The digits of a JSON number without fraction and exponent; null if it is not a whole number, or far too large.
+     * Normalizes a JSON number to plain digits with no fraction or exponent. Returns null if it is not an integer or is
+     * far too large.
      */
     static @Nullable String whole(String number) {
         int e = Math.max(number.indexOf('e'), number.indexOf('E'));
@@ -79,13 +81,15 @@ final class JsonNumber {
 
     private static @Nullable Integer exponent(String text) {
         try {
-            return Integer.valueOf(text); // with its sign, either
+            return Integer.valueOf(text); // accepts either sign
         } catch (NumberFormatException tooLarge) {
-            return null; // and so is the number
+            return null; // the number is out of range too
         }
     }
 
-    /** The value of digits as a type has it, unsigned ones as the same 64 bits; null if they do not fit. */
+    /**
+     * Parses digits as the given type, returning unsigned values as raw 64-bit patterns. Returns null if out of range.
+     */
     static @Nullable Long read(String whole, FieldDescriptor.Type type) {
         try {
             return switch (type) {

@@ -5,18 +5,18 @@ import io.binnacle.rpc.Status;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** JSON under way to a client. Owned by one loop. */
+/** Buffers JSON output for a client. Confined to one event loop. */
 final class JsonOutput {
 
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
     private final boolean forHtml;
 
-    /** {@code forHtml}: what could be read as HTML is escaped in texts, as Go does in the lines of streams. */
+    /** {@code forHtml} escapes HTML-significant characters in strings, as Go does for streamed lines. */
     JsonOutput(boolean forHtml) {
         this.forHtml = forHtml;
     }
 
-    /** What has gathered since the last time. */
+    /** Returns and clears the buffered output. */
     Bytes take() {
         Bytes taken = Bytes.of(bytes.toByteArray());
         bytes.reset();
@@ -35,7 +35,7 @@ final class JsonOutput {
         bytes.write(json, 0, json.length);
     }
 
-    /** A part of a text: UTF-8, without the quotes around it. */
+    /** Writes part of a UTF-8 string, without the enclosing quotes. */
     void text(byte[] array, int from, int length) {
         for (int at = from; at < from + length; at++) {
             byte next = array[at];
@@ -59,7 +59,7 @@ final class JsonOutput {
         }
     }
 
-    /** A status, as clients see it. */
+    /** Writes a status in its client-facing form. */
     void status(Status status) {
         byte[] message = status.message().getBytes(StandardCharsets.UTF_8);
         raw("{\"code\":" + status.code().number());

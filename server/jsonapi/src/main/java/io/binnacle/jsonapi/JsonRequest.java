@@ -16,9 +16,9 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns one JSON value into a protobuf message, as Go's protojson does for etcd, in what it takes and in what it says
- * of what it does not take. The value has been found by {@link JsonValues}, so its grammar is right: blanks, commas and
- * colons stand only where they may. Needs no call stack for nested messages. Owned by one thread, used once.
+ * Converts one JSON value to a protobuf message, accepting the same input and giving the same errors as Go's protojson
+ * does in etcd. The value comes from {@link JsonValues}, so its syntax, including whitespace, commas and colons, is
+ * already validated. Handles nested messages without recursion. Single-use and confined to one thread.
  */
 final class JsonRequest {
 
@@ -27,16 +27,16 @@ final class JsonRequest {
     private Frame[] frames = new Frame[8];
     private int depth;
 
-    /** A message that is open. */
+    /** A message being parsed. */
     private static final class Frame {
         final RequestShape shape;
-        long seen; // fields, as bits
+        long seen; // bit set of fields
 
         @Nullable
         OneofDescriptor chosen; // no message here has two oneofs
 
         @Nullable
-        Field list; // whose elements are being read
+        Field list; // the repeated field being read
 
         Frame(RequestShape shape) {
             this.shape = shape;
@@ -48,9 +48,9 @@ final class JsonRequest {
     }
 
     /**
-     * The message.
+     * Returns the encoded message.
      *
-     * @throws BadJson if the value is none of that type, with what the client is told
+     * @throws BadJson with the client-facing error if the value does not match the type
      */
     static Bytes parse(RequestShape type, Bytes json) throws BadJson {
         JsonRequest request = new JsonRequest(json);
@@ -108,7 +108,7 @@ final class JsonRequest {
         frame.seen |= field.bit();
         int next = text.peek();
         if (next == 'n') {
-            text.token(); // null: as if it were not there
+            text.token(); // null is treated as absent
             return;
         }
         if (field.repeated()) {
@@ -180,7 +180,7 @@ final class JsonRequest {
     private boolean enumeration(Field field, int next) throws BadJson {
         if (next == '"') {
             EnumValueDescriptor value = field.values().findValueByName(text.string());
-            if (value != null) varint(field, value.getNumber()); // a name that is not known counts as not given
+            if (value != null) varint(field, value.getNumber()); // an unknown name is treated as absent
             return true;
         }
         if (next != '-' && (next < '0' || next > '9')) return false;
@@ -201,8 +201,8 @@ final class JsonRequest {
     }
 
     /**
-     * Base64 as Go's decoder takes it: of either alphabet but not of both, padded if and only if the length is a
-     * multiple of four, line ends within it passed over.
+     * Decodes base64 as Go does: either alphabet but not a mix, padded if and only if the length is a multiple of four,
+     * with line breaks ignored.
      */
     private boolean base64(Field field) throws BadJson {
         String given = text.string();
@@ -217,7 +217,7 @@ final class JsonRequest {
             Base64.Decoder decoder = forUrls ? Base64.getUrlDecoder() : Base64.getDecoder();
             return bytes(field, Bytes.of(decoder.decode(digits.getBytes(StandardCharsets.ISO_8859_1))));
         } catch (IllegalArgumentException noBase64) {
-            return false; // and the client hears of it
+            return false; // the caller reports this to the client
         }
     }
 }

@@ -16,10 +16,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Which path is which method. Immutable. */
+/** Maps paths to methods. Immutable. */
 final class JsonRoutes {
 
-    /** Paths below {@code /v3/} and full names of methods, in turn. */
+    /** Alternating paths under {@code /v3/} and full method names. */
     private static final String[] TABLE = {
         "kv/range", "etcdserverpb.KV.Range",
         "kv/put", "etcdserverpb.KV.Put",
@@ -80,9 +80,9 @@ final class JsonRoutes {
     private final TreeMap<String, Route> byPath = new TreeMap<>();
 
     /**
-     * Routes to these methods, which must be all that the table names.
+     * Builds routes to these methods, which must include every method in the table.
      *
-     * @param loops how many event loops there are
+     * @param loops the number of event loops
      */
     JsonRoutes(List<RpcMethod> methods, RpcObserver observer, int loops) {
         Map<String, RpcMethod> offered = new HashMap<>();
@@ -121,7 +121,7 @@ final class JsonRoutes {
         return byPath.get(path);
     }
 
-    /** All paths, in order. */
+    /** All paths, sorted. */
     List<String> paths() {
         return List.copyOf(byPath.keySet());
     }

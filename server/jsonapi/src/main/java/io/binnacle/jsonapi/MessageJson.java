@@ -5,15 +5,15 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.binnacle.base.Bytes;
 
-/** Whole messages as JSON, for those who read logs. Pure functions. */
+/** Formats whole messages as JSON for logging. Pure functions. */
 public final class MessageJson {
 
     private MessageJson() {}
 
-    /** The message with its fields under their own names; what is not such a message is only named by its length. */
+    /** Formats a message with its declared field names. If it cannot be parsed, only its length is shown. */
     public static String of(Descriptor type, Bytes message) {
         try {
-            var _ = DynamicMessage.parseFrom(type, message.toByteArray()); // what follows takes it for granted
+            var _ = DynamicMessage.parseFrom(type, message.toByteArray()); // the code below assumes a valid message
         } catch (InvalidProtocolBufferException other) {
             return message.length() + " bytes that cannot be read";
         }

@@ -6,26 +6,26 @@ import io.binnacle.base.Bytes;
 import java.util.Arrays;
 
 /**
- * Writes messages within messages whose lengths are known only at their ends. The lengths are put in at the very end,
- * in one pass: however deeply a request nests, no byte is moved twice. Owned by one thread, used once.
+ * Writes nested messages whose lengths are unknown until they close. All length prefixes are inserted in one final
+ * pass, so no byte is moved twice regardless of nesting depth. Single-use and confined to one thread.
  */
 final class NestedWriter {
 
     private final ProtoWriter fields = new ProtoWriter(256);
-    private int[] starts = new int[8]; // where the contents begin, in order
-    private int[] lengths = new int[8]; // of the contents, the lengths within them counted
-    private int[] within = new int[8]; // bytes that the lengths within take
+    private int[] starts = new int[8]; // content start offsets, ascending
+    private int[] lengths = new int[8]; // content lengths, including nested length prefixes
+    private int[] within = new int[8]; // bytes used by nested length prefixes
     private int messages;
-    private int[] opened = new int[8]; // which are open, innermost last
+    private int[] opened = new int[8]; // open messages, innermost last
     private int depth;
-    private int outermost; // bytes that the lengths of the outermost take, with those within
+    private int outermost; // bytes used by top-level and nested length prefixes
 
-    /** Where fields go that are not messages. */
+    /** The writer for non-message fields. */
     ProtoWriter fields() {
         return fields;
     }
 
-    /** A message begins. */
+    /** Opens a nested message. */
     void open(int field) {
         fields.tag(field, Wire.BYTES);
         if (messages == starts.length) {
@@ -38,7 +38,7 @@ final class NestedWriter {
         opened[depth++] = messages++;
     }
 
-    /** The innermost message ends. */
+    /** Closes the innermost message. */
     void close() {
         int message = opened[--depth];
         int length = fields.length() - starts[message] + within[message];
@@ -51,7 +51,7 @@ final class NestedWriter {
         }
     }
 
-    /** All that was written. */
+    /** Returns the complete output. */
     Bytes take() {
         if (messages == 0) return fields.take();
         ProtoWriter whole = new ProtoWriter(fields.length() + outermost);

@@ -9,11 +9,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a call is told of the header fields of its HTTP request.
+ * The call parameters derived from an HTTP request's headers.
  *
- * @param metadata the call's: {@code Grpc-Metadata-X} as {@code x}, {@code Authorization} as it is
- * @param timeoutNanos how long the client waits; {@link Long#MAX_VALUE} without a word about it
- * @param refusal why the fields are refused; null if they are not
+ * @param metadata the call's metadata: {@code Grpc-Metadata-X} becomes {@code x}, and {@code Authorization} is passed
+ *     through
+ * @param timeoutNanos the client's timeout; {@link Long#MAX_VALUE} if unspecified
+ * @param refusal why the headers are rejected; null if they are valid
  */
 record RequestHeaders(
         Metadata metadata, long timeoutNanos, @Nullable Status refusal) {
@@ -44,7 +45,7 @@ record RequestHeaders(
                             + wrong);
                 }
             } else if (!isPrintable(value)) {
-                continue; // as etcd's gateway: passed over in silence
+                continue; // silently skipped, as in etcd's gateway
             }
             metadata.add(key, value);
         }
@@ -55,7 +56,10 @@ record RequestHeaders(
         return new RequestHeaders(Metadata.EMPTY, Long.MAX_VALUE, new Status(Code.INVALID_ARGUMENT, why));
     }
 
-    /** Digits and a unit; unlike in gRPC itself any number of digits, and a sign. Null if it is not one. */
+    /**
+     * Parses digits followed by a unit. Unlike gRPC itself, allows a sign and any number of digits. Returns null if
+     * invalid.
+     */
     private static @Nullable Long timeoutNanos(String text) {
         if (text.length() < 2) return null;
         TimeUnit unit = switch (text.charAt(text.length() - 1)) {
@@ -86,7 +90,7 @@ record RequestHeaders(
         return value.chars().allMatch(c -> c >= 0x20 && c < 0x7f);
     }
 
-    /** A field's name as Go writes it: each word with a capital. */
+    /** Go's canonical header name, with each word capitalized. */
     private static String canonical(String lower) {
         StringBuilder name = new StringBuilder(lower);
         for (int at = 0; at < name.length(); at++) {

@@ -11,12 +11,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of a message type by the names that they may have in JSON: lowerCamel, or as declared. Immutable once
- * made.
+ * A message type's fields, keyed by both accepted JSON names: lowerCamel and as declared. Immutable after construction.
  */
 final class RequestShape {
 
-    private static final int FIELDS_MAX = Long.SIZE; // as many as a set of bits in a long holds
+    private static final int FIELDS_MAX = Long.SIZE; // one bit per field in a long
 
     private final Map<String, Field> byName = new HashMap<>();
 
@@ -29,7 +28,7 @@ final class RequestShape {
 
     private static RequestShape of(Descriptor type, Map<String, RequestShape> known) {
         RequestShape existing = known.get(type.getFullName());
-        if (existing != null) return existing; // a transaction holds transactions
+        if (existing != null) return existing; // transactions are recursive
         RequestShape shape = new RequestShape();
         known.put(type.getFullName(), shape);
         List<FieldDescriptor> fields = type.getFields();
@@ -45,13 +44,13 @@ final class RequestShape {
         return shape;
     }
 
-    /** The field of a name; null for one that is not known. */
+    /** The field with this name; null if unknown. */
     @Nullable
     Field field(String name) {
         return byName.get(name);
     }
 
-    /** One field, and the shape of its message if it is one. */
+    /** A field and, if it is a message, its shape. */
     record Field(FieldDescriptor descriptor, @Nullable RequestShape message) {
 
         int number() {
@@ -62,12 +61,12 @@ final class RequestShape {
             return descriptor.isRepeated();
         }
 
-        /** Whether a zero is written: it then means something else than nothing. */
+        /** Whether a zero value must be written because it differs from an absent field. */
         boolean keepsZero() {
             return descriptor.isRepeated() || descriptor.hasPresence();
         }
 
-        /** The bit of this field among those of its message. */
+        /** This field's bit in its message's field set. */
         long bit() {
             return 1L << descriptor.getIndex();
         }

@@ -5,11 +5,11 @@ import io.binnacle.rpc.RpcObserver;
 import java.util.List;
 
 /**
- * What a path leads to.
+ * The target of a path.
  *
- * @param method of the service
- * @param request its request message
- * @param answer its answer message
- * @param observers one for each loop
+ * @param method the service method
+ * @param request the shape of its request
+ * @param answer the shape of its response
+ * @param observers one per event loop
  */
 record Route(RpcMethod method, RequestShape request, AnswerShape answer, List<RpcObserver.MethodObserver> observers) {}

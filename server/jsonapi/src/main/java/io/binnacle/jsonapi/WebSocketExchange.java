@@ -18,8 +18,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A WebSocket (RFC 6455) as an exchange: what the client's messages hold is the body of a POST, a line each, and each
- * line of the answer is a message. Such a body ends only with the connection. Owned by the outer exchange's loop.
+ * Adapts a WebSocket (RFC 6455) to an HTTP exchange. Each client message becomes a line of a POST body, and each
+ * response line becomes a message. The body ends only when the connection does. Confined to the outer exchange's event
+ * loop.
  */
 final class WebSocketExchange implements HttpExchange {
 
@@ -40,7 +41,7 @@ final class WebSocketExchange implements HttpExchange {
         this.frames = new WebSocketFrames(messageBytesMax, this::received, this::control);
     }
 
-    /** Whether the request asks to become a WebSocket. */
+    /** Whether the request asks for a WebSocket upgrade. */
     static boolean asks(HttpExchange exchange) {
         return hasToken(exchange.headers(), "connection", "upgrade")
                 && hasToken(exchange.headers(), "upgrade", "websocket");
@@ -52,9 +53,7 @@ final class WebSocketExchange implements HttpExchange {
                 .anyMatch(each -> each.strip().equalsIgnoreCase(token));
     }
 
-    /**
-     * Switches protocols, if the request is as it has to be, and hands the exchange that then is there to the handler.
-     */
+    /** Upgrades the connection if the handshake is valid and passes the resulting exchange to the handler. */
     static void accept(HttpExchange outer, int messageBytesMax, HttpHandler then) {
         String key = outer.headers().get("sec-websocket-key");
         if (!outer.method().equals("GET")) {
@@ -102,7 +101,7 @@ final class WebSocketExchange implements HttpExchange {
         }
     }
 
-    /** Two fields are passed on, and the token, which a browser can only put into the protocol's name or a cookie. */
+    /** Forwards two headers and the token, which a browser can send only in the subprotocol name or a cookie. */
     private static Metadata forwarded(Metadata given) {
         Metadata.Builder fields = Metadata.builder();
         for (String name : List.of("origin", "referer")) {
@@ -127,7 +126,7 @@ final class WebSocketExchange implements HttpExchange {
                 : protocol.substring(bearer + "Bearer,".length()).strip();
     }
 
-    // What the client sends.
+    // Input from the client.
 
     private void received(Bytes message) {
         HttpBody receiver = body;
@@ -148,7 +147,7 @@ final class WebSocketExchange implements HttpExchange {
         }
     }
 
-    /** The client has left or wants to. */
+    /** Handles a client disconnect or close request. */
     private void left() {
         if (over) return;
         over = true;
@@ -158,7 +157,7 @@ final class WebSocketExchange implements HttpExchange {
         outer.end();
     }
 
-    // The exchange.
+    // HttpExchange implementation.
 
     @Override
     public String method() {
@@ -217,7 +216,7 @@ final class WebSocketExchange implements HttpExchange {
 
     @Override
     public void addToAnswer(Metadata fields) {
-        // an answer has no fields here
+        // WebSocket responses have no headers
     }
 
     @Override

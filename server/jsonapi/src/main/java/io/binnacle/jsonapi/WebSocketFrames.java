@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 
 /**
- * The frames of a WebSocket (RFC 6455 §5): takes a client's apart, puts messages together, makes those of a server.
- * Owned by one loop.
+ * WebSocket framing (RFC 6455 §5): parses client frames, reassembles messages and builds server frames. Confined to one
+ * event loop.
  */
 final class WebSocketFrames implements HttpBody {
 
@@ -25,13 +25,13 @@ final class WebSocketFrames implements HttpBody {
     private static final int PROTOCOL_ERROR = 1002;
     private static final int TOO_BIG = 1009;
 
-    /** What is no message. */
+    /** An event other than a data message. */
     sealed interface Control {}
 
-    /** The client wants to hear that somebody is here. */
+    /** A ping from the client. */
     record Ping(Bytes payload) implements Control {}
 
-    /** The client ends the connection, or has broken the protocol; what is to be answered. */
+    /** The client is closing the connection or has violated the protocol. Holds the frame to send in response. */
     record Close(Bytes answer) implements Control {}
 
     /** The connection has ended. */
@@ -44,7 +44,7 @@ final class WebSocketFrames implements HttpBody {
     private final ByteArrayOutputStream message = new ByteArrayOutputStream();
     private final ByteArrayOutputStream control = new ByteArrayOutputStream();
     private boolean inPayload;
-    private boolean inMessage; // of more than one frame
+    private boolean inMessage; // inside a fragmented message
     private int kind;
     private boolean last;
     private long payloadLeft;
@@ -52,9 +52,7 @@ final class WebSocketFrames implements HttpBody {
     private final byte[] mask = new byte[4];
     private boolean over;
 
-    /**
-     * With the longest message that is accepted; {@code messages} hears of them, {@code controls} of everything else.
-     */
+    /** Takes the maximum message size. Data messages go to {@code messages} and everything else to {@code controls}. */
     WebSocketFrames(int messageBytesMax, Consumer<Bytes> messages, Consumer<Control> controls) {
         this.messageBytesMax = messageBytesMax;
         this.messages = messages;
@@ -84,12 +82,12 @@ final class WebSocketFrames implements HttpBody {
         controls.accept(new Ended());
     }
 
-    /** Reads the head of a frame once it is whole. */
+    /** Parses the frame header once it is complete. */
     private void head() {
         int have = head.position();
         if (have < 2) return;
         if ((head.get(1) & MASKED) == 0) {
-            breakOff(PROTOCOL_ERROR); // a client masks what it sends
+            breakOff(PROTOCOL_ERROR); // client frames must be masked
             return;
         }
         int lengthBits = head.get(1) & 0x7f;
@@ -135,7 +133,7 @@ final class WebSocketFrames implements HttpBody {
             case PING -> controls.accept(new Ping(payload));
             case CLOSE -> {
                 over = true;
-                // A status is sent back as it came, without the text; none if there was none.
+                // Echo the status code, if any, without the reason text.
                 controls.accept(new Close(frame(CLOSE, payload.length() < 2 ? Bytes.EMPTY : payload.slice(0, 2))));
             }
             case PONG -> {}
@@ -154,12 +152,12 @@ final class WebSocketFrames implements HttpBody {
         controls.accept(new Close(frame(CLOSE, Bytes.of(new byte[] {(byte) (status >>> 8), (byte) status}))));
     }
 
-    /** A message to the client. */
+    /** Builds a text frame for the client. */
     static Bytes text(Bytes payload) {
         return frame(TEXT, payload);
     }
 
-    /** The answer to a ping. */
+    /** Builds the response to a ping. */
     static Bytes pong(Bytes payload) {
         return frame(PONG, payload);
     }

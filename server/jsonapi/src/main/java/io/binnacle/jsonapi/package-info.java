@@ -1,10 +1,10 @@
 /**
- * The JSON gateway: HTTP requests with JSON bodies become calls of the gRPC services, in process, and their answers
- * JSON. A table says which path is which method; names, types and defaults come from the messages' descriptors.
+ * The JSON gateway: turns HTTP requests with JSON bodies into in-process calls to the gRPC services and converts the
+ * responses to JSON. A table maps paths to methods; names, types and defaults come from the message descriptors.
  *
- * <p>Entry point is {@code JsonApi}. Everything runs on the event loop of the request and never blocks; what a client
- * has not sent to its end or does not read is bounded. Rights, limits and errors are the services' own: nothing here
- * knows what a method does, nor of any socket.
+ * <p>The entry point is {@code JsonApi}. Everything runs on the request's event loop and never blocks; buffering of
+ * incomplete requests and unread responses is bounded. Permissions, limits and errors are left to the services: this
+ * package knows nothing about method semantics or sockets.
  */
 @NullMarked
 package io.binnacle.jsonapi;

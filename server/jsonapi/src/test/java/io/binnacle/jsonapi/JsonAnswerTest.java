@@ -19,7 +19,7 @@ import io.binnacle.base.Bytes;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/** Answers are written as etcd's gateway writes them, in whatever pieces they come. */
+/** Responses are encoded as by etcd's gateway, however they are chunked. */
 class JsonAnswerTest {
 
     @Test

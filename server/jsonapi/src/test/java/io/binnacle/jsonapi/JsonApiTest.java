@@ -24,7 +24,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** How calls begin, stream and end between HTTP and services; the services are the test's own. */
+/** Tests how calls start, stream and end between HTTP and stub services. */
 class JsonApiTest {
 
     private final List<Service> calls = new ArrayList<>();
@@ -265,7 +265,7 @@ class JsonApiTest {
                 .isEqualTo(Bytes.of(new byte[] {(byte) 0x88, 2, 3, (byte) 0xe8}));
     }
 
-    /** A client's frame: masked. */
+    /** Builds a masked client frame. */
     private static Bytes frame(int head, String payload) {
         byte[] mask = {1, 2, 3, 4};
         byte[] frame = new byte[6 + payload.length()];

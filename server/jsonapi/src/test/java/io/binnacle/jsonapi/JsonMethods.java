@@ -17,12 +17,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** All methods that the gateway leads to, with handlers of a test's own. */
+/** All methods that the gateway routes to, with test-supplied handlers. */
 public final class JsonMethods {
 
     private JsonMethods() {}
 
-    /** The methods, each with the handler made for it. */
+    /** The methods, each with a handler from the given factory. */
     static List<RpcMethod> of(Function<MethodDescriptor, CallHandler> handlers) {
         List<RpcMethod> methods = new ArrayList<>();
         for (FileDescriptor file :
@@ -39,7 +39,7 @@ public final class JsonMethods {
         return methods;
     }
 
-    /** The methods of a server that answers none of them. */
+    /** The methods of a server that rejects every call. */
     public static List<RpcMethod> refusing() {
         return of(method -> call -> {
             call.finish(new Status(Code.UNAVAILABLE, "nobody is here"));

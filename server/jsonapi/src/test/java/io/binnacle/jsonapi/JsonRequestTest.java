@@ -17,7 +17,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/** Requests in JSON are read, and refused, as Go's protojson does it for etcd. */
+/** JSON requests are parsed and rejected as by Go's protojson in etcd. */
 class JsonRequestTest {
 
     @Test

@@ -25,7 +25,7 @@ final class AuthCommands {
                     enabled = true;
                 } catch (RpcFailure e) {
                     if (!e.is("etcdserver: root user does not have root role")) throw e.exit(Exits.ERROR);
-                    grantRoot(session, nanos); // an error of it ends the loop
+                    grantRoot(session, nanos); // a failure here exits the loop
                 }
             }
             call.out().line("Authentication Enabled");

@@ -8,9 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** Standard input of another process, opened when it is first read. One thread. */
+/** Another process's standard input, opened on first read. Not thread-safe. */
 final class BorrowedInput extends InputStream {
-    /** It cannot be read from here; nothing was. */
+    /** Thrown if the input cannot be read from this process. Nothing has been consumed. */
     static final class Refused extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -24,14 +24,14 @@ final class BorrowedInput extends InputStream {
     private final Runnable conversation;
     private @Nullable InputStream stream;
 
-    /** {@code conversation} hears when one begins. */
+    /** {@code conversation} is called when an interactive session begins. */
     BorrowedInput(ProcessHandle owner, Path descriptor, Runnable conversation) {
         this.owner = owner;
         this.descriptor = descriptor;
         this.conversation = conversation;
     }
 
-    /** From now on what the command prints asks for what it reads. */
+    /** Enters interactive mode, in which the command's output prompts for its input. */
     void converse() throws IOException {
         stream();
         conversation.run();
@@ -40,11 +40,11 @@ final class BorrowedInput extends InputStream {
     private InputStream stream() throws IOException {
         if (stream == null) {
             if (Files.isRegularFile(descriptor)) {
-                throw new Refused(); // its process would not see how far it was read
+                throw new Refused(); // the owner's file offset would not advance
             }
             FileChannel channel = FileChannel.open(descriptor);
             stream = Channels.newInputStream(channel);
-            // or who writes to a pipe would not hear that its reader is gone
+            // so that a pipe's writer notices its reader is gone
             var _ = owner.onExit().thenRun(() -> close(channel));
         }
         return stream;
@@ -54,7 +54,7 @@ final class BorrowedInput extends InputStream {
         try {
             channel.close();
         } catch (IOException _) {
-            return; // nobody reads it any more
+            return; // no longer being read
         }
     }
 

@@ -12,7 +12,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Locale;
 
-/** {@code check datascale}: how much memory a member needs for a number of keys. */
+/** {@code check datascale}: measures how much memory a member needs for a given number of keys. */
 final class CheckDatascale {
     private static final int KEY_BYTES = 512;
     private static final int VALUE_BYTES = 512;
@@ -69,10 +69,7 @@ final class CheckDatascale {
         }
     }
 
-    /**
-     * The resident memory of the first endpoint, in bytes; asked of it with the certificates that its other calls are
-     * made with.
-     */
+    /** The first endpoint's resident memory in bytes, fetched with the same certificates as the other calls. */
     static double resident(Console console, ClientConfig config)
             throws IOException, CommandFailure, InterruptedException {
         Endpoint first = Endpoint.of(config.endpoints().getFirst());

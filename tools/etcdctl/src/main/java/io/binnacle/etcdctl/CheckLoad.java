@@ -18,7 +18,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/** Writes of many clients under one prefix, what they took, and the cleaning up behind them. */
+/** Runs writes from many clients under one prefix, measures their latency, and cleans up afterwards. */
 final class CheckLoad implements AutoCloseable {
     private static final long STEP_NANOS = 30_000_000_000L;
     private static final int KEY_NUMBER_BYTES = 8;
@@ -49,7 +49,7 @@ final class CheckLoad implements AutoCloseable {
         }
     }
 
-    /** Refuses a prefix that is in use; {@code hint} says how to empty it. */
+    /** Rejects a prefix that is in use; {@code hint} explains how to empty it. */
     static void checkUnused(Session session, String prefix, String hint) throws CommandFailure {
         ByteString key = KeyRanges.bytes(prefix);
         RangeRequest request = RangeRequest.newBuilder()
@@ -63,15 +63,15 @@ final class CheckLoad implements AutoCloseable {
         }
     }
 
-    /** Ends the load early. */
+    /** Stops the load early. */
     void stop() {
         stopped = true;
     }
 
     /**
-     * Writes until the time is over, the number is reached, or {@link #stop}; gives the seconds that it took.
+     * Writes until the time or write limit is reached or {@link #stop} is called. Returns the elapsed seconds.
      *
-     * @param perSecond how many writes are begun each second; 0 for as many as go
+     * @param perSecond writes started per second; 0 for unlimited
      */
     double run(int perSecond, long nanos, long writesMax, int keyBytes, int valueBytes) throws InterruptedException {
         long began = System.nanoTime();
@@ -146,7 +146,7 @@ final class CheckLoad implements AutoCloseable {
         return new TreeMap<>(errors);
     }
 
-    /** Deletes what was written, and compacts and defragments where asked for. */
+    /** Deletes the written keys, then compacts and defragments if requested. */
     void cleanUp() throws CommandFailure {
         ByteString key = KeyRanges.bytes(prefix);
         DeleteRangeResponse deleted;

@@ -6,7 +6,7 @@ import io.binnacle.base.command.Output;
 import java.util.Locale;
 import java.util.Map;
 
-/** {@code check perf}: a minute of writes, and whether they went as they should. */
+/** {@code check perf}: writes for a minute and reports whether performance was adequate. */
 final class CheckPerf {
     private static final long LOAD_NANOS = 60_000_000_000L;
     private static final int KEY_BYTES = 256;

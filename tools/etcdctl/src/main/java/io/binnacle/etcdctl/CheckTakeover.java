@@ -17,15 +17,15 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code check takeover}: whether the members of a running cluster can be replaced by Binnacle one by one, and what
- * stands in the way.
+ * {@code check takeover}: checks whether a running cluster's members can be replaced with Binnacle one by one, and
+ * lists any obstacles.
  */
 final class CheckTakeover {
 
     private static final AlarmRequest ALARMS =
             AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.GET).build();
 
-    /** A member, and what it says of itself; without that, why not. */
+    /** A member and either its status or the reason the status is unavailable. */
     record Asked(Member member, @Nullable StatusResponse status, String failure) {
         String name() {
             return member.getName().isEmpty() ? "member " + Long.toHexString(member.getID()) : member.getName();
@@ -75,7 +75,7 @@ final class CheckTakeover {
         return new Asked(member, null, failure);
     }
 
-    /** What has to be put right first, a line each. */
+    /** The problems that must be fixed first, one line each. */
     static List<String> obstacles(List<Asked> members, List<AlarmMember> alarms) {
         List<String> found = new ArrayList<>();
         for (Asked each : members) {
@@ -103,7 +103,7 @@ final class CheckTakeover {
         return found;
     }
 
-    /** What is wrong with a version; empty for nothing. */
+    /** Describes the problem with a version; empty if the version is acceptable. */
     private static String version(String version) {
         String[] parts = version.split("[.+-]", -1);
         int minor;

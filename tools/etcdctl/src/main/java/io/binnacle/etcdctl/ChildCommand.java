@@ -10,22 +10,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A program that a command runs, with an empty input and this program's outputs.
+ * A child process run by a command, with empty input and this program's output streams.
  *
- * @param exit its exit status; 255 where it died of a signal; -1 where it could not be started
- * @param error what to say where it did not succeed, in Go's words; empty where it did
+ * @param exit its exit status; 255 if killed by a signal; -1 if it could not be started
+ * @param error the failure message, worded as in Go; empty on success
  */
 record ChildCommand(int exit, String error) {
     private static final int SIGNAL_EXIT = 255;
     private static final int SHELL_SIGNALS = 128;
-    /**
-     * Signals that end a program without its having a say; a status above 128 that is not one of them is the program's
-     * own.
-     */
+    /** Signals that terminate a program involuntarily. Any other status above 128 is treated as the program's own. */
     private static final Map<Integer, String> SIGNALS =
             Map.of(6, "aborted", 9, "killed", 11, "segmentation fault", 15, "terminated");
 
-    /** Runs it to its end. */
+    /** Runs the program to completion. */
     static ChildCommand run(List<String> words, Map<String, String> environment, Console console)
             throws InterruptedException {
         String program = words.getFirst();
@@ -52,12 +49,12 @@ record ChildCommand(int exit, String error) {
         }
     }
 
-    /** The JVM hands words over in the locale's encoding; in the usual ones these are their bytes. */
+    /** The JVM passes arguments in the locale's encoding; in common locales this preserves the original bytes. */
     private static String text(String word) {
         return new String(RawText.bytes(word), StandardCharsets.UTF_8);
     }
 
-    /** Why a program cannot be started; empty where it perhaps can. */
+    /** The reason a program cannot be started; empty if none is known. */
     private static String refusal(String program, Map<String, String> environment, Console console) {
         if (program.indexOf('/') >= 0) {
             Path path = console.file(program);

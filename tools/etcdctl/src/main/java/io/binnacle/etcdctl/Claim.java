@@ -15,7 +15,7 @@ import io.binnacle.api.mvccpb.Event;
 import io.binnacle.api.mvccpb.KeyValue;
 import org.jspecify.annotations.Nullable;
 
-/** A key under a common prefix, on a lease: whoever's is the oldest has the lock, or leads. */
+/** A leased key under a shared prefix. The owner of the oldest key holds the lock or is the leader. */
 final class Claim {
     private final Client client;
     private final ByteString prefix;
@@ -35,16 +35,14 @@ final class Claim {
         return key;
     }
 
-    /**
-     * A revision from the time at which the claim was held first: higher than that of anything done under older ones.
-     */
+    /** A revision from when the claim was first held, higher than that of anything done under older claims. */
     long revision() {
         return revision;
     }
 
     /**
-     * Puts the key and waits until no older one is there; gives the key as it is then, null if it has gone meanwhile,
-     * as it does with its lease.
+     * Puts the key and waits until no older key remains. Returns the key's state at that point, or null if it has been
+     * deleted, for example because its lease ended.
      */
     @Nullable
     RangeResponse acquire(ByteString value) throws RpcFailure, InterruptedException {
@@ -72,7 +70,7 @@ final class Claim {
         created = reply.getSucceeded()
                 ? reply.getHeader().getRevision()
                 : reply.getResponses(0).getResponseRange().getKvs(0).getCreateRevision();
-        for (boolean waited = false; ; waited = true) { // each round one older key goes
+        for (boolean waited = false; ; waited = true) { // each iteration waits out one older key
             RangeRequest older = RangeRequest.newBuilder()
                     .setKey(prefix)
                     .setRangeEnd(KeyRanges.prefixEnd(prefix))
@@ -105,7 +103,7 @@ final class Claim {
         }
     }
 
-    /** Gives the claim up; says whether it was still there. */
+    /** Releases the claim and returns whether it still existed. */
     boolean release(long nanos) throws RpcFailure {
         return client.unary(
                                 Rpc.delete(),

@@ -22,8 +22,8 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection to a cluster: calls go round its endpoints, wait for one that answers, and are repeated where that is
- * safe. Any thread.
+ * A connection to a cluster. Calls rotate through the endpoints, wait for one that responds, and are retried when that
+ * is safe. Thread-safe.
  */
 final class Client implements AutoCloseable {
     /** No deadline. */
@@ -39,7 +39,7 @@ final class Client implements AutoCloseable {
     private final JsonLog log;
     private final String target;
     private volatile String token;
-    /** Whether a stream has begun since this connected. */
+    /** Whether a stream has been opened since connecting. */
     private final AtomicBoolean streamed = new AtomicBoolean();
 
     private Client(Channel channel, ClientConfig config, JsonLog log) {
@@ -51,7 +51,7 @@ final class Client implements AutoCloseable {
         this.token = config.credentials().token();
     }
 
-    /** Connects when first needed; logs in at once where there is a user. */
+    /** Connects lazily, but logs in immediately if a user is configured. */
     static Client connect(ClientConfig config, Console console, JsonLog log) throws CommandFailure, RpcFailure {
         if (config.endpoints().isEmpty()) {
             throw CommandFailure.of(Exits.BAD_CONNECTION, "etcdclient: no available endpoints");
@@ -117,9 +117,9 @@ final class Client implements AutoCloseable {
     }
 
     /**
-     * Makes one call and waits for the reply.
+     * Makes a unary call and waits for the response.
      *
-     * @param nanos how long it may take with all repetitions; {@link #FOREVER} for no bound
+     * @param nanos the timeout, including all retries; {@link #FOREVER} for none
      */
     <Q extends MessageLite, R extends MessageLite> R unary(Method<Q, R> method, Q request, long nanos)
             throws RpcFailure {
@@ -141,9 +141,9 @@ final class Client implements AutoCloseable {
     }
 
     /**
-     * Whether users or roles changed since the caller was recognised, before anything was done for it. It is then
-     * recognised afresh: by its name and password, or by its certificate. A token that was given ready cannot be
-     * renewed.
+     * Whether the request was rejected, before taking effect, because users or roles changed since the caller
+     * authenticated. The caller then re-authenticates by name and password or by certificate. A user-supplied token
+     * cannot be renewed.
      */
     boolean stale(String refusal) {
         return config.credentials().token().isEmpty()
@@ -151,12 +151,12 @@ final class Client implements AutoCloseable {
                         || refusal.endsWith("etcdserver: invalid auth token"));
     }
 
-    /** How many endpoints there are. */
+    /** The number of endpoints. */
     int endpoints() {
         return config.endpoints().size();
     }
 
-    /** Whether a stream without a bound may go on at another endpoint, after another login, or in a while. */
+    /** Whether a stream with no deadline can resume at another endpoint, after a new login, or after a delay. */
     boolean passing(RpcFailure e) {
         return switch (e.code()) {
             case UNAVAILABLE, INTERNAL, DEADLINE_EXCEEDED -> true;
@@ -169,13 +169,13 @@ final class Client implements AutoCloseable {
         if ((attempt + 1) % round == 0) LockSupport.parkNanos(PAUSE_NANOS);
     }
 
-    /** A learner refuses what it does not do before it has done anything; the next endpoint may be a voter. */
+    /** A learner rejects unsupported calls without side effects, and the next endpoint may be a voter. */
     private boolean othersMayServe(RpcFailure e) {
         return e.is("etcdserver: rpc not supported for learner")
                 && config.endpoints().size() > 1;
     }
 
-    /** A server that is away, or has lost its leader, may have carried out what it was asked. */
+    /** A server that is unavailable or has lost its leader may still have executed the request. */
     private static boolean repeatable(Method<?, ?> method, RpcFailure e) {
         return e.untouched() || (e.code() == Code.UNAVAILABLE && method.repeatable());
     }
@@ -277,11 +277,11 @@ final class Client implements AutoCloseable {
     }
 
     /**
-     * Opens a stream; each after the first one with a login of its own where there is a user, since tokens grow old
-     * while streams last. The server must have a leader where {@code leader} says so.
+     * Opens a stream. If a user is configured, every stream after the first logs in again, because tokens expire while
+     * streams are open. If {@code leader} is true, the server must have a leader.
      *
-     * @param openNanos how long to wait for a connection; {@link #FOREVER} for no bound
-     * @param nanos how long the stream may take as a whole; {@link #FOREVER} for no bound
+     * @param openNanos the connection timeout; {@link #FOREVER} for none
+     * @param nanos the timeout for the whole stream; {@link #FOREVER} for none
      */
     <Q extends MessageLite, R extends MessageLite> Stream<Q, R> stream(
             Method<Q, R> method, boolean leader, long openNanos, long nanos) throws RpcFailure, InterruptedException {
@@ -298,7 +298,7 @@ final class Client implements AutoCloseable {
         channel.close();
     }
 
-    /** A stream of messages both ways. One thread reads; any thread may write, one at a time. */
+    /** A bidirectional message stream. One thread reads; any thread may write, one at a time. */
     static final class Stream<Q extends MessageLite, R extends MessageLite> implements AutoCloseable {
         private final Method<Q, R> method;
         private final Call call;
@@ -312,12 +312,12 @@ final class Client implements AutoCloseable {
             call.send(message.toByteArray(), false);
         }
 
-        /** Says that nothing more will be sent. */
+        /** Signals that nothing more will be sent. */
         synchronized void halfClose() {
             call.halfClose();
         }
 
-        /** The next message; null at an orderly end. */
+        /** The next message; null if the stream ended normally. */
         @Nullable
         R next() throws RpcFailure, InterruptedException {
             byte[] message = call.take();
@@ -327,7 +327,7 @@ final class Client implements AutoCloseable {
             throw RpcFailure.of(status);
         }
 
-        /** The next message within a time; null when there was none or at the end. */
+        /** Waits up to the given time for the next message; null on timeout or at the end of the stream. */
         @Nullable
         R next(long nanos) throws RpcFailure, InterruptedException {
             return call.await(nanos) ? next() : null;

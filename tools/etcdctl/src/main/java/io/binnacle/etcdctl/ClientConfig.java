@@ -4,17 +4,17 @@ import java.util.List;
 import java.util.concurrent.ThreadFactory;
 
 /**
- * How to reach a cluster.
+ * Connection settings for a cluster.
  *
  * @param endpoints in the order given
- * @param tls certificates and what to check
- * @param credentials who asks
- * @param dialNanos how long logging in may take
- * @param keepaliveNanos pause before a connection is probed
- * @param keepaliveTimeoutNanos how long a probe may stay unanswered
- * @param sendBytesMax longest request, 0 for the default
- * @param receiveBytesMax longest reply, 0 for the default
- * @param threads makes the threads of connections
+ * @param tls certificates and verification settings
+ * @param credentials the caller's credentials
+ * @param dialNanos the login timeout
+ * @param keepaliveNanos idle time before a connection is probed
+ * @param keepaliveTimeoutNanos how long a probe may go unanswered
+ * @param sendBytesMax maximum request size, 0 for the default
+ * @param receiveBytesMax maximum response size, 0 for the default
+ * @param threads creates the connection threads
  */
 record ClientConfig(
         List<String> endpoints,
@@ -32,14 +32,14 @@ record ClientConfig(
         endpoints = List.copyOf(endpoints);
     }
 
-    /** A thread of a connection: one of the system's, since those that are not cost more to begin with. */
+    /** Creates a connection thread. Uses a platform thread because virtual threads cost more at startup. */
     static Thread thread(Runnable work) {
         Thread thread = new Thread(work, "connection");
         thread.setDaemon(true);
         return thread;
     }
 
-    /** The same cluster through other endpoints. */
+    /** A copy with different endpoints for the same cluster. */
     ClientConfig at(List<String> others) {
         return new ClientConfig(
                 others,
@@ -53,7 +53,7 @@ record ClientConfig(
                 threads);
     }
 
-    /** The same for a run with many connections, which would be too many of the system's threads. */
+    /** A copy that uses virtual threads, for runs with too many connections for platform threads. */
     ClientConfig many() {
         return new ClientConfig(
                 endpoints,

@@ -8,14 +8,14 @@ import io.binnacle.base.command.ProgramStyle;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Every command of the program with its flags and help; the order is the one in which suggestions name them. */
+/** All commands with their flags and help text, in the order in which suggestions list them. */
 final class CommandTable {
     private static final String KEY_VALUE = "Key-value commands";
     private static final String MAINTENANCE = "Cluster maintenance commands";
     private static final String CONCURRENCY = "Concurrency commands";
     private static final String AUTHENTICATION = "Authentication commands";
     private static final String UTILITY = "Utility commands";
-    /** The heading of the help command, which the program adds. */
+    /** The group heading for the help command, which the program adds itself. */
     static final String HELP_GROUP = UTILITY;
 
     static final ProgramStyle STYLE = new ProgramStyle(
@@ -58,15 +58,12 @@ final class CommandTable {
                         options());
     }
 
-    /**
-     * The commands that stand for operations of a transaction: below a program without a name and without flags of its
-     * own.
-     */
+    /** The commands for a transaction's operations, under an unnamed root with no flags of its own. */
     static Command operations() {
         return new Command("", "").children(put(), get(), del());
     }
 
-    /** The operation that a word begins, if it is only one. */
+    /** The operation whose name starts with the word, if that is unambiguous. */
     static @Nullable Command operation(Command operations, String word) {
         return operations.find(word, List.of("put", "get", "del"));
     }
@@ -624,7 +621,7 @@ final class CommandTable {
                                                 "The prefix for writing the datascale check's keys."))
                                 .runs(CheckDatascale::run),
                         new Command("takeover", "Check whether the cluster can be moved to Binnacle member by member")
-                                .hide() // the help is etcd's to the letter
+                                .hide() // the help text must match etcd's exactly
                                 .runs(CheckTakeover::run));
     }
 

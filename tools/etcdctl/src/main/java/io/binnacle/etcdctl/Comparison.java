@@ -8,7 +8,7 @@ import io.binnacle.base.command.GoNumbers;
 import io.binnacle.base.command.GoQuote;
 import io.binnacle.base.command.Output;
 
-/** One compare of a transaction: {@code target("key") op "value"}. */
+/** One comparison in a transaction: {@code target("key") op "value"}. */
 final class Comparison {
     private static final int CRASH_EXIT = 2;
 
@@ -39,7 +39,7 @@ final class Comparison {
             case "c", "create" -> compare.setTarget(CompareTarget.CREATE).setCreateRevision(number());
             case "m", "mod" -> compare.setTarget(CompareTarget.MOD).setModRevision(number());
             case "val", "value" -> compare.setTarget(CompareTarget.VALUE).setValue(KeyRanges.bytes(value));
-            case "lease" -> throw crash(err, "bad value"); // never worked; scripts know the code
+            case "lease" -> throw crash(err, "bad value"); // never worked in etcd; scripts expect this exit code
             default -> throw invalid("malformed comparison: " + line + " (unknown target " + target + ")");
         }
         return compare.setResult(
@@ -59,7 +59,8 @@ final class Comparison {
     }
 
     /**
-     * Takes key, operator and value as far as they go; says whether that was all of them. What follows does not matter.
+     * Parses as much of the key, operator and value as possible, and returns whether all three were found. Trailing
+     * text is ignored.
      */
     private boolean scan(String text) {
         String rest = text.stripLeading();

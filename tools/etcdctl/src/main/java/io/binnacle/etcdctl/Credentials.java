@@ -1,11 +1,11 @@
 package io.binnacle.etcdctl;
 
 /**
- * Who asks: a ready token, or a name and a password to log in with, or nobody.
+ * The caller's credentials: an existing token, a user name and password to log in with, or none.
  *
- * @param token a JWT; wins over the others
- * @param name of the user; empty for nobody
- * @param password of the user
+ * @param token a JWT; takes precedence over the other fields
+ * @param name the user name; empty for anonymous
+ * @param password the user's password
  */
 record Credentials(String token, String name, String password) {
     static final Credentials NOBODY = new Credentials("", "", "");

@@ -7,7 +7,7 @@ import io.binnacle.base.command.GoDuration;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.base.command.ProgressBar;
 
-/** {@code defrag}: one member after the other, since each may pause while it works. */
+/** {@code defrag}: defragments one member at a time, since each may pause while it works. */
 final class DefragCommand {
     private DefragCommand() {}
 

@@ -22,7 +22,7 @@ final class DelCommand {
         }
     }
 
-    /** The request of such a command line; a range that was perhaps not meant gives two seconds to think. */
+    /** Builds the request from the command line. Pauses for two seconds if the range may be unintended. */
     static DeleteRangeRequest request(Invocation call) throws CommandFailure, InterruptedException {
         List<String> arguments = call.arguments();
         FlagValues flags = call.flags();

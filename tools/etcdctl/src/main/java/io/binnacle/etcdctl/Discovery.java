@@ -9,7 +9,7 @@ import io.binnacle.client.dns.SrvResolver;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Endpoints from SRV records of a domain, where one is named. */
+/** Discovers endpoints from a domain's SRV records, if a domain is given. */
 final class Discovery {
     private Discovery() {}
 
@@ -19,7 +19,7 @@ final class Discovery {
                 : named(call, SrvResolver.ofSystem());
     }
 
-    /** Those that records name, as far as they are secure enough; those of the flag where none is left. */
+    /** The endpoints from the records that are secure enough, or those from the flag if none qualify. */
     static List<String> named(Invocation call, SrvRecords records) throws CommandFailure {
         List<ClientRecord> found;
         try {

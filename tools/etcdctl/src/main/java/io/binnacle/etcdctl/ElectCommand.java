@@ -7,7 +7,7 @@ import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Invocation;
 import java.util.List;
 
-/** {@code elect}: stands for leadership under a name, or watches who leads. */
+/** {@code elect}: campaigns in a named election, or observes its leader. */
 final class ElectCommand {
     private static final String ARGUMENTS = "elect takes one election name argument and an optional proposal argument";
 
@@ -43,7 +43,7 @@ final class ElectCommand {
         claim.release(lease.ttlNanos());
     }
 
-    /** Prints every leader and every new proposal of one, until a signal. */
+    /** Prints each leader and each of its new proposals until a signal arrives. */
     private static void observe(Session session, String name) throws RpcFailure, CommandFailure {
         Holding holding = Holding.begin(0);
         LeaderWatch leaders =

@@ -22,14 +22,14 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.jspecify.annotations.Nullable;
 
-/** {@code endpoint}: what each member says of itself, over a connection of its own. */
+/** {@code endpoint}: queries each member about itself over a separate connection. */
 final class EndpointCommands {
     private static final RangeRequest PROBE =
             RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("health")).build();
     private static final AlarmRequest ALARMS =
             AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.GET).build();
 
-    /** Up to this number of endpoints, platform threads are used. */
+    /** Platform threads are used for up to this many endpoints. */
     private static final int SYSTEM_THREADS_MAX = 64;
 
     private record Health(String endpoint, boolean healthy, String took, String error) {}
@@ -78,7 +78,7 @@ final class EndpointCommands {
         try {
             client.unary(Rpc.range(), PROBE, nanos);
         } catch (RpcFailure e) {
-            if (!e.is("etcdserver: permission denied")) { // a member that can refuse is healthy
+            if (!e.is("etcdserver: permission denied")) { // a member that can deny access is healthy
                 return e.text();
             }
         }
@@ -161,7 +161,7 @@ final class EndpointCommands {
         if (failed) throw CommandFailure.silent(Exits.ERROR);
     }
 
-    /** A connection to one endpoint; a failed login ends the command. */
+    /** Connects to one endpoint. A failed login fails the command. */
     static Client connect(Invocation call, Session.Settings settings, String endpoint) throws CommandFailure {
         try {
             return Client.connect(

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Variables that stand for flags which a command has from those above it. */
+/** Environment variables for the flags that a command inherits from its parents. */
 final class Environment {
     static final String PREFIX = "ETCDCTL_";
     static final String WATCH_KEY = "ETCDCTL_WATCH_KEY";
@@ -19,12 +19,15 @@ final class Environment {
 
     private Environment() {}
 
-    /** Sets flags from variables; a variable beside the flag itself is fatal, an unknown one is reported. */
+    /**
+     * Sets flags from environment variables. Setting both a flag and its variable is fatal; an unknown variable is
+     * reported.
+     */
     static void apply(Invocation call, JsonLog log) throws CommandFailure {
         Map<String, String> variables = new TreeMap<>(call.console().environment());
         FlagValues flags = call.flags();
         if (!flags.environmentTaken()) {
-            return; // a command that reads its settings twice has the values already
+            return; // already applied; some commands read their settings twice
         }
         Set<String> used = new HashSet<>();
         Set<String> shadowed = new HashSet<>();
@@ -67,16 +70,16 @@ final class Environment {
         try {
             flags.set(name, value);
         } catch (GoNumbers.Malformed e) {
-            return; // as if it were not there, without a word
+            return; // silently ignored
         }
     }
 
-    /** The variable of a flag. */
+    /** The environment variable name for a flag. */
     static String name(Flag flag) {
         return PREFIX + flag.name().toUpperCase(Locale.ROOT).replace('-', '_');
     }
 
-    /** Every flag as it now stands, one line each. */
+    /** Prints each flag's current value, one per line. */
     static void dump(Invocation call) {
         for (Flag flag : call.command().inheritedFlags()) {
             if (!flag.hidden()) call.err().line(name(flag) + "=" + call.flags().text(flag.name()));

@@ -13,13 +13,13 @@ import java.io.FileOutputStream;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The program. */
+/** The etcdctl entry point. */
 public final class Etcdctl {
     static final String API_VERSION = "3.7";
 
     private Etcdctl() {}
 
-    /** Runs the program and ends the JVM with its exit code. */
+    /** Runs the program and exits the JVM with its exit code. */
     public static void main(String[] arguments) {
         Console console = new Console(
                 System.getenv(),
@@ -32,7 +32,7 @@ public final class Etcdctl {
         Interrupts.ended(exit); // everything is flushed, and there is nothing to wait for
     }
 
-    /** Runs a command line and gives the exit code. */
+    /** Runs a command line and returns the exit code. */
     public static int run(List<String> arguments, Console console) {
         Command root = CommandTable.root();
         return new Program(root, CommandTable.STYLE, CommandTable.HELP_GROUP).run(arguments, console);

@@ -2,7 +2,7 @@ package io.binnacle.etcdctl;
 
 import io.binnacle.base.command.CommandFailure;
 
-/** The exit codes, and the failures that have one of them. */
+/** Exit codes, and factories for the corresponding failures. */
 final class Exits {
     static final int ERROR = 1;
     static final int BAD_CONNECTION = 2;

@@ -20,7 +20,7 @@ final class GetCommand {
     static void run(Invocation call) throws CommandFailure, InterruptedException {
         RangeRequest request = request(call);
         FlagValues flags = call.flags();
-        long nanos = flags.nanos("command-timeout"); // before the variables are read, as etcd does
+        long nanos = flags.nanos("command-timeout"); // before the environment is read, as in etcd
         try (Session session = Session.open(call)) {
             RangeResponse reply =
                     flags.bool("stream") ? streamed(session, request, nanos) : session.ask(Rpc.range(), request, nanos);
@@ -55,7 +55,7 @@ final class GetCommand {
         }
     }
 
-    /** The request of such a command line, checked in etcd's order; transactions have it too. */
+    /** Builds the request from the command line, validating in etcd's order. Also used by transactions. */
     static RangeRequest request(Invocation call) throws CommandFailure {
         FlagValues flags = call.flags();
         List<String> arguments = call.arguments();
@@ -78,7 +78,7 @@ final class GetCommand {
         return request.build();
     }
 
-    /** Whether a consistency flag allows stale answers. */
+    /** Whether the consistency flag allows stale reads. */
     static boolean serializable(String value, String shown) throws CommandFailure {
         return switch (value) {
             case "s" -> true;

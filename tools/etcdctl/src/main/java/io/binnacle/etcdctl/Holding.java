@@ -4,7 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 
-/** What ends the holding of a lock or of leadership: a signal, or the end of the lease. */
+/** Tracks the events that end the hold on a lock or leadership: a signal, or the loss of the lease. */
 final class Holding {
     private final CompletableFuture<Void> signal = new CompletableFuture<>();
     private final Thread owner = Thread.currentThread();
@@ -16,10 +16,10 @@ final class Holding {
     }
 
     /**
-     * From here on a signal ends the wait for the claim, or the holding of it.
+     * Installs a signal handler that ends the wait for the claim, or the hold on it.
      *
-     * @param programs how many programs run while the claim is held: a signal waits for them however long they take,
-     *     since the claim is theirs
+     * @param programs the number of programs that run under the claim; the handler waits for them indefinitely, since
+     *     the claim is held on their behalf
      */
     static Holding begin(int programs) {
         Holding holding = new Holding(programs);
@@ -31,12 +31,12 @@ final class Holding {
         return holding;
     }
 
-    /** Says that the claim is held: a signal interrupts nobody any more. */
+    /** Marks the claim as held, so that a signal no longer interrupts the owning thread. */
     void held() {
         waiting = false;
     }
 
-    /** Says that a program has ended, or will not begin. */
+    /** Records that a program has exited or will not be started. */
     void programEnded() {
         programs.countDown();
     }
@@ -53,7 +53,7 @@ final class Holding {
         return signal.isDone();
     }
 
-    /** Waits for a signal or the end of the lease; says whether it was a signal. */
+    /** Waits for a signal or the loss of the lease; returns true for a signal. */
     boolean awaitEnd(LeaseSession session) throws InterruptedException {
         try {
             CompletableFuture.anyOf(signal, session.expired()).get();

@@ -8,7 +8,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
-/** Lines of standard input. A last line without its end is none. */
+/** Reads lines from standard input. An unterminated final line is discarded. */
 final class InputLines {
     private final InputStream in;
 
@@ -16,7 +16,7 @@ final class InputLines {
         this.in = new BufferedInputStream(in);
     }
 
-    /** The next line without its end; null at the end of input. */
+    /** The next line without its terminator; null at the end of input. */
     @Nullable
     String next() {
         ByteArrayOutputStream line = new ByteArrayOutputStream();

@@ -8,9 +8,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * SIGINT and SIGTERM for the few commands that end in order: the JVM's shutdown begins on either, runs the command's
- * hook, and waits a bounded time for the exit code of the command, which then is that of the process. Elsewhere a
- * signal ends the process as it does with any tool; at once where the command waits for others.
+ * Handles SIGINT and SIGTERM for the few commands that shut down gracefully. Either signal starts JVM shutdown, which
+ * runs the command's hook, waits a bounded time for the command's exit code, and exits with it. For other commands a
+ * signal terminates the process as it would any tool, and does so immediately if the command is waiting on others.
  */
 final class Interrupts {
     private static final long END_SECONDS_MAX = 10;
@@ -18,14 +18,14 @@ final class Interrupts {
 
     private Interrupts() {}
 
-    /** Runs something when a signal asks this process to end. */
+    /** Registers an action to run when the process receives a termination signal. */
     static void onSignal(Runnable what) {
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> {
             what.run();
             try {
                 Runtime.getRuntime().halt(EXIT.get(END_SECONDS_MAX, TimeUnit.SECONDS));
             } catch (TimeoutException e) {
-                return; // the signal's own exit code stays
+                return; // keep the signal's exit code
             } catch (InterruptedException | ExecutionException e) {
                 throw new IllegalStateException("while the command ends", e);
             }
@@ -33,13 +33,13 @@ final class Interrupts {
     }
 
     /**
-     * From now on a signal ends the process as it does one without a JVM: at once. The JVM would first wait a third of
-     * a second for threads that read, and the server would count a client that is gone.
+     * Makes signals terminate the process immediately, as they would a native one. Otherwise the JVM waits a third of a
+     * second for threads blocked in reads, while the server still counts the departed client.
      */
     static void endAtOnce() {
         try {
-            // By their names: the compiler warns of any other use, and nothing else in Java leaves a signal to the
-            // system.
+            // Uses reflection because the compiler warns about direct use, and Java has no other way to restore default
+            // signal handling.
             Class<?> signal = Class.forName("sun.misc.Signal");
             Class<?> handler = Class.forName("sun.misc.SignalHandler");
             Method handle = signal.getMethod("handle", signal, handler);
@@ -54,7 +54,7 @@ final class Interrupts {
         }
     }
 
-    /** Ends the process with this code, without running the hooks. */
+    /** Exits with the given code without running shutdown hooks. */
     static void ended(int exit) {
         EXIT.complete(exit);
         Runtime.getRuntime().halt(exit);

@@ -11,12 +11,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages as JSON in the form that Go's encoder gives them: members in the order of the message, what is zero or empty
- * left out, numbers bare, bytes in base64.
+ * Encodes messages as JSON the way Go's encoder does: fields in message order, zero and empty values omitted, numbers
+ * unquoted, bytes in base64.
  */
 final class JsonForm {
     private static final int PIECE_CHARS = 1 << 14;
-    private static final int BYTES_AT_ONCE = 3 << 12; // whole groups of base64
+    private static final int BYTES_AT_ONCE = 3 << 12; // a whole number of base64 groups
 
     private final StringBuilder json = new StringBuilder(512);
     private final boolean idsInHex;
@@ -27,32 +27,32 @@ final class JsonForm {
         this.out = out;
     }
 
-    /** Prints the JSON of a message, which may be as large as memory allows, piece by piece. */
+    /** Prints a message as JSON in chunks, since it may be as large as memory allows. */
     static void print(Message message, Output out) {
         JsonForm form = new JsonForm(false, out);
         form.message(message);
         out.print(form.json.toString());
     }
 
-    /** The JSON of a message. */
+    /** Encodes a message as JSON. */
     static String of(Message message) {
         return of(message, false);
     }
 
-    /** The JSON of a message; ids of members and clusters may be hexadecimal strings. */
+    /** Encodes a message as JSON, optionally with member and cluster ids as hexadecimal strings. */
     static String of(Message message, boolean idsInHex) {
         JsonForm form = new JsonForm(idsInHex, null);
         form.message(message);
         return form.json.toString();
     }
 
-    /** The members of a message without the braces around them. */
+    /** A message's JSON fields without the enclosing braces. */
     static String members(Message message) {
         String text = of(message);
         return text.substring(1, text.length() - 1);
     }
 
-    /** A text in quotes. */
+    /** Quotes text as a JSON string. */
     static String quoted(String text) {
         return GoJson.quote(new StringBuilder(), text).toString();
     }
@@ -89,7 +89,7 @@ final class JsonForm {
             case Message nested
             when field.getContainingType().getName().equals("TxnResponse")
                     && field.getName().equals("responses") -> {
-                json.append("{\"Response\":"); // a choice is a member of its own in Go's structs
+                json.append("{\"Response\":"); // a oneof is a separate field in Go's structs
                 message(nested);
                 json.append('}');
             }

@@ -6,24 +6,24 @@ import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 
-/** Log lines as JSON on standard error. Any thread. */
+/** Writes JSON log lines to standard error. Thread-safe. */
 final class JsonLog {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSSXX");
     private final Output err;
     private final String logger;
 
-    /** {@code logger} is its name; empty for none. */
+    /** {@code logger} is the logger's name; empty for none. */
     JsonLog(Output err, String logger) {
         this.err = err;
         this.logger = logger;
     }
 
-    /** Another name on the same output. */
+    /** A logger with a different name and the same output. */
     JsonLog named(String name) {
         return new JsonLog(err, name);
     }
 
-    /** Fields come in pairs of a name and a value, which is a string or a number. */
+    /** Fields are name-value pairs; each value is a string or a number. */
     void line(String level, String message, Object... fields) {
         StringBuilder line = new StringBuilder(256)
                 .append("{\"level\":\"")

@@ -5,14 +5,14 @@ import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Renews one lease over a stream; where that fails, over another one at the next endpoint. One thread. */
+/** Renews one lease over a stream, failing over to a new stream at the next endpoint. Not thread-safe. */
 final class KeepAlive implements AutoCloseable {
     private static final long PAUSE_NANOS = 500_000_000;
 
     private final Client client;
     private final long lease;
     private Client.@Nullable Stream<LeaseKeepAliveRequest, LeaseKeepAliveResponse> stream;
-    /** When the lease is over unless it is renewed, on {@link System#nanoTime}. */
+    /** When the lease expires unless renewed, as a {@link System#nanoTime} value. */
     private long endNanos;
 
     KeepAlive(Client client, long lease, long endNanos) {
@@ -22,24 +22,24 @@ final class KeepAlive implements AutoCloseable {
     }
 
     /**
-     * Renews the lease, whatever any one member answers: a restarted one knows no tokens, a learner refuses, a former
-     * leader is unsure.
+     * Renews the lease, retrying on any error from an individual member: a restarted member has lost its tokens, a
+     * learner rejects the call, and a former leader cannot be sure.
      *
-     * @return null once the lease is over for want of an answer; a TTL of 0 or less says that it is gone
+     * @return null if the lease expired before a response arrived; a TTL of 0 or less means that the lease is gone
      */
     @Nullable
     LeaseKeepAliveResponse renew() throws InterruptedException {
         for (long left = left(); left > 0; left = left()) {
             long asked = System.nanoTime();
             try {
-                // One that is silent does not get all of the time.
+                // Do not let one unresponsive member use up all the remaining time.
                 LeaseKeepAliveResponse reply = ask(Math.max(PAUSE_NANOS, left / 2));
                 if (reply != null) {
                     endNanos = asked + TimeUnit.SECONDS.toNanos(reply.getTTL());
                     return reply;
                 }
             } catch (RpcFailure e) {
-                // the next one may do it
+                // the next endpoint may succeed
             }
             close();
             TimeUnit.NANOSECONDS.sleep(Math.min(PAUSE_NANOS, left()));
@@ -47,7 +47,7 @@ final class KeepAlive implements AutoCloseable {
         return null;
     }
 
-    /** Renews the lease once: what a member refuses is refused, but one that is away is waited for. */
+    /** Renews the lease once. A rejection is final, but the call waits for an unavailable member. */
     LeaseKeepAliveResponse renewOnce() throws RpcFailure, InterruptedException {
         while (true) {
             try {

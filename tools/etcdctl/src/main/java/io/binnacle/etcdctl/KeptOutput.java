@@ -10,8 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a command prints for another process, in its order, until that one is told to print it: at the end, unless
- * somebody waits for it. A little is told as text with escapes, more lies in files. One thread.
+ * Buffers a command's output, in order, until the process it runs for is instructed to print it. That happens at the
+ * end, unless someone is waiting for the output. Small output is sent as escaped text; larger output goes through
+ * files. Not thread-safe.
  */
 final class KeptOutput implements AutoCloseable {
     private static final int TEXT_BYTES_MAX = 1024; // the shell reads a pipe byte by byte
@@ -23,19 +24,22 @@ final class KeptOutput implements AutoCloseable {
     private int made;
     private boolean atOnce;
 
-    /** Files are made in the folder and begin with the name; lines that say what to print go to {@code answers}. */
+    /**
+     * Files are created in the given directory with the name as prefix. Print instructions are written to
+     * {@code answers}.
+     */
     KeptOutput(Path folder, String name, Writer answers) {
         this.folder = folder;
         this.name = name;
         this.answers = answers;
     }
 
-    /** From now on what is flushed is told at once. */
+    /** Makes subsequent flushes send the output immediately. */
     void showAtOnce() {
         atOnce = true;
     }
 
-    /** What went to one of the streams before something went to the other. */
+    /** A run of output to one stream, uninterrupted by output to the other. */
     @SuppressWarnings("ReferenceEquality") // it writes to one of two streams
     private final class Piece {
         final boolean error;
@@ -61,7 +65,7 @@ final class KeptOutput implements AutoCloseable {
         }
     }
 
-    /** One of the two streams. */
+    /** The standard output or standard error stream. */
     OutputStream stream(boolean error) {
         return new OutputStream() {
             @Override
@@ -82,7 +86,7 @@ final class KeptOutput implements AutoCloseable {
         };
     }
 
-    /** Tells what is kept; whoever is told deletes the files. */
+    /** Sends the buffered output. The recipient deletes the files. */
     void tell() throws IOException {
         for (Piece piece : pieces) {
             piece.to.close();
@@ -92,14 +96,14 @@ final class KeptOutput implements AutoCloseable {
         answers.flush();
     }
 
-    /** As {@code printf %b} takes it. */
+    /** Escapes bytes for {@code printf %b}. */
     private static String escaped(byte[] bytes) {
         StringBuilder text = new StringBuilder(bytes.length);
         for (byte each : bytes) {
             if (each > ' ' && each < 0x7f && each != '\\') {
                 text.append((char) each);
             } else {
-                // Three digits, or one that follows would count.
+                // Always three digits, so that a following digit is not read as part of the escape.
                 text.append("\\0")
                         .append((each & 0xff) >>> 6)
                         .append(each >>> 3 & 7)
@@ -114,14 +118,14 @@ final class KeptOutput implements AutoCloseable {
         for (Piece piece : pieces) piece.to.close();
     }
 
-    /** Deletes files that nobody was told of, or who was told has not printed. */
+    /** Deletes leftover files that were never handed over or never printed. */
     static void clean(Path folder) throws IOException {
         try (var files = Files.newDirectoryStream(folder, "printed-*")) {
             for (Path file : files) Files.deleteIfExists(file);
         }
     }
 
-    /** The beginning of the names of a process's files. */
+    /** The file name prefix for a process. */
     static String name(long process) {
         return "printed-" + process;
     }

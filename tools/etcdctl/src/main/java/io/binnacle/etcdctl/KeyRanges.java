@@ -5,19 +5,19 @@ import io.binnacle.api.kv.Range;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.command.RawText;
 
-/** Ends of key ranges, as the API wants them. */
+/** Key range bounds in the form the API expects. */
 final class KeyRanges {
-    /** As a key the first of all; as an end "no end". */
+    /** As a key, the smallest possible key; as a range end, "unbounded". */
     static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
     private KeyRanges() {}
 
-    /** The bytes of a word of the command line. */
+    /** The raw bytes of a command-line argument. */
     static ByteString bytes(String word) {
         return ByteString.copyFrom(RawText.bytes(word));
     }
 
-    /** The first key behind all that begin with a prefix; "no end" where there is none. */
+    /** The first key after all keys with the prefix; "unbounded" if no such key exists. */
     static ByteString prefixEnd(ByteString prefix) {
         return ByteString.copyFrom(
                 Range.prefixEnd(Bytes.of(prefix.toByteArray())).toByteArray());

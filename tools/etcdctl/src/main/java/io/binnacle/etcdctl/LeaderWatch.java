@@ -11,10 +11,10 @@ import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.base.command.CommandFailure;
 import org.jspecify.annotations.Nullable;
 
-/** Watches who leads under a name, and what they propose. */
+/** Watches a named election's leaders and their proposals. */
 final class LeaderWatch {
 
-    /** Hears of every leader and of every new proposal of one. */
+    /** Notified of each leader and each of its new proposals. */
     interface Listener {
         void leads(ResponseHeader header, KeyValue leader) throws CommandFailure;
     }
@@ -22,7 +22,7 @@ final class LeaderWatch {
     private final Client client;
     private final ByteString prefix;
     private final Listener listener;
-    /** What the listener heard of last. */
+    /** The last value reported to the listener. */
     private KeyValue told = KeyValue.getDefaultInstance();
 
     LeaderWatch(Client client, String name, Listener listener) {
@@ -32,8 +32,8 @@ final class LeaderWatch {
     }
 
     /**
-     * Tells of one leader until its key is gone, or a compaction overtakes the watch: then the next round reads what
-     * there is.
+     * Reports one leader until its key is deleted or the watch is compacted. The next call then rereads the current
+     * state.
      */
     void next() throws RpcFailure, CommandFailure, InterruptedException {
         RangeRequest oldest = RangeRequest.newBuilder()
@@ -64,7 +64,7 @@ final class LeaderWatch {
         told = leader;
     }
 
-    /** The first put under the name; null if a compaction overtakes the watch. */
+    /** The first put under the election name; null if the watch is compacted. */
     private @Nullable WatchResponse firstPut(long revision) throws RpcFailure, CommandFailure, InterruptedException {
         WatchCreateRequest request = WatchCreateRequest.newBuilder()
                 .setKey(prefix)

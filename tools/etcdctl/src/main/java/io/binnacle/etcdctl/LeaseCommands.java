@@ -21,11 +21,12 @@ import java.util.Base64;
 import java.util.List;
 import java.util.StringJoiner;
 
-/** {@code lease}. What Go's client gives for these is no message, hence the hand-made JSON and the bare headers. */
+/**
+ * {@code lease}. Go's client does not return protobuf messages for these calls, hence the hand-written JSON and the
+ * bare headers.
+ */
 final class LeaseCommands {
-    /**
-     * How long the first renewal of a lease may take, beside the time to connect: nobody here knows how long it lives.
-     */
+    /** Timeout for the first renewal, on top of the connection time, since the lease's TTL is not yet known. */
     private static final long FIRST_NANOS = 1_000_000_000;
 
     private LeaseCommands() {}
@@ -73,7 +74,8 @@ final class LeaseCommands {
                             LeaseRevokeRequest.newBuilder().setID(id).build(),
                             nanos);
             Printer printer = session.printer();
-            if (printer.form() == Printer.Form.PROTOBUF) { // kept, since the lease is gone and scripts see the code
+            // as in etcd: the lease is gone, and scripts see this exit code
+            if (printer.form() == Printer.Form.PROTOBUF) {
                 throw Exits.badFeature(
                         "marshal unsupported for type *clientv3.LeaseRevokeResponse (" + JsonForm.of(reply) + ")");
             }
@@ -167,7 +169,7 @@ final class LeaseCommands {
                 printRenewal(session.printer(), reply);
                 return;
             }
-            while (true) { // until the lease is gone, or a signal
+            while (true) { // until the lease is gone or a signal arrives
                 LeaseKeepAliveResponse reply = renewals.renew();
                 if (reply == null || reply.getTTL() <= 0) {
                     if (session.printer().form() == Printer.Form.SIMPLE) {

@@ -5,8 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A lease that is kept alive in the background as long as somebody needs it. It is never revoked: it runs out by
- * itself.
+ * A lease that is kept alive in the background for as long as it is needed. It is never revoked, only left to expire.
  */
 final class LeaseSession implements AutoCloseable {
     static final long TTL_DEFAULT_SECONDS = 60;
@@ -24,7 +23,7 @@ final class LeaseSession implements AutoCloseable {
         this.renewals = ClientConfig.thread(() -> renew(keepAlive));
     }
 
-    /** Grants a lease and begins to renew it. */
+    /** Grants a lease and starts renewing it. */
     static LeaseSession begin(Client client, long ttlSeconds) throws RpcFailure {
         var reply = client.unary(
                 Rpc.leaseGrant(),
@@ -43,7 +42,7 @@ final class LeaseSession implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            expired.complete(null); // nobody renews it any more
+            expired.complete(null); // renewals have stopped
         }
     }
 
@@ -51,7 +50,7 @@ final class LeaseSession implements AutoCloseable {
         return lease;
     }
 
-    /** How long it lives without a renewal. */
+    /** The lease's lifetime without a renewal. */
     long ttlNanos() {
         return ttlNanos;
     }

@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** {@code lock}: takes a named lock and holds it until a signal, or while a program runs. */
+/** {@code lock}: acquires a named lock and holds it until a signal arrives, or while a program runs. */
 final class LockCommand {
     private static final String EXPIRED = "mutex: session is expired";
 
@@ -53,7 +53,7 @@ final class LockCommand {
         claim.release(lease.ttlNanos());
     }
 
-    /** Runs a program that has the lock. Its own failure says more than the loss of the lock. */
+    /** Runs a program under the lock. The program's own failure takes precedence over a lost lock. */
     private static void run(Invocation call, Claim claim, LeaseSession lease, List<String> words)
             throws RpcFailure, CommandFailure, InterruptedException {
         Holding holding = Holding.begin(1);
@@ -69,7 +69,7 @@ final class LockCommand {
         if (!loss.isEmpty()) throw Exits.error(loss);
     }
 
-    /** Gives the lock up; says why nobody knows that it was held to the end, or nothing where it was. */
+    /** Releases the lock. Returns the reason it may not have been held to the end, or an empty string if it was. */
     private static String release(Claim claim, LeaseSession lease) {
         try {
             boolean held = !lease.expired().isDone() && claim.release(lease.ttlNanos());
@@ -80,8 +80,8 @@ final class LockCommand {
     }
 
     /**
-     * Waits for the claim and gives its key; a signal meanwhile withdraws it. {@code loss} is what to say where it was
-     * lost with its lease.
+     * Waits for the claim and returns its key; a signal during the wait withdraws the claim. {@code loss} is the error
+     * message if the claim is lost with its lease.
      */
     static RangeResponse acquire(Claim claim, LeaseSession lease, Holding holding, ByteString value, String loss)
             throws RpcFailure, CommandFailure, InterruptedException {
@@ -91,7 +91,7 @@ final class LockCommand {
             if (own == null || lease.expired().isDone()) throw Exits.error(loss);
             return own;
         } catch (InterruptedException | RpcFailure e) {
-            boolean interrupted = Thread.interrupted(); // cleared, since what follows must wait again
+            boolean interrupted = Thread.interrupted(); // cleared because the code below blocks again
             boolean signalled = interrupted || holding.signalled();
             if (!signalled) throw e;
             claim.release(lease.ttlNanos());
@@ -103,7 +103,7 @@ final class LockCommand {
         Map<String, String> environment = new HashMap<>();
         environment.put("ETCD_LOCK_KEY", RawText.of(claim.key().toByteArray()));
         environment.put("ETCD_LOCK_REV", Long.toString(claim.revision()));
-        environment.putAll(call.console().environment()); // inherited ones win
+        environment.putAll(call.console().environment()); // inherited variables take precedence
         return ChildCommand.run(words, environment, call.console());
     }
 }

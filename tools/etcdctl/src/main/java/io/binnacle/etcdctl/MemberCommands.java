@@ -190,7 +190,7 @@ final class MemberCommands {
         }
     }
 
-    /** Replies about members are the only ones whose JSON knows hexadecimal ids. */
+    /** Only member responses support hexadecimal ids in JSON. */
     private static void print(Printer printer, Message reply, Runnable simple) throws CommandFailure {
         if (printer.form() == Printer.Form.JSON && printer.hex()) {
             printer.out().line(JsonForm.of(reply, true));

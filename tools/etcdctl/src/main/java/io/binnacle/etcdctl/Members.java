@@ -7,11 +7,11 @@ import io.binnacle.base.command.Invocation;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The endpoints that a command goes through one by one. */
+/** The endpoints that a command iterates over. */
 final class Members {
     private Members() {}
 
-    /** Those given; with {@code --cluster} the client URLs of all members. */
+    /** The configured endpoints or, with {@code --cluster}, the client URLs of all members. */
     static List<String> endpoints(Invocation call, Session.Settings settings) throws CommandFailure {
         if (!call.flags().bool("cluster")) return settings.config().endpoints();
         try (Session session = Session.open(call)) {

@@ -7,32 +7,32 @@ import com.google.protobuf.Parser;
 import com.google.protobuf.UnsafeByteOperations;
 
 /**
- * A method of an API.
+ * An API method.
  *
- * @param <Q> its requests
- * @param <R> its replies
+ * @param <Q> the request type
+ * @param <R> the response type
  * @param path {@code /package.Service/Method}
- * @param replies reads replies
- * @param repeatable whether a call is repeated when nobody can tell whether the first one was carried out
+ * @param replies the response parser
+ * @param repeatable whether a call is retried when the first attempt's outcome is unknown
  */
-@SuppressWarnings("UnusedTypeParameter") // says which requests go with it
+@SuppressWarnings("UnusedTypeParameter") // constrains the request type
 record Method<Q extends MessageLite, R extends MessageLite>(String path, Parser<R> replies, boolean repeatable) {
     private static final String PACKAGE = "/etcdserverpb.";
 
     /**
-     * One that changes nothing, or where twice does no harm: a lease granted twice expires by itself. etcd's client
-     * repeats the same ones.
+     * A method that is read-only or harmless to repeat; a duplicate lease, for example, simply expires. etcd's client
+     * retries the same methods.
      */
     static <Q extends MessageLite, R extends MessageLite> Method<Q, R> repeatable(String name, Parser<R> replies) {
         return new Method<>(PACKAGE + name, replies, true);
     }
 
-    /** One that is carried out at most once. */
+    /** A method that is executed at most once. */
     static <Q extends MessageLite, R extends MessageLite> Method<Q, R> once(String name, Parser<R> replies) {
         return new Method<>(PACKAGE + name, replies, false);
     }
 
-    /** The reply of these bytes, which belong to it from now on. */
+    /** Parses a response, which takes ownership of the bytes. */
     R reply(byte[] bytes) throws InvalidProtocolBufferException {
         CodedInputStream in = UnsafeByteOperations.unsafeWrap(bytes).newCodedInput();
         in.enableAliasing(true);

@@ -21,11 +21,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** {@code make-mirror}: copies a prefix to another cluster and goes on with every change, for ever. */
+/** {@code make-mirror}: copies a prefix to another cluster, then mirrors every change indefinitely. */
 final class MirrorCommand {
     private static final long PAGE_KEYS_MAX = 1_000;
     private static final long FIRST_PAGE_KEYS = 16;
-    /** How much is read at once, as far as the pairs before allow a guess. */
+    /** Target size of one read, estimated from the pairs read before. */
     private static final long PAGE_BYTES = 16 << 20;
 
     private static final long COUNT_MILLIS = 30_000;
@@ -129,7 +129,7 @@ final class MirrorCommand {
                     .getHeader()
                     .getRevision();
             if (!flags.bool("no-dest-prefix") && targetPrefix.isEmpty()) {
-                targetPrefix = prefix; // only on this way, as etcd does
+                targetPrefix = prefix; // only on this path, as in etcd
             }
             copyAll(revision);
             revision++;
@@ -156,7 +156,7 @@ final class MirrorCommand {
                         Client.FOREVER);
             } catch (RpcFailure e) {
                 if (keys == 1 || !tooLarge(e)) throw e;
-                keys /= 2; // more than --max-recv-bytes allows
+                keys /= 2; // exceeded --max-recv-bytes
                 continue;
             }
             for (KeyValue pair : page.getKvsList()) {
@@ -197,7 +197,7 @@ final class MirrorCommand {
         }
     }
 
-    /** The changes of one revision go into one transaction, unless they are too many. */
+    /** Applies each revision's changes in one transaction, unless there are too many. */
     private void apply(WatchResponse reply) throws RpcFailure {
         List<RequestOp> ops = new ArrayList<>();
         long revision = 0;
@@ -225,7 +225,10 @@ final class MirrorCommand {
         commit(ops);
     }
 
-    /** In one transaction, or in as many as the destination asks for: its bounds may be lower than the source's. */
+    /**
+     * Commits in one transaction, or in as many as the destination requires, since its limits may be lower than the
+     * source's.
+     */
     private void commit(List<RequestOp> ops) throws RpcFailure {
         if (ops.isEmpty()) return;
         TxnRequest request = TxnRequest.newBuilder().addAllSuccess(ops).build();
@@ -243,7 +246,7 @@ final class MirrorCommand {
         return e.is("etcdserver: request is too large") || e.description().contains("message larger than max");
     }
 
-    /** Says which key it is that the destination refuses for its size. */
+    /** Reports which key the destination rejected as too large. */
     private RpcFailure named(ByteString key, int bytes, RpcFailure e) {
         if (tooLarge(e)) {
             err.line("the destination does not take the " + bytes + " bytes of " + GoQuote.quote(key.toByteArray())

@@ -8,7 +8,7 @@ import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.GoNumbers;
 import io.binnacle.base.command.Invocation;
 
-/** {@code move-leader}: finds the leader among the endpoints and asks it. */
+/** {@code move-leader}: finds the leader among the endpoints and sends it the request. */
 final class MoveLeaderCommand {
     private MoveLeaderCommand() {}
 

@@ -6,18 +6,18 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** Asks for a password on the terminal without showing it. */
+/** Prompts for a password on the terminal without echoing it. */
 final class PasswordPrompt {
     private PasswordPrompt() {}
 
-    /** The line that is typed, without blanks around it; the end of input counts as an empty one. */
+    /** Returns the typed line without surrounding whitespace. End of input counts as an empty line. */
     static String ask(Console console, String prompt) {
         if (console.in() instanceof BorrowedInput) {
-            // the terminal is told not to show what is typed by the process that it belongs to
+            // the process that owns the terminal must disable echo
             throw new BorrowedInput.Refused();
         }
-        boolean terminal = Console.onTerminal(0) && echo(false); // before anybody is asked to type
-        // or the shell after it would not show what is typed
+        boolean terminal = Console.onTerminal(0) && echo(false); // before showing the prompt
+        // otherwise the shell would be left with echo off
         Thread interrupted = Thread.ofPlatform().unstarted(() -> echo(true));
         if (terminal) Runtime.getRuntime().addShutdownHook(interrupted);
         try {
@@ -54,7 +54,7 @@ final class PasswordPrompt {
                             .waitFor()
                     == 0;
         } catch (IOException e) {
-            return false; // no such program: then it is shown
+            return false; // program not found, so input is echoed
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;

@@ -19,9 +19,9 @@ import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.Locale;
 
-/** Prints replies in the form that was asked for. One thread. */
+/** Prints responses in the requested format. Not thread-safe. */
 final class Printer {
-    /** The forms of {@code -w}. */
+    /** The {@code -w} output formats. */
     enum Form {
         SIMPLE,
         FIELDS,
@@ -64,12 +64,12 @@ final class Printer {
         return out;
     }
 
-    /** The failure of a form that a command does not have. */
+    /** The failure for a format that the command does not support. */
     CommandFailure unsupported() {
         return Exits.badFeature(form.name().toLowerCase(Locale.ROOT) + " not supported as output format");
     }
 
-    /** Prints a reply that has all forms but the table. */
+    /** Prints a response that supports every format except table. */
     void print(Message reply, Runnable simple, Runnable fields) throws CommandFailure {
         switch (form) {
             case SIMPLE -> simple.run();
@@ -83,7 +83,7 @@ final class Printer {
         }
     }
 
-    /** Prints the bytes of a message as they are made. */
+    /** Streams a message's bytes to the output as they are encoded. */
     void protobuf(Message message) {
         try {
             message.writeTo(new OutputStream() {
@@ -105,20 +105,20 @@ final class Printer {
         }
     }
 
-    /** Prints a reply that has neither fields nor a table. */
+    /** Prints a response that supports neither the fields nor the table format. */
     void print(Message reply, Runnable simple) throws CommandFailure {
         if (form == Form.FIELDS) throw unsupported();
         print(reply, simple, () -> {});
     }
 
-    /** Prints a reply whose fields are its header alone. */
+    /** Prints a response whose fields output is just its header. */
     void printHeaded(Message reply, ResponseHeader header, String simple) throws CommandFailure {
         print(reply, () -> out.line(simple), () -> header(header));
     }
 
-    // ---- the form "fields"
+    // ---- "fields" format
 
-    /** One line of fields. */
+    /** Prints one field on its own line. */
     void field(String name, Object value) {
         out.line("\"" + name + "\" : " + value);
     }
@@ -131,12 +131,12 @@ final class Printer {
         field(name, GoQuote.quote(value));
     }
 
-    /** An id of a member or cluster. */
+    /** Prints a member or cluster id. */
     void id(String name, long id) {
         field(name, hex ? Long.toHexString(id) : Long.toUnsignedString(id));
     }
 
-    /** An id of a lease. */
+    /** Prints a lease id. */
     void lease(String name, long id) {
         field(name, hex ? leaseHex(id) : Long.toString(id));
     }
@@ -193,9 +193,9 @@ final class Printer {
         }
     }
 
-    // ---- the form "simple"
+    // ---- "simple" format
 
-    /** Bytes of a key or value, and the end of the line. */
+    /** Prints the bytes of a key or value, followed by a newline. */
     void raw(ByteString bytes) {
         if (hex) {
             StringBuilder text = new StringBuilder(bytes.size() * 4);
@@ -236,7 +236,7 @@ final class Printer {
         }
     }
 
-    // ---- replies of several commands
+    // ---- responses shared by several commands
 
     void range(RangeResponse reply) throws CommandFailure {
         print(reply, () -> reply.getKvsList().forEach(this::simplePair), () -> rangeFields(reply));

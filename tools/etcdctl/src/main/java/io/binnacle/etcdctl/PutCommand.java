@@ -21,7 +21,7 @@ final class PutCommand {
         }
     }
 
-    /** The request of such a command line; a missing value is read from standard input. */
+    /** Builds the request from the command line. A missing value is read from standard input. */
     static PutRequest request(Invocation call) throws CommandFailure {
         List<String> arguments = call.arguments();
         FlagValues flags = call.flags();
@@ -46,7 +46,7 @@ final class PutCommand {
 
     private static ByteString input(Invocation call) throws CommandFailure {
         try {
-            // one end is enough, on a terminal too
+            // one EOF is enough, even on a terminal
             ByteString value = ByteString.copyFrom(call.console().in().readAllBytes());
             if (value.isEmpty()) throw noValue();
             return value;

@@ -5,11 +5,11 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the replies of a watch from the member while earlier ones are still worked on, so that a compaction does not
- * overtake a slow program. One thread takes them from here.
+ * Reads watch responses from the member while earlier ones are still being processed, so that compaction does not
+ * overtake a slow program. Supports one consumer thread.
  */
 final class ReadAhead implements AutoCloseable {
-    /** How much waits here, unless one reply alone is longer; the rest stays with the member. */
+    /** Maximum bytes buffered, unless a single response is larger. The rest stays on the member. */
     static final int BYTES_MAX = 64 << 20;
 
     private final Watcher watcher;
@@ -24,7 +24,7 @@ final class ReadAhead implements AutoCloseable {
         this.watcher = watcher;
     }
 
-    /** Begins to read. */
+    /** Starts reading. */
     static ReadAhead of(Watcher watcher) {
         ReadAhead ahead = new ReadAhead(watcher);
         ahead.reader.start();
@@ -58,7 +58,7 @@ final class ReadAhead implements AutoCloseable {
         notifyAll();
     }
 
-    /** The next reply; null at the end, which follows a cancellation. */
+    /** The next response; null once the watch has ended after a cancellation. */
     synchronized @Nullable WatchResponse next() throws RpcFailure, InterruptedException {
         while (replies.isEmpty() && !ended) wait();
         WatchResponse reply = replies.poll();

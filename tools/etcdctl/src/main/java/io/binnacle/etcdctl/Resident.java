@@ -23,18 +23,23 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An etcdctl that stays and runs commands for others of the same user, so that a script with a thousand calls starts
- * one JVM and not a thousand. Who wants a command run writes a line to a named pipe: its process id, the number of
- * words, and the descriptor on which it waits for answers. Words, variables, folder and standard input are those of
- * that process (proc(5)). The answers are lines: {@code taken}; what it is to print ({@link KeptOutput}); then
- * {@code exit} with the code, or {@code no}, and then nothing has been done. It ends after a minute without a call.
- * {@code bin/.resident} is the other side.
+ * A resident etcdctl that runs commands for other processes of the same user, so that a script with a thousand calls
+ * starts one JVM instead of a thousand. It exits after a minute without calls. {@code bin/.resident} is the client
+ * side.
+ *
+ * <p>A caller writes one line to a named pipe: its process id, its argument count, and the descriptor on which it
+ * awaits the response. Arguments, environment, working directory and standard input are taken from that process
+ * (proc(5)). The response is a series of lines: {@code taken}; the output to print ({@link KeptOutput}); then either
+ * {@code exit} with the exit code, or {@code no}, meaning that nothing was done.
  */
 public final class Resident {
     private static final long IDLE_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final int CALLS_MAX = 64;
     private static final String REFUSED = "no";
-    /** Words of commands that last, start other programs or draw. Where one is a key, that costs time only. */
+    /**
+     * Names of commands that are long-running, start other programs or draw on the terminal. A key that happens to
+     * match one only costs time.
+     */
     private static final Set<String> ALONE =
             Set.of("watch", "lock", "elect", "make-mirror", "check", "snapshot", "keep-alive");
 
@@ -46,13 +51,13 @@ public final class Resident {
         this.folder = folder;
     }
 
-    /** The argument: a folder with the named pipe {@code ask}, which nobody else serves. */
+    /** Takes one argument: a directory containing the named pipe {@code ask}, which no other process is serving. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         Path folder = Path.of(arguments[0]);
         Path known = folder.resolve("pid");
         KeptOutput.clean(folder);
         Resident resident = new Resident(folder);
-        // Open for both directions, it never comes to an end when a writer leaves.
+        // Opened read-write so that it never reaches EOF when a writer closes it.
         RandomAccessFile asked = new RandomAccessFile(folder.resolve("ask").toFile(), "rw");
         Thread reader = Thread.ofPlatform().daemon().name("asked").unstarted(() -> resident.serve(asked));
         reader.start();
@@ -88,7 +93,7 @@ public final class Resident {
                 });
             }
         } catch (IOException broken) {
-            Interrupts.ended(Exits.ERROR); // the caller finds nobody and runs the command itself
+            Interrupts.ended(Exits.ERROR); // the caller finds no resident and runs the command itself
         }
     }
 
@@ -102,11 +107,11 @@ public final class Resident {
             answers.flush();
             answers.write(run(owner, process, Integer.parseInt(parts[1]), answers) + "\n");
         } catch (IOException gone) {
-            return; // it has ended and hears nothing
+            return; // the caller has exited
         }
     }
 
-    /** What the process is told in the end. */
+    /** Runs the caller's command and returns the final response line. */
     private String run(ProcessHandle owner, Path process, int count, Writer answers) throws IOException {
         List<String> words = NativeLine.split(Files.readAllBytes(process.resolve("cmdline")), count);
         if (isForItsOwnProcess(words)) return REFUSED;
@@ -126,18 +131,18 @@ public final class Resident {
             output.tell();
             return "exit " + exit;
         } catch (BorrowedInput.Refused notFromHere) {
-            return REFUSED; // every command reads before it does anything
+            return REFUSED; // safe: every command reads its input before acting
         }
     }
 
     private static boolean isForItsOwnProcess(List<String> words) {
         if (words.stream().anyMatch(ALONE::contains)) return true;
-        // Before it deletes a range it waits two seconds for an interrupt.
+        // A range delete first waits two seconds for an interrupt.
         List<String> plain = FlagParser.withoutFlags(CommandTable.root(), words);
         return plain.size() > 2 && plain.getFirst().equals("del");
     }
 
-    /** What ends a JVM with a stack trace ends the command with one. */
+    /** An exception that would terminate a JVM with a stack trace fails just the command, with the same trace. */
     private static int run(List<String> words, Console console) {
         try {
             return Etcdctl.run(words, console);

@@ -83,8 +83,8 @@ import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 
 /**
- * The methods of the API that the commands call. Functions, so that a run loads the messages of its own command and no
- * others.
+ * The API methods that commands call. They are functions so that a run loads only the message classes its command
+ * needs.
  */
 final class Rpc {
     private Rpc() {}

@@ -4,7 +4,7 @@ import io.binnacle.base.command.CommandFailure;
 import io.binnacle.client.Code;
 import io.binnacle.client.Status;
 
-/** A call that failed, with the words that Go's client has for it. */
+/** A failed call, with the same error text as in Go's client. */
 final class RpcFailure extends Exception {
     private static final long serialVersionUID = 1;
     private final Code code;
@@ -34,17 +34,17 @@ final class RpcFailure extends Exception {
         return description;
     }
 
-    /** Whether the server has certainly not begun with what it was asked. */
+    /** Whether the server definitely has not started processing the request. */
     boolean untouched() {
         return untouched;
     }
 
-    /** Whether it is this refusal of a server. */
+    /** Whether this is the given server error. */
     boolean is(String text) {
         return description.equals(text);
     }
 
-    /** What the user reads: a server's own words alone, the rest in gRPC's form. */
+    /** The user-facing message: a server's own errors verbatim, anything else in gRPC's format. */
     String text() {
         if (code == Code.DEADLINE_EXCEEDED) return "context deadline exceeded";
         boolean known =
@@ -52,15 +52,12 @@ final class RpcFailure extends Exception {
         return known ? description : raw();
     }
 
-    /** gRPC's form. */
+    /** The message in gRPC's format. */
     String raw() {
         return "rpc error: code = " + code.shown() + " desc = " + description;
     }
 
-    /**
-     * What the user could try next where there was no connection; empty where there was one. The error line itself is
-     * etcd's.
-     */
+    /** A suggestion for the user if the connection failed; otherwise empty. The error line itself matches etcd's. */
     String hint() {
         if (!description.startsWith("latest balancer error")) return "";
         if (description.contains("tls: certificate required")) {
@@ -80,7 +77,7 @@ final class RpcFailure extends Exception {
         return "check that a member listens there, or name another with --endpoints";
     }
 
-    /** As the end of a command. */
+    /** Converts this to a command failure with the given exit code. */
     CommandFailure exit(int exit) {
         return CommandFailure.of(exit, text());
     }

@@ -6,7 +6,7 @@ import io.binnacle.base.command.FlagValues;
 import io.binnacle.base.command.Invocation;
 import java.util.List;
 
-/** A command's view of the world: its settings from flags and variables, its printer, its connection. One thread. */
+/** A command's context: its settings from flags and environment, its printer and its connection. Not thread-safe. */
 final class Session implements AutoCloseable {
     private final Invocation call;
     private final Printer printer;
@@ -38,7 +38,10 @@ final class Session implements AutoCloseable {
      * @param config how to connect
      */
     record Settings(Printer printer, ClientConfig config) {
-        /** Reads flags and variables; {@code discovery} may replace the endpoints by those of DNS. */
+        /**
+         * Reads flags and environment variables. If {@code discovery} is true, endpoints from DNS may replace the
+         * configured ones.
+         */
         static Settings of(Invocation call, boolean discovery) throws CommandFailure {
             JsonLog log = new JsonLog(call.err(), "");
             Environment.apply(call, log);
@@ -47,7 +50,7 @@ final class Session implements AutoCloseable {
             Printer printer = Printer.of(call);
             TlsSettings tls = tls(call);
             tls.check(call.console());
-            // the domain is asked, and may be unknown, where its answer does not count
+            // the lookup runs, and may fail, even if its result is unused
             List<String> found = Discovery.endpoints(call);
             List<String> endpoints = discovery ? found : flags.strings("endpoints");
             List<String> trimmed =
@@ -96,7 +99,7 @@ final class Session implements AutoCloseable {
             return credentials(call, flags.string("user"), flags.string("password"), "Password: ");
         }
 
-        /** A user as {@code name[:password]}; the password is asked for where it is nowhere. */
+        /** Parses a user given as {@code name[:password]}, and prompts for the password if none was supplied. */
         static Credentials credentials(Invocation call, String user, String password, String prompt) {
             if (user.isEmpty()) return Credentials.NOBODY;
             if (!password.isEmpty()) return new Credentials("", user, password);
@@ -123,13 +126,13 @@ final class Session implements AutoCloseable {
         return config;
     }
 
-    /** One call; a failure ends the command with code 1. */
+    /** Makes one call; on failure the command exits with code 1. */
     <Q extends MessageLite, R extends MessageLite> R ask(Method<Q, R> method, Q request, long nanos)
             throws CommandFailure {
         return ask(method, request, nanos, Exits.ERROR);
     }
 
-    /** One call; a failure ends the command with this code. */
+    /** Makes one call; on failure the command exits with the given code. */
     <Q extends MessageLite, R extends MessageLite> R ask(Method<Q, R> method, Q request, long nanos, int exit)
             throws CommandFailure {
         try {

@@ -20,7 +20,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
-/** {@code snapshot save}: into a file of another name first, which gets its own name when it is whole and durable. */
+/** {@code snapshot save}: writes to a temporary file and renames it once it is complete and durable. */
 final class SnapshotCommand {
     private static final int BLOCK_BYTES = 512;
     private static final int SUM_BYTES = 32;
@@ -86,7 +86,7 @@ final class SnapshotCommand {
         }
     }
 
-    /** Copies the stream into the file; gives the storage version that the server named. */
+    /** Copies the stream to the file and returns the storage version reported by the server. */
     private String fetch(FileChannel file) throws CommandFailure, InterruptedException, IOException {
         long began = System.nanoTime();
         boolean bounded = call.flags().given("command-timeout");
@@ -127,7 +127,7 @@ final class SnapshotCommand {
         }
     }
 
-    /** Only the connection is always bounded: the copy of a large database takes its time. */
+    /** Only connecting always has a timeout, since copying a large database takes a long time. */
     private Client.Stream<SnapshotRequest, SnapshotResponse> open(long nanos) throws RpcFailure, InterruptedException {
         try {
             return session.client().stream(Rpc.snapshot(), false, call.flags().nanos("command-timeout"), nanos);
@@ -137,7 +137,7 @@ final class SnapshotCommand {
         }
     }
 
-    /** The first piece tells whether the stream could be opened at all. */
+    /** The first chunk shows whether the stream could be opened at all. */
     private @org.jspecify.annotations.Nullable SnapshotResponse first(
             Client.Stream<SnapshotRequest, SnapshotResponse> stream) throws RpcFailure, InterruptedException {
         try {

@@ -23,13 +23,13 @@ import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is said about TLS.
+ * The TLS options.
  *
- * @param configured whether anything is: then endpoints without a scheme are secured
- * @param certificate file of the client's certificate, or empty
- * @param key file of its key, or empty
- * @param authority file of trusted certificates, or empty for the system's
- * @param unchecked whether the server's certificate is taken as it is
+ * @param configured whether any option is set, in which case endpoints without a scheme use TLS
+ * @param certificate the client certificate file, or empty
+ * @param key the client key file, or empty
+ * @param authority the CA certificates file, or empty for the system's CAs
+ * @param unchecked whether to skip verification of the server's certificate
  */
 record TlsSettings(boolean configured, String certificate, String key, String authority, boolean unchecked) {
     /** Checks what can be checked without a server. */
@@ -46,12 +46,12 @@ record TlsSettings(boolean configured, String certificate, String key, String au
         }
     }
 
-    /** The context of connections. */
+    /** Builds the SSL context for connections. */
     SSLContext context(Console console) throws CommandFailure {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             KeyManager[] keys = certificate.isEmpty() ? null : keys(console.file(certificate), console.file(key));
-            TrustManager[] trust = null; // the system's
+            TrustManager[] trust = null; // system default
             if (unchecked) {
                 trust = new TrustManager[] {new TrustEverybody()};
             } else if (!authority.isEmpty()) {
@@ -73,7 +73,7 @@ record TlsSettings(boolean configured, String certificate, String key, String au
         }
     }
 
-    /** A file without any certificate trusts nobody, and is no error. */
+    /** A file with no certificates is not an error; nothing is then trusted. */
     private static TrustManager[] trusted(Path file) throws IOException, GeneralSecurityException {
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);
@@ -90,7 +90,7 @@ record TlsSettings(boolean configured, String certificate, String key, String au
         return factory.getTrustManagers();
     }
 
-    /** One certificate, null where it cannot be read: then it is not trusted. */
+    /** Parses one certificate; null if it is malformed, in which case it is not trusted. */
     private static @Nullable Certificate certificate(CertificateFactory certificates, String pem) {
         try {
             return certificates.generateCertificate(

@@ -27,8 +27,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the cache of classes is trained with: the commands that are run most, against a server that answers them, in
- * each form of output, and the refusals, so that all they need has been loaded and run once.
+ * The training run for the class cache. Exercises the most common commands against a stub server in every output
+ * format, plus the error paths, so that everything they need is loaded and run once.
  */
 public final class Training {
     private static final ResponseHeader HEADER = ResponseHeader.newBuilder()
@@ -50,7 +50,8 @@ public final class Training {
     private Training() {}
 
     /**
-     * Runs them; the first argument is a folder for what is needed on the way, made if absent and left as it is then.
+     * Runs the training commands. The first argument is a scratch directory, which is created if missing and is not
+     * cleaned up.
      */
     public static void main(String[] arguments) throws IOException, GeneralSecurityException, InterruptedException {
         try (TrainingServer server = new TrainingServer()) {

@@ -5,36 +5,36 @@ import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Takes any certificate: what {@code --insecure-skip-tls-verify} asks for. */
+/** Accepts any certificate, for {@code --insecure-skip-tls-verify}. */
 final class TrustEverybody extends X509ExtendedTrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type) {
-        // everybody
+        // always trusted
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) {
-        // everybody
+        // always trusted
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) {
-        // everybody
+        // always trusted
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type) {
-        // everybody
+        // always trusted
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) {
-        // everybody
+        // always trusted
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) {
-        // everybody
+        // always trusted
     }
 
     @Override

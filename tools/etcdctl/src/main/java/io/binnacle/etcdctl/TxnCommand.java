@@ -11,7 +11,9 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@code txn}: compares, then what to do on success, then what on failure, each block closed by an empty line. */
+/**
+ * {@code txn}: reads comparisons, success operations and failure operations, each block terminated by an empty line.
+ */
 final class TxnCommand {
     private static final int CRASH_EXIT = 2;
 
@@ -55,7 +57,7 @@ final class TxnCommand {
         call.out().line(text).flush();
     }
 
-    /** The next line of a block without blanks around it; null at its end, which is an empty line. */
+    /** The block's next line, trimmed; null at the empty line that ends the block. */
     private @Nullable String line() throws CommandFailure {
         String line = lines.next();
         if (line == null) throw CommandFailure.of(Exits.INVALID_INPUT, "EOF");
@@ -74,7 +76,7 @@ final class TxnCommand {
             call.err().print(program.usage(command) + "\n");
             throw CommandFailure.of(Exits.INVALID_INPUT, "invalid txn request: " + line);
         }
-        if (operation.flags().bool("help")) { // etcd prints the help and then waits for ever, which Go ends
+        if (operation.flags().bool("help")) { // etcd prints the help, then deadlocks, and Go aborts it
             call.out().print(program.help(command)).flush();
             call.err()
                     .line("fatal error: all goroutines are asleep - deadlock!")

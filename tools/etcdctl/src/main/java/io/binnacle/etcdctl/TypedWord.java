@@ -5,16 +5,17 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** The first word of standard input's first line, as {@code user add --interactive=false} takes a password. */
+/**
+ * Reads the first word of the first line of standard input, which is how {@code user add --interactive=false} reads a
+ * password.
+ */
 final class TypedWord {
 
     private static final int BYTES_MAX = 1 << 16;
 
     private TypedWord() {}
 
-    /**
-     * Reads no further than the blank after the word: on a terminal, or from a pipe that stays open, no end would come.
-     */
+    /** Stops at the whitespace after the word, because a terminal or a pipe that stays open would never reach EOF. */
     static String read(InputStream in) throws IOException {
         ByteArrayOutputStream word = new ByteArrayOutputStream();
         for (int next = in.read(); next >= 0 && next != '\n' && word.size() < BYTES_MAX; next = in.read()) {

@@ -50,7 +50,7 @@ final class WatchCommand {
             for (WatchResponse reply = ahead.next(); reply != null; reply = ahead.next()) printer.print(reply);
         } catch (RpcFailure e) {
             if (e.is("context canceled")) {
-                return; // by this side, which is at its end
+                return; // canceled locally during shutdown
             }
             printer.print(WatchResponse.newBuilder()
                     .setCanceled(true)
@@ -109,14 +109,14 @@ final class WatchCommand {
         try {
             watcher.open();
         } catch (RpcFailure e) {
-            // who follows the watch asks again, and says so
+            // the watch's thread retries and reports the error
         }
         watchers.add(watcher);
         WatchPrinter printer = new WatchPrinter(call, session.printer(), parts.child());
         ClientConfig.thread(() -> follow(watcher, printer)).start();
     }
 
-    /** A watch that fails in the background ends the program, as it would in the foreground. */
+    /** A watch that fails in the background terminates the program, as it would in the foreground. */
     private void follow(Watcher watcher, WatchPrinter printer) {
         try {
             deliver(watcher, printer);

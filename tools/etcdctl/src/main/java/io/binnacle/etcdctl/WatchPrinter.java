@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Prints what a watch delivers, and runs the child command for each event. */
+/** Prints watch responses and runs the child command for each event. */
 final class WatchPrinter {
     private static final String COMPACTED = "etcdserver: mvcc: required revision has been compacted";
 
@@ -30,7 +30,7 @@ final class WatchPrinter {
         this.child = List.copyOf(child);
     }
 
-    /** Prints one reply; watches that share the output take turns. */
+    /** Prints one response; watches that share the output take turns. */
     void print(WatchResponse reply) throws CommandFailure, InterruptedException {
         synchronized (printer) {
             boolean refused = reply.getCanceled() && reply.getCompactRevision() == 0;
@@ -41,7 +41,7 @@ final class WatchPrinter {
             } else if (reply.getEventsCount() == 0) {
                 call.out().line("progress notify: " + reply.getHeader().getRevision());
             }
-            // A watch that was never made has no header: Go's client makes up that reply.
+            // A watch that was never created has no header, because Go's client synthesizes that response.
             form(refused ? REFUSED : reply);
             call.out().flush();
             for (Event event : child.isEmpty() ? List.<Event>of() : reply.getEventsList()) {

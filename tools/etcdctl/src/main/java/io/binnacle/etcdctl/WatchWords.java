@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a watch command line asks for.
+ * A parsed watch command line.
  *
- * @param keys the key, perhaps the end of a range
- * @param child words of the program to run for each event; may be empty
+ * @param keys the key and an optional range end
+ * @param child the program and arguments to run for each event; may be empty
  */
 record WatchWords(List<String> keys, List<String> child) {
     WatchWords {
@@ -20,7 +20,7 @@ record WatchWords(List<String> keys, List<String> child) {
         child = List.copyOf(child);
     }
 
-    /** Takes a command line apart: {@code line} is all of it, since only there the separator can be seen. */
+    /** Parses a command line. {@code line} is the complete line, since the separator is visible only there. */
     static WatchWords of(List<String> line, List<String> positionals, Map<String, String> environment)
             throws CommandFailure {
         int word = line.indexOf("watch");
@@ -29,7 +29,7 @@ record WatchWords(List<String> keys, List<String> child) {
         if (separator >= 0 && child.isEmpty()) {
             throw Exits.badArguments("bad number of arguments (found separator --, but no commands)");
         }
-        // Cut at the last such word, as etcd does.
+        // Split at the last occurrence of the program name, as etcd does.
         List<String> keys = child.isEmpty()
                 ? positionals
                 : positionals.subList(0, Math.max(0, positionals.lastIndexOf(child.getFirst())));
@@ -45,7 +45,7 @@ record WatchWords(List<String> keys, List<String> child) {
         return new WatchWords(keys, child);
     }
 
-    /** The request of these words and the flags beside them. */
+    /** Builds the request from these arguments and the flags. */
     WatchCreateRequest request(Invocation call) throws CommandFailure {
         FlagValues flags = call.flags();
         ByteString key = KeyRanges.bytes(keys.getFirst());

@@ -8,25 +8,25 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One watch on a stream of its own, which goes on where it was when the connection breaks. One thread reads; another
- * may ask for progress.
+ * One watch on its own stream, which resumes where it left off if the connection breaks. One thread reads; another may
+ * request progress.
  */
 final class Watcher implements AutoCloseable {
     private static final long PAUSE_NANOS = 100_000_000;
-    /** How often in a row a watch may be refused for its token, which is new each time. */
+    /** Maximum consecutive rejections for a stale token. Each attempt uses a new token. */
     private static final int STALE_MAX = 5;
 
     private final Client client;
     private final WatchCreateRequest request;
     private Client.@Nullable Stream<WatchRequest, WatchResponse> stream;
-    /** The first revision that has not been seen yet; 0 where that is "now". */
+    /** The first revision not yet seen; 0 means the current revision. */
     private long next;
-    /** After how many refusals in a row for want of a leader it ends. */
+    /** The watch fails after this many consecutive "no leader" errors. */
     private final int leaderlessMax;
 
     private int leaderless;
     private int stale;
-    /** What follows a refusal of the watch: the end. */
+    /** Set once the server rejects the watch. */
     private boolean ended;
 
     private Watcher(Client client, WatchCreateRequest request, int leaderlessMax) {
@@ -36,19 +36,19 @@ final class Watcher implements AutoCloseable {
         this.leaderlessMax = leaderlessMax;
     }
 
-    /** One that waits where there is no leader. */
+    /** A watcher that waits while there is no leader. */
     static Watcher patient(Client client, WatchCreateRequest request) {
         return new Watcher(client, request, Integer.MAX_VALUE);
     }
 
-    /** One that fails where no endpoint has a leader, so that its user can look elsewhere. */
+    /** A watcher that fails if no endpoint has a leader, so that the user can try elsewhere. */
     static Watcher impatient(Client client, WatchCreateRequest request) {
         int endpoints = client.endpoints();
-        // not all may be connected in the first round
+        // some may not be connected in the first round
         return new Watcher(client, request, endpoints == 1 ? 1 : 2 * endpoints);
     }
 
-    /** Opens the stream and asks for the watch, without waiting. */
+    /** Opens the stream and sends the create request without waiting for the response. */
     synchronized void open() throws RpcFailure, InterruptedException {
         if (stream == null) {
             stream = client.stream(Rpc.watch(), true, Client.FOREVER, Client.FOREVER);
@@ -58,7 +58,7 @@ final class Watcher implements AutoCloseable {
         }
     }
 
-    /** Asks the server to say how far it is. */
+    /** Requests a progress notification. */
     synchronized void askProgress() throws InterruptedException {
         if (stream != null) {
             stream.send(WatchRequest.newBuilder()
@@ -74,7 +74,7 @@ final class Watcher implements AutoCloseable {
         return now;
     }
 
-    /** The next reply that somebody wants to know of; null at the end, which follows a cancellation. */
+    /** The next response of interest to the caller; null once the watch has ended after a cancellation. */
     @Nullable
     WatchResponse next() throws RpcFailure, InterruptedException {
         while (!ended) {
@@ -90,7 +90,7 @@ final class Watcher implements AutoCloseable {
                     && reply.getCanceled()
                     && client.stale(reply.getCancelReason())
                     && ++stale < STALE_MAX;
-            if (reply == null || refused) { // the server went away, or knows the caller no more: go on where this was
+            if (reply == null || refused) { // server gone or credentials stale: resume from here
                 close();
                 LockSupport.parkNanos(PAUSE_NANOS);
                 continue;

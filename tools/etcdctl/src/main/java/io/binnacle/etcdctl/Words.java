@@ -16,7 +16,7 @@ final class Words {
 
     private Words() {}
 
-    /** The words of a line: quoted in either way, or bare. */
+    /** Splits a line into single-quoted, double-quoted or bare words. */
     static List<String> split(String line) throws CommandFailure {
         List<String> words = new ArrayList<>();
         Matcher matcher = WORD.matcher(line);
@@ -33,7 +33,10 @@ final class Words {
         return words;
     }
 
-    /** Where the quoted string that begins a text ends, behind its closing quote; -1 where none begins. */
+    /**
+     * The index just past the closing quote of the string that starts the text; -1 if the text does not start with a
+     * quoted string.
+     */
     static int quotedEnd(String text) {
         if (text.startsWith("`")) return text.indexOf('`', 1) + 1 == 0 ? -1 : text.indexOf('`', 1) + 1;
         if (!text.startsWith("\"")) return -1;
@@ -47,7 +50,7 @@ final class Words {
         return -1;
     }
 
-    /** The value of a quoted string, null where an escape is none of Go's. */
+    /** The value of a quoted string; null if an escape is invalid in Go. */
     static @Nullable String unquote(String quoted) {
         if (quoted.startsWith("`")) {
             return quoted.substring(1, quoted.length() - 1).replace("\r", "");

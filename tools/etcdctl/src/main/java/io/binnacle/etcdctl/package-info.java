@@ -1,8 +1,8 @@
 /**
- * {@code etcdctl}: a client of any etcd v3 cluster, with etcd's commands, outputs and exit codes.
+ * {@code etcdctl}: a client for any etcd v3 cluster, with etcd's commands, output and exit codes.
  *
- * <p>Entry point: {@link io.binnacle.etcdctl.Etcdctl}. Owning thread: the one that runs the program; streams deliver on
- * gRPC's threads into bounded queues. Must not know: files of a data directory, the server's classes.
+ * <p>Entry point: {@link io.binnacle.etcdctl.Etcdctl}. Owning thread: the one that runs the program; streams deliver
+ * into bounded queues from gRPC's threads. Must not depend on data directory files or server classes.
  */
 @NullMarked
 package io.binnacle.etcdctl;

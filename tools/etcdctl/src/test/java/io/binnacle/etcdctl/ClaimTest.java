@@ -17,7 +17,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A claim that was made at revision 5, behind an older one that goes at revision 8. */
+/** Tests a claim made at revision 5, queued behind an older one that is deleted at revision 8. */
 class ClaimTest {
 
     private static final KeyValue OLDER = KeyValue.newBuilder()
@@ -25,7 +25,7 @@ class ClaimTest {
             .setCreateRevision(3)
             .build();
 
-    /** When the own key was created as the member has it at the end; 0 if it is gone. */
+    /** The create revision of the claim's key as the member finally reports it; 0 if the key is gone. */
     private long ownCreated = 5;
 
     private volatile boolean olderGone;

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What is asked again when a member refuses. */
+/** Tests which calls are retried when a member rejects them. */
 class ClientTest {
     private static final Status OLD = new Status(Code.INVALID_ARGUMENT, "etcdserver: revision of auth store is old");
 
@@ -41,7 +41,7 @@ class ClientTest {
     private RpcLoops loops;
     private RpcServer server;
 
-    /** A member that refuses the first two calls. */
+    /** Starts a member that rejects the first two calls. */
     @BeforeEach
     void start() throws Exception {
         loops = RpcLoops.start(1, "member", failures::add);
@@ -67,7 +67,7 @@ class ClientTest {
                 if (calls.incrementAndGet() <= 2) {
                     call.finish(refusal);
                 } else {
-                    call.reply(Bytes.of(new byte[0])); // the default of every message
+                    call.reply(Bytes.of(new byte[0])); // the default instance of any message
                 }
             }
 

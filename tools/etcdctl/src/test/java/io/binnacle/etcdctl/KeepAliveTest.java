@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Renewals of a lease at a member that refuses some of them. */
+/** Tests lease renewal against a member that rejects some attempts. */
 @Timeout(20)
 class KeepAliveTest {
     private static final Credentials USER = new Credentials("", "u", "pw");

@@ -19,7 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * A leader whose proposal is of revision 3 at a member that has compacted what is before revision 8 and stands at 9.
+ * Tests a leader whose proposal dates from revision 3, on a member that is compacted at revision 8 and currently at 9.
  */
 class LeaderWatchTest {
 
@@ -69,7 +69,7 @@ class LeaderWatchTest {
         }
     }
 
-    /** The revisions of what is told in so many rounds. */
+    /** The revisions reported over the given number of rounds. */
     private List<Long> told(int rounds) throws Exception {
         List<Long> told = new ArrayList<>();
         try (ScriptedMember member = new ScriptedMember(List.of(

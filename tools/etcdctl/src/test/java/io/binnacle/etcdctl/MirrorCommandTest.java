@@ -33,7 +33,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** {@code make-mirror} between clusters that take requests and replies of different sizes. */
+/** Tests {@code make-mirror} between clusters with different request and response size limits. */
 class MirrorCommandTest {
     private static final int KEYS = 20;
     private static final int VALUE_BYTES = 30_000;
@@ -55,7 +55,7 @@ class MirrorCommandTest {
         return ByteString.copyFromUtf8("k" + (char) ('a' + number));
     }
 
-    /** Has all keys, then changes them all in one transaction, and has compacted what follows. */
+    /** A source that holds all keys, changes them all in one transaction, and reports later revisions as compacted. */
     private static List<RpcMethod> source() {
         return List.of(
                 ScriptedMember.method("KV", "Range", CallKind.UNARY, (call, message) -> {
@@ -93,7 +93,7 @@ class MirrorCommandTest {
                 }));
     }
 
-    /** Takes requests of so many bytes, and transactions of so many changes. */
+    /** A destination with the given limits on request size and operations per transaction. */
     private List<RpcMethod> target(int bytesMax, int opsMax) {
         return List.of(
                 ScriptedMember.method("KV", "Put", CallKind.UNARY, (call, message) -> {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A password that is typed on a terminal, which util-linux's {@code script} lends. */
+/** Tests password entry on a terminal provided by util-linux's {@code script}. */
 class PasswordPromptTest {
     private static final Path SCRIPT = Path.of("/usr/bin/script");
 
@@ -43,7 +43,7 @@ class PasswordPromptTest {
             in.write("hidden\n".getBytes(StandardCharsets.US_ASCII));
             in.flush();
 
-            String rest = until(out, "noflsh"); // among the terminal's settings, behind that of the echo
+            String rest = until(out, "noflsh"); // a terminal setting listed after echo
 
             assertThat(rest).doesNotContain("hidden").contains(" echo ");
             assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();

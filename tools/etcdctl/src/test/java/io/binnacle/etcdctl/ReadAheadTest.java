@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** A watch with more changes than the connection holds. */
+/** Tests a watch with more changes than the connection can buffer. */
 class ReadAheadTest {
     private static final int CHANGES = 12;
     private static final ByteString VALUE = ByteString.copyFrom(new byte[1_000_000]);

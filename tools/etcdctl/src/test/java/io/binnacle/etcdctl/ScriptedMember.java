@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 
-/** A member that says what a test wants, and the client that talks to it. */
+/** A member with scripted responses, and a client connected to it. */
 final class ScriptedMember implements AutoCloseable {
 
     private final ConcurrentLinkedQueue<Throwable> failures = new ConcurrentLinkedQueue<>();
@@ -31,7 +31,7 @@ final class ScriptedMember implements AutoCloseable {
     private final RpcServer server;
     final Client client;
 
-    /** What a message is answered with. */
+    /** Responds to a message. */
     interface Answer {
         void to(Call call, Bytes message) throws IOException;
     }

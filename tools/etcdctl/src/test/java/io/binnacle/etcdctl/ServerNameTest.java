@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whom the certificate of a member is good for, and what is said of one that is not: as by etcd's own tool. */
+/** Host name verification of a member's certificate, and its error messages, match etcd's own tool. */
 @Timeout(60)
 class ServerNameTest {
     private static final String REFUSED =
@@ -75,7 +75,7 @@ class ServerNameTest {
                 subject, "secp256r1", now.minus(Duration.ofHours(2)), now.plus(left), issuer, new SecureRandom());
     }
 
-    /** What comes of a call to a member with a certificate of these names. */
+    /** The outcome of calling a member whose certificate has these names. */
     private String call(String host, String commonName, String... names) throws Exception {
         return call(
                 host,
@@ -86,7 +86,10 @@ class ServerNameTest {
                         Duration.ofHours(1)));
     }
 
-    /** What comes of each of so many calls; if they are several, to a member that wants to see a certificate. */
+    /**
+     * The common outcome of the given number of calls. With more than one call, the member requires a client
+     * certificate.
+     */
     private String call(String host, int runs, Made own) throws Exception {
         Path certificate = Files.writeString(folder.resolve("server.crt"), own.certificatePem());
         Path key = Files.writeString(folder.resolve("server.key"), own.keyPem());
@@ -139,7 +142,7 @@ class ServerNameTest {
                     client.unary(Rpc.range(), RangeRequest.getDefaultInstance(), TimeUnit.MILLISECONDS.toNanos(100));
                     return "served";
                 } catch (RpcFailure refused) {
-                    // else there was no outcome yet
+                    // otherwise no outcome yet
                     if (refused.description().startsWith("latest")) return refused.description();
                 }
             }

@@ -20,7 +20,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files of certificates and keys that do not go together are refused in the words of etcd's tool. */
+/** Mismatched certificate and key files are rejected with the same messages as in etcd's tool. */
 class TlsSettingsTest {
     private final Path folder;
 

@@ -7,10 +7,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/** Compared with what etcdctl 3.7.3 took as the password. */
+/** The expected values are the passwords that etcdctl 3.7.3 read. */
 class TypedWordTest {
 
-    /** The word, and what is left unread: where that is a terminal's next line, asking for it would wait for ever. */
+    /**
+     * Reads the word and checks how much is left unread. On a terminal, reading into the next line would block forever.
+     */
     private static String read(String typed, int left) throws IOException {
         ByteArrayInputStream in = new ByteArrayInputStream(typed.getBytes(StandardCharsets.UTF_8));
         String word = TypedWord.read(in);

@@ -24,7 +24,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** A watch whose member goes away after each message. */
+/** Tests a watch whose member disconnects after each message. */
 class WatcherTest {
 
     private static final long NEWEST = 9;
@@ -32,7 +32,8 @@ class WatcherTest {
     private final List<Long> starts = new CopyOnWriteArrayList<>();
 
     /**
-     * Two events at a time of a key that was put in each revision; headers name the newest revision, as members' do.
+     * Serves two events at a time for a key that was put at every revision. Headers carry the latest revision, as on a
+     * real member.
      */
     private void serve(Call call, Bytes message) throws IOException {
         long start =

@@ -9,12 +9,12 @@ import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One piece of work at a time beside what its owner does, which is one thread. A failure is told once, at the next call
- * that waits.
+ * Runs one background task at a time for a single owning thread. A failure is reported once, by the next call that
+ * waits.
  */
 final class Beside implements AutoCloseable {
 
-    /** What is done beside. */
+    /** A background task. */
     @FunctionalInterface
     interface Work {
         void run() throws IOException;
@@ -28,12 +28,12 @@ final class Beside implements AutoCloseable {
                 Thread.ofPlatform().name(name).daemon().factory());
     }
 
-    /** Whether what was begun goes on. */
+    /** Whether a task is still running. */
     boolean isBusy() {
         return last != null && !last.isDone();
     }
 
-    /** Begins with this once the work before is done; fails if that did. */
+    /** Waits for the previous task, then starts this one. Throws if the previous task failed. */
     void begin(Work work) throws IOException {
         await();
         last = thread.submit(() -> {
@@ -42,7 +42,7 @@ final class Beside implements AutoCloseable {
         });
     }
 
-    /** Waits for what was begun, and fails if that did. */
+    /** Waits for the current task and throws if it failed. */
     void await() throws IOException {
         Future<?> begun = last;
         if (begun == null) return;

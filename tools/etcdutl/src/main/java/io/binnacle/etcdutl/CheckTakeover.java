@@ -16,8 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * {@code check takeover}: whether Binnacle can go on with the directory of a stopped member, and what stands in the
- * way. Nothing is changed.
+ * {@code check takeover}: checks whether Binnacle can take over a stopped member's data directory, and lists any
+ * obstacles. Changes nothing.
  */
 final class CheckTakeover {
 
@@ -60,7 +60,7 @@ final class CheckTakeover {
                         + applied);
     }
 
-    /** What the database holds must be in the log, or numbers would be given out twice. */
+    /** The log must cover everything in the database, or indexes would be assigned twice. */
     private static void checkLog(Path wal, long applied, String db, List<String> found) {
         SystemDisk disk = new SystemDisk();
         try {

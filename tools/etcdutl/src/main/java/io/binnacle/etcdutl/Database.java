@@ -12,14 +12,14 @@ import io.binnacle.io.SystemDisk;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Opening of a database file that no process holds, with etcd's words for what can be wrong. */
+/** Opens a database file that no process is using, and reports errors with etcd's messages. */
 final class Database {
     private static final long LOCK_POLL_MILLIS = 50;
     private static final int CRASH_EXIT = 2;
 
     private Database() {}
 
-    /** The file of a name, which must exist. */
+    /** Resolves a file name. The file must exist. */
     static Path existing(Invocation call, String name) throws CommandFailure {
         Path path = call.console().file(name);
         if (!Files.exists(path)) throw CommandFailure.of(1, "stat " + name + ": no such file or directory");
@@ -27,16 +27,16 @@ final class Database {
     }
 
     /**
-     * Opens it and waits for its lock as long as {@code --timeout} says; 0 is without end.
+     * Opens the database, waiting up to {@code --timeout} for its lock; 0 waits indefinitely.
      *
-     * @throws BoltException if a page that opening reads breaks the format
+     * @throws BoltException if a page read while opening is malformed
      */
     static BoltFile open(Invocation call, Path path, String name, boolean readOnly, UtlLog log)
             throws CommandFailure, InterruptedException {
         return open(new SystemDisk(), call, path, name, readOnly, log);
     }
 
-    /** The same on a disk of one's own. */
+    /** Opens the database in the same way on the given disk. */
     static BoltFile open(Disk disk, Invocation call, Path path, String name, boolean readOnly, UtlLog log)
             throws CommandFailure, InterruptedException {
         long nanos = call.flags().nanos("timeout");
@@ -68,13 +68,13 @@ final class Database {
         return CommandFailure.silent(CRASH_EXIT);
     }
 
-    /** A page that breaks the format: the place is named, the exit code is that of etcd's crash. */
+    /** Reports a malformed page with its location, using the exit code of etcd's crash. */
     static CommandFailure damaged(Invocation call, BoltException e) {
         call.err().line("panic: " + e.getMessage());
         return CommandFailure.silent(CRASH_EXIT);
     }
 
-    /** Creates a bucket of the store, if it is absent, and puts a pair. */
+    /** Puts a key-value pair, creating the bucket if necessary. */
     static void put(io.binnacle.bolt.BoltWriter writer, Bucket bucket, Bytes key, Bytes value) {
         writer.createBucket(bucket.bucketName());
         writer.put(bucket.bucketName(), key, value);

@@ -19,13 +19,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 
-/** {@code defrag}: writes the database of a stopped member anew beside the old one, then puts it in its place. */
+/**
+ * {@code defrag}: rewrites a stopped member's database to a new file next to the old one, then replaces the old one.
+ */
 final class Defrag {
-    /** A transaction of the new file ends after this many pairs or bytes: it lives in memory. */
+    /** A transaction on the new file is committed after this many pairs or bytes, since it is held in memory. */
     private static final int PAIRS_MAX = 10_000;
 
     private static final long BYTES_MAX = 16L << 20;
-    /** Rewritten pages are filled as etcd fills them: little will be put between old revisions. */
+    /** The same page fill factor as in etcd, since little will be inserted between old revisions. */
     private static final double FILL = 0.9;
 
     private Defrag() {}
@@ -89,18 +91,21 @@ final class Defrag {
         }
     }
 
-    /** The new file belongs to whom the old one did: who defragments may be root, the member another user. */
+    /**
+     * Gives the new file the old file's ownership, since root may be defragmenting for a member that runs as another
+     * user.
+     */
     private static void inherit(Path old, Path made) throws IOException {
-        // the mode last: a new owner takes bits of it away
+        // mode last: changing the owner clears some bits
         for (String attribute : new String[] {"unix:uid", "unix:gid", "unix:mode"}) {
             Object value = Files.getAttribute(old, attribute);
             if (!value.equals(Files.getAttribute(made, attribute))) Files.setAttribute(made, attribute, value);
         }
     }
 
-    /** Copies all pairs; gives the size of the new file and how much of it is in use. */
+    /** Copies all pairs and returns the new file's total and in-use sizes. */
     private static long[] rewrite(BoltFile from, Path scratch, ProgressBar progress) throws IOException {
-        Files.deleteIfExists(scratch); // left by a process of the same id that was killed
+        Files.deleteIfExists(scratch); // left by a killed process with the same id
         BoltOptions options = BoltOptions.defaults()
                 .withPageSize(from.pageSize())
                 .withFillPercent(FILL)
@@ -153,7 +158,7 @@ final class Defrag {
         try {
             Files.deleteIfExists(scratch);
         } catch (IOException e) {
-            return; // the next start of a member removes it by its name
+            return; // a member removes it by name at its next start
         }
     }
 }

@@ -4,8 +4,8 @@ import io.binnacle.io.DiskFile;
 import java.io.IOException;
 
 /**
- * Has a growing file written out beside the writing: the system alone would begin when the memory is full of it, or at
- * the last sync. One thread at a time.
+ * Syncs a growing file in the background while it is being written. Otherwise the OS would not start writeback until
+ * memory fills up or the final sync. For use by one thread at a time.
  */
 final class EarlySync implements AutoCloseable {
     private static final long BYTES = 64 << 20;
@@ -14,13 +14,17 @@ final class EarlySync implements AutoCloseable {
     private final Beside syncs = new Beside("early-sync");
     private long begun;
 
-    /** Takes over the file, which is open for this alone: syncs and writes of one {@link DiskFile} may not meet. */
+    /**
+     * Takes ownership of a file opened solely for this purpose, since syncs and writes on one {@link DiskFile} must not
+     * overlap.
+     */
     EarlySync(DiskFile file) {
         this.file = file;
     }
 
     /**
-     * The file is that long now. Fails if an earlier sync did: a later one may hold good again, without what was lost.
+     * Reports the file's current length. Throws if an earlier sync failed, because a later sync could succeed even
+     * though data was lost.
      */
     void grown(long bytes) throws IOException {
         if (bytes - begun < BYTES || syncs.isBusy()) return;
@@ -28,7 +32,7 @@ final class EarlySync implements AutoCloseable {
         begun = bytes;
     }
 
-    /** Waits for what was begun, and fails if it did. */
+    /** Waits for any sync in progress and throws if it failed. */
     @Override
     public void close() throws IOException {
         try (file) {

@@ -15,13 +15,13 @@ import java.io.FileOutputStream;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The program and the table of its commands. */
+/** The etcdutl entry point and command table. */
 public final class Etcdutl {
     private static final String API_VERSION = "3.7";
 
     private Etcdutl() {}
 
-    /** Runs the program and ends the JVM with its exit code. */
+    /** Runs the program and exits the JVM with its exit code. */
     public static void main(String[] arguments) {
         Console console = new Console(
                 System.getenv(),
@@ -34,7 +34,7 @@ public final class Etcdutl {
         Runtime.getRuntime().halt(run(NativeLine.of(arguments), console));
     }
 
-    /** Runs a command line and gives the exit code. */
+    /** Runs a command line and returns the exit code. */
     public static int run(List<String> arguments, Console console) {
         return new Program(root(), new ProgramStyle(false, false, "", List.of(), true), "").run(arguments, console);
     }
@@ -86,7 +86,7 @@ public final class Etcdutl {
                         takeover());
     }
 
-    /** Left out of the help, which is etcd's to the letter. */
+    /** Hidden so that the help text matches etcd's exactly. */
     private static Command takeover() {
         return new Command("check", "Checks the directory of a stopped member")
                 .hide()

@@ -17,7 +17,7 @@ import io.binnacle.mvcc.MvccView;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** {@code hashkv}: the hash that all members of a cluster agree on, from a file. */
+/** {@code hashkv}: computes from a file the hash that all members of a cluster agree on. */
 final class HashKv {
     private HashKv() {}
 
@@ -25,7 +25,7 @@ final class HashKv {
         OutputFormat format = OutputFormat.of(call);
         String name = call.arguments().getFirst();
         Path path = Database.existing(call, name);
-        // The store's own opening waits for the lock without end; this one does not.
+        // Opening the store waits for the lock indefinitely, so first open the file with a timeout.
         try (var _ = Database.open(
                 call, path, name, false, new UtlLog(new Output(java.io.OutputStream.nullOutputStream()), ""))) {
             call.err().flush();
@@ -45,7 +45,7 @@ final class HashKv {
     }
 
     private static HashAnswer hash(Path path, String name, long revision) throws CommandFailure, InterruptedException {
-        // nothing is written, so nobody need be woken
+        // nothing is written, so no wake-ups are needed
         BackendConfig config = BackendConfig.defaults(() -> {}, () -> {}, _ -> {});
         try (BoltBackend backend = BoltBackend.open(new SystemDisk(), path, config, new SystemClock(), () -> {})) {
             MvccStore store = MvccStore.restore(backend, MvccConfig.DEFAULT, (_, _) -> {});

@@ -15,15 +15,15 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The members of a new cluster as they are named on a command line, with the ids that etcd gives them.
+ * The members of a new cluster as given on the command line, with the ids etcd would assign.
  *
- * @param members ascending by id
+ * @param members in ascending id order
  * @param clusterId unsigned
  */
 record InitialCluster(List<Founder> members, long clusterId) {
-    /** One of them. */
+    /** A founding member. */
     record Founder(long id, String name, List<String> peerUrls) {
-        /** What the log and the database hold of it. */
+        /** The member's JSON as stored in the log and the database. */
         String json() {
             StringBuilder json = new StringBuilder("{\"id\":")
                     .append(Long.toUnsignedString(id))
@@ -40,10 +40,10 @@ record InitialCluster(List<Founder> members, long clusterId) {
     }
 
     /**
-     * Reads the flags of a restore, in etcd's order of checks.
+     * Parses the restore flags, validating in etcd's order.
      *
      * @param text {@code name=url,name=url}
-     * @param advertised the URLs of {@code name}, which must be those in {@code text}
+     * @param advertised the URLs of {@code name}, which must match those in {@code text}
      */
     static InitialCluster of(String text, String token, String name, String advertised) throws CommandFailure {
         List<String> own = UrlCheck.list(advertised);
@@ -110,7 +110,7 @@ record InitialCluster(List<Founder> members, long clusterId) {
         try {
             return ResolvedUrls.of(urls);
         } catch (UnknownHostException e) {
-            return urls; // compared by name then
+            return urls; // fall back to comparing by name
         }
     }
 

@@ -7,8 +7,8 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * Counts which keys there are after all their changes. Of each key it keeps 128 bits of its SHA-256, a fraction of what
- * the key itself would take; that two have the same ones does not happen. One thread.
+ * Counts the keys that exist after all changes. Stores 128 bits of each key's SHA-256, a fraction of the space the key
+ * would take; collisions do not occur in practice. Not thread-safe.
  */
 final class LiveKeys {
     private static final int SUM_BYTES = 32;
@@ -17,7 +17,8 @@ final class LiveKeys {
     private final byte[] sum = new byte[SUM_BYTES];
     private final ByteBuffer numbers = ByteBuffer.wrap(sum);
     /**
-     * Pairs: half a sum, and the other half whose lowest bit says whether the key is there. Zeros are an empty place.
+     * Each slot holds the two halves of a hash; the lowest bit of the second is set if the key exists. Zeros mark an
+     * empty slot.
      */
     private long[] table = new long[1 << 12];
 
@@ -32,7 +33,7 @@ final class LiveKeys {
         }
     }
 
-    /** A key was written, or deleted. */
+    /** Records a put or a deletion of a key. */
     void change(Bytes key, boolean there) {
         digest.update(key.array(), key.offset(), key.length());
         try {
@@ -40,7 +41,7 @@ final class LiveKeys {
         } catch (DigestException e) {
             throw new IllegalStateException("there is room for it", e);
         }
-        long first = numbers.getLong(0) | 1; // never an empty place
+        long first = numbers.getLong(0) | 1; // never looks like an empty slot
         long second = numbers.getLong(8) & ~1L;
         int at = place(table, first, second);
         if (table[at] == 0) {
@@ -50,7 +51,7 @@ final class LiveKeys {
         }
         live += (there ? 1 : 0) - (int) (table[at + 1] & 1);
         table[at + 1] = second | (there ? 1 : 0);
-        if (known > table.length / 3) { // two thirds of the places
+        if (known > table.length / 3) { // two thirds of the slots
             grow();
         }
     }
@@ -75,7 +76,7 @@ final class LiveKeys {
         table = larger;
     }
 
-    /** How many are there. */
+    /** The number of live keys. */
     int count() {
         return live;
     }

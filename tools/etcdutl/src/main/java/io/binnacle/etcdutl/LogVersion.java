@@ -8,9 +8,9 @@ import io.binnacle.wal.WalReading;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** The oldest version that understands every entry of a log above its last snapshot. */
+/** Finds the oldest version that understands every log entry after the last snapshot. */
 final class LogVersion {
-    /** The oldest that this project has anything to do with. */
+    /** The oldest version relevant to this project. */
     private static final StorageVersion BASE = new StorageVersion(3, 0);
 
     private static final StorageVersion CHECKPOINTS = new StorageVersion(3, 4);

@@ -10,21 +10,20 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A disk on which a file that was cut off is read as if there were zeros up to where it ended once. Nothing is copied
- * or written.
+ * A disk that presents a truncated file as if it were zero-padded to its original length. Nothing is copied or written.
  */
 final class LostEnd implements Disk {
     private final Disk disk;
     private final long wholeBytes;
     private volatile boolean missed;
 
-    /** The size that files of this disk seem to have. */
+    /** Files on this disk appear to have the given size. */
     LostEnd(Disk disk, long wholeBytes) {
         this.disk = disk;
         this.wholeBytes = wholeBytes;
     }
 
-    /** Whether pages were asked for that are not there. */
+    /** Whether any missing page was requested. */
     boolean missed() {
         return missed;
     }
@@ -100,7 +99,7 @@ final class LostEnd implements Disk {
         }
     }
 
-    /** Pages of which the last may be missing. */
+    /** A page source whose trailing pages may be missing. */
     private final class WholePages implements PageSource {
         private final PageSource pages;
         private final long bytes;

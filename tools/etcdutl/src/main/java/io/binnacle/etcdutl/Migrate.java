@@ -12,9 +12,7 @@ import io.binnacle.bolt.BoltWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/**
- * {@code migrate}: moves the form of a stopped member's database to that of another minor version, a step at a time.
- */
+/** {@code migrate}: converts a stopped member's database to another minor version's format, one version at a time. */
 final class Migrate {
     private static final int BAD_ARGUMENTS = 128;
 
@@ -83,7 +81,7 @@ final class Migrate {
         }
     }
 
-    /** Refuses a step down while the log holds entries that the older version does not know. */
+    /** Rejects a downgrade if the log contains entries that the older version does not understand. */
     private static void checkLog(Path wal, StorageVersion target) throws CommandFailure, IOException {
         StorageVersion needed = LogVersion.of(wal);
         if (target.compareTo(needed) < 0) {

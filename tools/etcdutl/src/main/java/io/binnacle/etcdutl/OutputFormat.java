@@ -3,7 +3,7 @@ package io.binnacle.etcdutl;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Invocation;
 
-/** The forms in which a result can be printed. */
+/** The output formats for results. */
 enum OutputFormat {
     SIMPLE,
     FIELDS,

@@ -30,12 +30,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Makes the files of a member that begins with a database instead of an empty one: its cluster is new, with ids of its
- * own, and its log begins with the addition of each member. The steps and their transactions are etcd's, so that the
- * files come out alike.
+ * Creates the files of a member that starts from an existing database. Its cluster is new, with new ids, and its log
+ * starts with an entry adding each member. The steps and transactions follow etcd's, so that the resulting files match.
  */
 final class RestoredMember {
-    /** {@code raftpb.EntryType} of a change of membership. */
+    /** The {@code raftpb.EntryType} of a membership change. */
     private static final int CONF_CHANGE = 1;
 
     private static final int ADD_NODE = 0;
@@ -56,7 +55,7 @@ final class RestoredMember {
         this.name = name;
     }
 
-    /** Forgets the old members, moves the revision where asked, and stores the new members. */
+    /** Removes the old members, bumps the revision if requested, and stores the new members. */
     void rewriteDatabase(Path db, long bump) throws CommandFailure, InterruptedException {
         log.info("Trimming membership information from the backend...");
         twice(db, (_, writer) -> {
@@ -102,7 +101,7 @@ final class RestoredMember {
         Database.put(writer, Bucket.META, SCHEDULED_COMPACTION, RevisionKey.put(next, 0));
     }
 
-    /** Writes the log and the snapshot file that stand for the additions of all members. */
+    /** Writes the log and snapshot file that record the addition of all members. */
     void writeLog(Path wal, Path snap) throws IOException {
         InitialCluster.Founder self = cluster.members().stream()
                 .filter(m -> m.name().equals(name))
@@ -133,7 +132,7 @@ final class RestoredMember {
         }
     }
 
-    /** Lets the database cover exactly the entries of the new log. */
+    /** Sets the consistent index so that the database covers exactly the new log's entries. */
     void setIndex(Path db) throws CommandFailure, InterruptedException {
         transaction(db, (_, writer) -> {
             Database.put(
@@ -150,7 +149,8 @@ final class RestoredMember {
     }
 
     /**
-     * With a second commit of nothing behind it, as etcd makes one here: it moves the transaction id and nothing else.
+     * Commits the change and then an empty transaction, as etcd does here. The second commit only advances the
+     * transaction id.
      */
     private void twice(Path db, Change change) throws CommandFailure, InterruptedException {
         transaction(db, change);

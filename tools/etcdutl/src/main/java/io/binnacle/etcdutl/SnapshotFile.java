@@ -16,11 +16,11 @@ import java.util.Arrays;
 import java.util.StringJoiner;
 
 /**
- * A file made by {@code snapshot save}: a database, and behind it the SHA-256 of it; or a plain database without that.
+ * A file from {@code snapshot save}, which is a database followed by its SHA-256, or a plain database with no checksum.
  */
 final class SnapshotFile implements AutoCloseable {
     private static final int SUM_BYTES = 32;
-    /** Databases are made of pages, so only a sum leaves this remainder. */
+    /** A database consists of whole pages, so only a checksum leaves a remainder modulo this size. */
     private static final int BLOCK_BYTES = 512;
 
     private static final int COPY_BYTES = 1 << 20;
@@ -50,18 +50,18 @@ final class SnapshotFile implements AutoCloseable {
         return bytes % BLOCK_BYTES == SUM_BYTES;
     }
 
-    /** How many bytes the database has. */
+    /** The database size in bytes. */
     long contentBytes() {
         return hasSum() ? bytes - SUM_BYTES : bytes;
     }
 
-    /** Refuses what cannot be a snapshot, before anything is made. */
+    /** Rejects a file that cannot be a snapshot, before anything is created. */
     void check(boolean skipSum) throws CommandFailure {
         if (bytes < SUM_BYTES) throw CommandFailure.of(1, "seek " + name + ": invalid argument");
         if (!hasSum() && !skipSum) throw CommandFailure.of(1, "snapshot missing hash but --skip-hash-check=false");
     }
 
-    /** Copies the database and compares its sum, in pieces of bounded size; the copy is durable then. */
+    /** Copies the database in bounded chunks and verifies its checksum. The copy is durable on return. */
     void copyTo(Disk disk, Path target, boolean skipSum, ProgressBar progress) throws IOException, CommandFailure {
         boolean compared = hasSum() && !skipSum;
         MessageDigest digest = sha256();
@@ -78,7 +78,7 @@ final class SnapshotFile implements AutoCloseable {
                 piece.flip();
                 if (compared) {
                     ByteBuffer bytes = piece.duplicate();
-                    sums.begin(() -> digest.update(bytes)); // and the other buffer is free again
+                    sums.begin(() -> digest.update(bytes)); // also waits until the other buffer is free
                 }
                 copy.write(at, piece);
                 at += read;
@@ -98,7 +98,7 @@ final class SnapshotFile implements AutoCloseable {
 
     private void compare(byte[] got) throws IOException, CommandFailure {
         ByteBuffer sum = ByteBuffer.allocate(SUM_BYTES);
-        for (int read = 0; sum.hasRemaining() && read >= 0; ) { // a read may give less than asked for
+        for (int read = 0; sum.hasRemaining() && read >= 0; ) { // reads may be short
             read = file.read(sum, contentBytes() + sum.position());
         }
         if (!Arrays.equals(sum.array(), got)) {

@@ -18,7 +18,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * {@code snapshot restore}: makes the directory of a new member out of a snapshot. What fails leaves nothing behind.
+ * {@code snapshot restore}: creates a new member's data directory from a snapshot. A failed restore leaves nothing
+ * behind.
  */
 final class SnapshotRestore {
     private static final int BAD_ARGUMENTS = 128;
@@ -84,12 +85,12 @@ final class SnapshotRestore {
         log.info("restored snapshot", fields);
     }
 
-    /** The system's words for a full disk name no file. */
+    /** Adds the path to the OS's disk-full message, which does not name a file. */
     private static String reason(String dataDir, String message) {
         return message.endsWith("No space left on device") ? "write " + dataDir + ": no space left on device" : message;
     }
 
-    /** A number that the log prints as it is. */
+    /** A number that is logged verbatim. */
     private record RawNumber(String digits) {
         @Override
         public String toString() {
@@ -97,7 +98,7 @@ final class SnapshotRestore {
         }
     }
 
-    /** The log could not be made. */
+    /** The write-ahead log could not be created. */
     private static final class WalFailure extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -153,7 +154,7 @@ final class SnapshotRestore {
         }
     }
 
-    /** Makes a directory with those above it and remembers the topmost that was not there. */
+    /** Creates a directory and its parents, and records the topmost one that did not already exist. */
     private Path directory(SystemDisk disk, Path directory) throws IOException {
         Path absolute = directory.toAbsolutePath();
         Path top = null;

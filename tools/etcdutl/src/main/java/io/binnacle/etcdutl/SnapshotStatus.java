@@ -26,12 +26,12 @@ import java.util.Locale;
 import java.util.zip.CRC32C;
 
 /**
- * {@code snapshot status}: checks a file and says what is in it. The file is not changed; memory follows the number of
- * keys.
+ * {@code snapshot status}: checks a file and summarizes its contents without modifying it. Memory use is proportional
+ * to the number of keys.
  */
 final class SnapshotStatus {
     private static final int BAD_ARGUMENTS = 128;
-    /** Where a meta page holds its page size and its page count. */
+    /** Offsets of the page size and page count in a meta page. */
     private static final int META_PAGE_SIZE_AT = 24;
 
     private static final int META_PAGES_AT = 56;
@@ -57,7 +57,7 @@ final class SnapshotStatus {
             long bytes = Files.size(path);
             if (bytes == 0) throw CommandFailure.of(1, "write " + name + ": bad file descriptor");
             long whole = Math.max(bytes, wholeBytes(path));
-            LostEnd disk = new LostEnd(new SystemDisk(), whole); // which does no harm where no page there is in use
+            LostEnd disk = new LostEnd(new SystemDisk(), whole); // truncation is harmless if no lost page is in use
             try (BoltFile file = Database.open(disk, call, path, name, true, log);
                     BoltSnapshot snapshot = file.snapshot()) {
                 List<String> findings = file.check(snapshot);
@@ -80,8 +80,8 @@ final class SnapshotStatus {
     }
 
     /**
-     * What is wrong inside a page is a finding; a page that is none stops etcd's check with a panic, whose exit code is
-     * kept.
+     * An error within a page is reported as a finding. An invalid page makes etcd's check panic, so the panic's exit
+     * code is used.
      */
     private static CommandFailure damaged(Invocation call, String finding) {
         if (finding.contains("out of order")) return integrity(List.of(finding));
@@ -103,14 +103,14 @@ final class SnapshotStatus {
         return CommandFailure.silent(2);
     }
 
-    /** How many bytes the meta pages count; 0 where they say nothing. */
+    /** The file size in bytes according to the meta pages; 0 if they do not give one. */
     private static long wholeBytes(Path path) throws IOException {
         try (FileChannel file = FileChannel.open(path)) {
             long needed = 0;
             ByteBuffer head = ByteBuffer.allocate(META_PAGES_AT + 8).order(ByteOrder.LITTLE_ENDIAN);
             file.read(head, 0);
             if (head.position() < head.capacity()) {
-                return 0; // too short to be a database, which opening it will say
+                return 0; // too short for a database; opening it reports that
             }
             int pageSize = head.getInt(META_PAGE_SIZE_AT);
             if (pageSize < 512 || pageSize > 65_536) return 0;

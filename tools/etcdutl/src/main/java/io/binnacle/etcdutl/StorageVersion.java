@@ -8,20 +8,20 @@ import io.binnacle.bolt.BoltSnapshot;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The version whose form a database has, as far as etcd changed that form: {@code X.Y}.
+ * A database's format version, {@code X.Y}, to the extent that etcd has changed the format.
  *
  * @param major always 3 so far
- * @param minor what counts
+ * @param minor the significant part
  */
 record StorageVersion(long major, long minor) implements Comparable<StorageVersion> {
-    /** Key of bucket {@code meta}. */
+    /** The key in the {@code meta} bucket. */
     static final Bytes KEY = MetaKeys.STORAGE_VERSION;
-    /** The last version that stored none. */
+    /** The last version that did not store a storage version. */
     static final StorageVersion UNSTORED = new StorageVersion(3, 5);
-    /** The newest that is known. */
+    /** The newest known version. */
     static final StorageVersion NEWEST = new StorageVersion(3, 7);
 
-    /** What a database says of itself; null if it does not even have a term. */
+    /** Reads a database's version; null if the database does not even have a term. */
     static @Nullable StorageVersion of(BoltSnapshot snapshot) {
         BoltBucket meta = snapshot.bucket(Bucket.META.bucketName());
         if (meta == null) return null;

@@ -8,11 +8,11 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** What the cache of classes is trained with: help and refusals, which load most of what a run needs. */
+/** The training run for the class cache. Exercises help and error paths, which load most of the classes a run needs. */
 public final class Training {
     private Training() {}
 
-    /** Runs them; the arguments do not matter. */
+    /** Runs the training commands. Arguments are ignored. */
     public static void main(String[] arguments) {
         for (String line : new String[] {"version", "snapshot restore --help", "snapshot status /dev/null"}) {
             Output nowhere = new Output(OutputStream.nullOutputStream());

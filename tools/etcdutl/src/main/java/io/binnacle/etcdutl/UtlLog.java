@@ -7,7 +7,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.StringJoiner;
 
-/** Lines of the log on standard error: time, level, where from, message, fields as JSON; tabs between. */
+/** Writes tab-separated log lines to standard error: time, level, source, message, and fields as JSON. */
 final class UtlLog {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ssXX");
     private final Output err;
@@ -18,9 +18,7 @@ final class UtlLog {
         this.from = from;
     }
 
-    /**
-     * Fields come in pairs of a name and a value; a value is a string, a number, a truth value or a list of strings.
-     */
+    /** Fields are name-value pairs; each value is a string, number, boolean or list of strings. */
     void line(String level, String message, Object... fields) {
         StringBuilder line = new StringBuilder(
                 TIME.format(OffsetDateTime.now(ZoneId.systemDefault()).truncatedTo(ChronoUnit.SECONDS)));

@@ -1,8 +1,8 @@
 /**
- * {@code etcdutl}: work on the files of a member that is not running, and on snapshot files.
+ * {@code etcdutl}: operates on a stopped member's files and on snapshot files.
  *
- * <p>Entry point: {@link io.binnacle.etcdutl.Etcdutl}. Owning thread: the one that runs the program. Must not know: the
- * network.
+ * <p>Entry point: {@link io.binnacle.etcdutl.Etcdutl}. Owning thread: the one that runs the program. Must not depend on
+ * the network.
  */
 @NullMarked
 package io.binnacle.etcdutl;

@@ -37,7 +37,7 @@ class DefragTest {
         Path file = database(directory);
         boolean root = Files.getAttribute(directory, "unix:uid").equals(0);
         int owner = root ? MEMBER : (int) Files.getAttribute(directory, "unix:uid");
-        if (root) { // others cannot give a file away
+        if (root) { // only root can change a file's owner
             Files.setAttribute(file, "unix:uid", MEMBER);
             Files.setAttribute(file, "unix:gid", MEMBER);
         }

@@ -3,10 +3,10 @@ package io.binnacle.mvcc.index;
 import io.binnacle.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
-/** Walks the keys of a range as of one revision, ascending. For one thread. */
+/** Iterates over the keys in a range as of one revision, in ascending order. Not thread-safe. */
 public final class IndexCursor {
 
-    private static final int DEPTH_MAX = 16; // 64 children an inner node: more keys than memory
+    private static final int DEPTH_MAX = 16; // at 64 children per node, more keys than fit in memory
 
     private final Inner[] path = new Inner[DEPTH_MAX];
     private final int[] places = new int[DEPTH_MAX];
@@ -17,7 +17,7 @@ public final class IndexCursor {
     private int depth;
     private Leaf leaf;
     private int slot;
-    /** First place of the leaf that is not in the range. */
+    /** The first slot in the leaf that is past the range. */
     private int limit;
 
     IndexCursor(Node root, KeyRange range, long at, boolean tombstones) {
@@ -40,7 +40,7 @@ public final class IndexCursor {
         return to == null ? entered.count : entered.lowerBound(to);
     }
 
-    /** Goes to the next key; false at the end. */
+    /** Advances to the next key; returns false at the end. */
     public boolean next() {
         while (true) {
             if (++slot >= limit) {
@@ -67,12 +67,12 @@ public final class IndexCursor {
         return true;
     }
 
-    /** The key; shares memory with its neighbours in the index, so copy what is kept for long. */
+    /** The current key. It shares memory with its neighbours in the index, so copy it before retaining it for long. */
     public Bytes key() {
         return leaf.key(slot);
     }
 
-    /** The revision that is visible; the same object each time, valid until the next step. */
+    /** The visible revision. The object is reused and is valid only until the next advance. */
     public KeyRevision revision() {
         return revision;
     }

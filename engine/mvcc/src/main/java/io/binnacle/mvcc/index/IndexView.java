@@ -3,7 +3,7 @@ package io.binnacle.mvcc.index;
 import io.binnacle.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
-/** The index as it was at one moment. Immutable, safe for all threads, valid for ever. */
+/** A point-in-time snapshot of the index. Immutable, thread-safe and valid indefinitely. */
 public final class IndexView {
 
     private final Node root;
@@ -14,17 +14,19 @@ public final class IndexView {
         this.keys = keys;
     }
 
-    /** Keys in the index, deleted ones that no compaction has passed yet included. */
+    /** The number of keys in the index, including deleted keys not yet compacted. */
     public int keys() {
         return keys;
     }
 
-    /** Keys whose newest revision is a put. */
+    /** The number of keys whose newest revision is a put. */
     public int liveKeys() {
         return root.live;
     }
 
-    /** Reads the newest revision of a key that is not above {@code at}, a tombstone perhaps; false if there is none. */
+    /**
+     * Reads the key's newest revision at or below {@code at}, which may be a tombstone; returns false if there is none.
+     */
     public boolean find(Bytes key, long at, KeyRevision into) {
         return find(root, key, at, into);
     }
@@ -42,13 +44,13 @@ public final class IndexView {
         return leaf.holds(slot, key) && leaf.read(slot, at, into);
     }
 
-    /** The live keys of a range now, that is at the newest revision of this view; logarithmic. */
+    /** Counts the live keys in a range at this view's latest revision, in logarithmic time. */
     public long countLive(KeyRange range) {
         if (range.isEmpty()) return 0;
         return liveBelow(range.to()) - liveBelow(range.from());
     }
 
-    /** The live keys of a range at a revision of the past; visits every key of the range. */
+    /** Counts the live keys in a range at a past revision, by visiting every key in the range. */
     public long countLive(KeyRange range, long at) {
         IndexCursor cursor = cursor(range, at);
         long count = 0;
@@ -74,7 +76,7 @@ public final class IndexView {
         return new IndexCursor(root, range, at, false);
     }
 
-    /** The keys of a range that have a revision not above {@code at}, ascending, tombstones included. */
+    /** The keys in a range that have a revision at or below {@code at}, in ascending order, including tombstones. */
     public IndexCursor cursorWithTombstones(KeyRange range, long at) {
         return new IndexCursor(root, range, at, true);
     }

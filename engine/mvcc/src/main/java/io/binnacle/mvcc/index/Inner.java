@@ -3,7 +3,7 @@ package io.binnacle.mvcc.index;
 import io.binnacle.base.Bytes;
 import java.util.Arrays;
 
-/** An inner node: children, the live keys below each, and the smallest key of each child but the first. */
+/** An inner node: its children, the live key count under each, and the smallest key of every child but the first. */
 final class Inner extends Node {
 
     static final int CHILDREN_MAX = 64;
@@ -13,7 +13,7 @@ final class Inner extends Node {
     int[] lives;
     /** {@code separators[i] <=} every key of child i + 1, and greater than every key of child i. */
     byte[][] separators;
-    /** Whether the separators may be seen through another node and must be copied before a change. */
+    /** Whether the separators may be shared with another node and must be copied before being modified. */
     private boolean separatorsShared;
 
     private Inner(long batch, int live, int count, Node[] children, int[] lives, byte[][] separators, boolean shared) {
@@ -25,7 +25,7 @@ final class Inner extends Node {
         this.separatorsShared = shared;
     }
 
-    /** A root above the halves of the former one. */
+    /** Creates a new root over the two halves of the old one. */
     static Inner root(long batch, Node left, Split split) {
         Node right = split.right;
         Inner root = new Inner(batch, left.live + right.live, 2, new Node[4], new int[4], new byte[4][], false);
@@ -43,7 +43,7 @@ final class Inner extends Node {
                 newBatch, live, count, Arrays.copyOf(children, count), Arrays.copyOf(lives, count), separators, true);
     }
 
-    /** The place of the child that holds the key or would hold it. */
+    /** The index of the child that contains, or would contain, the key. */
     int childFor(Bytes key) {
         int low = 0;
         int high = count - 1;
@@ -75,7 +75,7 @@ final class Inner extends Node {
         count++;
     }
 
-    @SuppressWarnings("NullAway") // the places above count hold nothing and are never read
+    @SuppressWarnings("NullAway") // slots past count are null and never read
     void removeChild(int at) {
         ownSeparators();
         live -= lives[at];
@@ -96,7 +96,7 @@ final class Inner extends Node {
         lives[at] = child.live;
     }
 
-    /** A node of this one's children followed by those of its right neighbour. */
+    /** Returns a node with this node's children followed by those of its right sibling. */
     Inner joined(long newBatch, byte[] separator, Inner right) {
         int total = count + right.count;
         Inner both = new Inner(

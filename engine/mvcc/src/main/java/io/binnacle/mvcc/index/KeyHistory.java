@@ -6,12 +6,12 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The revisions of a key before its newest one, ascending, as some version of the tree sees them.
+ * All revisions of a key except the newest, in ascending order, as seen by one version of the tree.
  *
- * <p>The revisions lie in chunks that all versions share. Only the writer appends, always to the newest version, and
- * behind what any older version reads: each version knows how much of the last chunk is its own. So one more revision
- * costs the same however many there are. Chunks are found backwards by jumps, in steps that grow with the logarithm
- * of their number (a skew-binary list).
+ * <p>Revisions are stored in chunks shared by all versions. Only the writer appends, always to the newest version and
+ * beyond anything an older version reads: each version records how much of the last chunk it owns. Appending therefore
+ * takes constant time. Chunks are searched backwards through jump pointers in a logarithmic number of steps (a
+ * skew-binary list).
  */
 final class KeyHistory {
 
@@ -20,7 +20,7 @@ final class KeyHistory {
 
     /** The last chunk. */
     private final Chunk tail;
-    /** Revisions of the last chunk that belong to this version; all chunks before are full. */
+    /** The number of revisions in the last chunk that belong to this version; all earlier chunks are full. */
     private final int used;
 
     private KeyHistory(Chunk tail, int used) {
@@ -28,7 +28,10 @@ final class KeyHistory {
         this.used = used;
     }
 
-    /** Full but for the last of a list. {@code revisions} is shared and only written behind what anyone reads. */
+    /**
+     * Every chunk but the last is full. {@code revisions} is shared and is written only beyond the part visible to
+     * readers.
+     */
     private static final class Chunk {
         final long[] revisions;
         final @Nullable Chunk previous;
@@ -59,7 +62,7 @@ final class KeyHistory {
         }
     }
 
-    /** One revision more, taken from a slot of a packed array. */
+    /** Appends one revision, copied from a slot of a packed array. */
     static KeyHistory append(@Nullable KeyHistory before, long[] from, int slot) {
         Chunk chunk;
         int at;
@@ -78,7 +81,10 @@ final class KeyHistory {
         return new KeyHistory(chunk, at + 1);
     }
 
-    /** The newest revision not above {@code at}, a tombstone perhaps; false if the key began later. */
+    /**
+     * Reads the newest revision at or below {@code at}, which may be a tombstone; returns false if the key was created
+     * later.
+     */
     boolean read(long at, KeyRevision into) {
         Chunk chunk = chunkOf(at);
         if (chunk == null) return false;
@@ -95,7 +101,7 @@ final class KeyHistory {
         return chunk;
     }
 
-    /** The last place in the chunk whose revision is not above {@code at}; the first one is not. */
+    /** The last slot in the chunk whose revision is at or below {@code at}. The first slot is known to qualify. */
     private int placeIn(Chunk chunk, long at) {
         int low = 0;
         int high = chunk == tail ? used : chunk.capacity();
@@ -111,9 +117,9 @@ final class KeyHistory {
     }
 
     /**
-     * What a compaction leaves: the newest revision not above it, unless that is a tombstone below it, and all later
-     * ones. This history itself if nothing goes, null if nothing stays. Costs the chunk that is cut, and a link for
-     * each later one; older versions keep theirs.
+     * Returns the history after a compaction: the newest revision at or below the compact revision (unless it is a
+     * tombstone below it) and all later ones. Returns this history if nothing is removed, or null if nothing remains.
+     * Costs a copy of the chunk that is cut plus one link per later chunk; older versions keep their own.
      */
     @Nullable
     KeyHistory trimmed(long compactRevision) {

@@ -4,63 +4,64 @@ import io.binnacle.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The writer of the index. Belongs to the apply thread; hand out {@link #view()}s to others.
+ * The writable side of the index. Owned by the apply thread; other threads read through {@link #view()}.
  *
- * <p>Between two views a node is copied once and then changed in place, so a batch of puts costs one copy of each node
- * it touches, not one for each put.
+ * <p>Between two views, a node is copied once and then modified in place, so a batch of puts costs one copy per node
+ * touched rather than one per put.
  */
 public final class KeyIndex {
 
-    /** What a leaf holds at most unless somebody says otherwise. */
+    /** The default maximum number of keys per leaf. */
     public static final int LEAF_KEYS = 32;
 
     private final int leafKeys;
     private long batch = 1;
     private Node root = Leaf.empty(batch);
     private int keys;
-    /** Scratch of a descent: the smallest key right of the leaf that was met; null if there is none. */
+    /** Scratch state for a descent: the smallest key to the right of the leaf reached, or null if there is none. */
     private byte @Nullable [] rightBound;
 
-    /** An index without keys. */
+    /** Creates an empty index. */
     public KeyIndex() {
         this(LEAF_KEYS);
     }
 
-    /** An index without keys; {@code leafKeys} is what a leaf holds at most. */
+    /** Creates an empty index with at most {@code leafKeys} keys per leaf. */
     public KeyIndex(int leafKeys) {
         this.leafKeys = leafKeys;
     }
 
-    /** The index as it is now. Constant time; the next write to a node copies it. */
+    /** Takes a snapshot of the index in constant time. The next write to a node copies it. */
     public IndexView view() {
         batch++;
         return new IndexView(root, keys);
     }
 
     /**
-     * The index as it is now, for the writer's own use until its next write: it makes no later copies necessary, and
-     * must not be kept.
+     * A view for the writer's own use, valid only until the next write. It causes no copying and must not be retained.
      */
     public IndexView peek() {
         return new IndexView(root, keys);
     }
 
-    /** Keys in the index, deleted ones that no compaction has passed yet included. */
+    /** The number of keys in the index, including deleted keys not yet compacted. */
     public int keys() {
         return keys;
     }
 
-    /** Keys whose newest revision is a put. */
+    /** The number of keys whose newest revision is a put. */
     public int liveKeys() {
         return root.live;
     }
 
-    /** Reads the newest revision of a key, a tombstone perhaps; false if the key is unknown. */
+    /** Reads the key's newest revision, which may be a tombstone; returns false if the key is unknown. */
     public boolean newest(Bytes key, KeyRevision into) {
         return IndexView.find(root, key, Long.MAX_VALUE, into);
     }
 
-    /** Adds a revision of a key, which must be newer than all that the key has. Copies the key, not the revision. */
+    /**
+     * Adds a revision, which must be newer than all existing revisions of the key. Copies the key, not the revision.
+     */
     public void add(Bytes key, KeyRevision revision) {
         root = owned(root);
         Node.Split split = add(root, key, revision, true);
@@ -102,10 +103,10 @@ public final class KeyIndex {
     }
 
     /**
-     * Takes out what a compaction drops, a few leaves at a time; writes in between are welcome.
+     * Removes the revisions that a compaction drops, a few leaves at a time. Writes are allowed between calls.
      *
-     * @param from where to go on: the empty key at first, then what the last call answered
-     * @return where to go on; null when the end was reached
+     * @param from the key to resume from: empty at first, then the result of the previous call
+     * @return the key to resume from, or null at the end
      */
     public @Nullable Bytes trim(Bytes from, long compactRevision, int leavesMax) {
         Bytes at = from;
@@ -124,7 +125,7 @@ public final class KeyIndex {
         return node;
     }
 
-    /** Trims the leaf of the key; answers what stands for the node afterwards, null if nothing is left below it. */
+    /** Trims the leaf containing the key. Returns the node's replacement, or null if its subtree is left empty. */
     private @Nullable Node trim(Node node, Bytes key, long compactRevision) {
         switch (node) {
             case Leaf leaf -> {
@@ -151,7 +152,7 @@ public final class KeyIndex {
         }
     }
 
-    /** Lets a small child join its left neighbour if both together are not too large. */
+    /** Merges a small child into its left sibling if the result is not too large. */
     private void join(Inner parent, int at) {
         Node left = parent.children[at - 1];
         Node right = parent.children[at];

@@ -10,27 +10,30 @@ import org.jspecify.annotations.Nullable;
  */
 public record KeyRange(Bytes from, @Nullable Bytes to) {
 
-    /** All keys there can be, the empty one included. */
+    /** All possible keys, including the empty key. */
     public static final KeyRange ALL = new KeyRange(Bytes.EMPTY, null);
 
-    /** The range that a request names: no end means the key alone, one zero byte all from the key on. */
+    /**
+     * The range specified by a request: an empty end means just the key, and a single zero byte means all keys from
+     * that key onwards.
+     */
     public static KeyRange of(Bytes key, Bytes rangeEnd) {
         if (rangeEnd.isEmpty()) return point(key);
         if (rangeEnd.length() == 1 && rangeEnd.at(0) == 0) return new KeyRange(key, null);
         return new KeyRange(key, rangeEnd);
     }
 
-    /** One key alone. */
+    /** A range containing a single key. */
     public static KeyRange point(Bytes key) {
         return new KeyRange(key, key.append((byte) 0));
     }
 
-    /** Whether no key can be inside. */
+    /** Whether the range cannot contain any key. */
     public boolean isEmpty() {
         return to != null && to.compareTo(from) <= 0;
     }
 
-    /** Whether the key is inside. */
+    /** Whether the range contains the key. */
     public boolean contains(Bytes key) {
         return key.compareTo(from) >= 0 && (to == null || key.compareTo(to) < 0);
     }

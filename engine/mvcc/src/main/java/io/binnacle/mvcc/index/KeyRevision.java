@@ -1,14 +1,14 @@
 package io.binnacle.mvcc.index;
 
 /**
- * What the index knows of one revision of one key: a place to read it into, reused from key to key on hot paths.
+ * The index data for one revision of one key. This is a mutable holder, reused across keys on hot paths.
  *
- * <p>Packed into {@value #LONGS} longs: {@code main}, {@code create}, {@code version}, and from the top bit down
+ * <p>Packed into {@value #LONGS} longs: {@code main}, {@code create}, {@code version}, and, from the top bit down,
  * tombstone (1 bit), sub (31), leased (1), length (31).
  */
 public final class KeyRevision {
 
-    /** Longs that one revision takes. */
+    /** Longs per packed revision. */
     static final int LONGS = 4;
 
     private static final int LENGTH_MASK = 0x7fffffff;
@@ -18,7 +18,7 @@ public final class KeyRevision {
     private long version;
     private long tail;
 
-    /** A place without content. */
+    /** Creates an empty holder. */
     public KeyRevision() {}
 
     /** The revision of the transaction that made the change. */
@@ -26,7 +26,7 @@ public final class KeyRevision {
         return main;
     }
 
-    /** The place of the change within its transaction, from 0. */
+    /** The zero-based position of the change within its transaction. */
     public int sub() {
         return (int) (tail >>> 32) & LENGTH_MASK;
     }
@@ -41,12 +41,12 @@ public final class KeyRevision {
         return version;
     }
 
-    /** Bytes of the encoded {@code KeyValue} that is stored. */
+    /** The size in bytes of the stored, encoded {@code KeyValue}. */
     public int length() {
         return (int) tail & LENGTH_MASK;
     }
 
-    /** Whether the stored {@code KeyValue} names a lease. */
+    /** Whether the stored {@code KeyValue} has a lease. */
     public boolean leased() {
         return (int) tail < 0;
     }
@@ -72,7 +72,7 @@ public final class KeyRevision {
         return this;
     }
 
-    /** A copy that stays as it is. */
+    /** Returns an independent copy. */
     public KeyRevision copy() {
         KeyRevision copy = new KeyRevision();
         copy.main = main;
@@ -95,7 +95,7 @@ public final class KeyRevision {
         return revisions[slot * LONGS + 3] < 0;
     }
 
-    /** The transaction of a packed revision. */
+    /** The main revision of a packed entry. */
     static long main(long[] revisions, int slot) {
         return revisions[slot * LONGS];
     }

@@ -5,10 +5,11 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keys in order, packed end to end, with the newest revision of each beside them and the older ones behind a link.
+ * Sorted keys packed end to end, with each key's newest revision stored inline and its older ones linked.
  *
- * <p>The arrays of keys are never changed, only replaced, so that a slice of them may be handed out; revisions are
- * changed in place while the batch owns the leaf. A put over an existing key copies 32 bytes a key, not the keys.
+ * <p>The key arrays are replaced rather than modified, so slices of them can be handed out. Revisions are modified in
+ * place while the current batch owns the leaf. Overwriting an existing key copies 32 bytes per key, but not the keys
+ * themselves.
  */
 final class Leaf extends Node {
 
@@ -67,7 +68,7 @@ final class Leaf extends Node {
         return Bytes.of(keys, start, ends[slot] - start);
     }
 
-    /** The place of the first key that is not below the given one. */
+    /** The slot of the first key greater than or equal to the given key. */
     int lowerBound(Bytes key) {
         byte[] array = key.array();
         int from = key.offset();
@@ -103,7 +104,7 @@ final class Leaf extends Node {
         return found;
     }
 
-    /** The newest revision of a key not above {@code at}, a tombstone perhaps. */
+    /** Reads the key's newest revision at or below {@code at}, which may be a tombstone. */
     boolean read(int slot, long at, KeyRevision into) {
         if (KeyRevision.main(newest, slot) <= at) {
             into.read(newest, slot);
@@ -113,7 +114,7 @@ final class Leaf extends Node {
         return history != null && history.read(at, into);
     }
 
-    /** A newer revision of a key that is here. */
+    /** Adds a newer revision to an existing key. */
     void replace(int slot, KeyRevision revision) {
         if (older == null) older = new KeyHistory[newest.length / KeyRevision.LONGS];
         older[slot] = KeyHistory.append(older[slot], newest, slot);
@@ -122,7 +123,7 @@ final class Leaf extends Node {
         if (!revision.tombstone()) live++;
     }
 
-    /** A key that is not here yet. */
+    /** Inserts a new key. */
     void insert(int slot, Bytes key, KeyRevision revision, int leafKeys) {
         int at = start(slot);
         byte[] moreKeys = new byte[keys.length + key.length()];
@@ -193,7 +194,7 @@ final class Leaf extends Node {
                 older == null ? null : Arrays.copyOfRange(older, from, to));
     }
 
-    /** Whether this leaf followed by its right neighbour makes one that has room left. */
+    /** Whether merging this leaf with its right sibling would leave spare capacity. */
     boolean joins(Leaf right, int leafKeys) {
         return count + right.count <= leafKeys * 3 / 4 && keys.length + right.keys.length <= KEY_BYTES_MAX;
     }
@@ -215,7 +216,7 @@ final class Leaf extends Node {
         return new Leaf(newBatch, live + right.live, total, allKeys, allEnds, allNewest, allOlder);
     }
 
-    /** Whether a compaction would take something out of this leaf. */
+    /** Whether a compaction would remove anything from this leaf. */
     boolean trimmable(long compactRevision) {
         if (older == null && live == count) return false;
         for (int slot = 0; slot < count; slot++) {
@@ -226,7 +227,7 @@ final class Leaf extends Node {
         return false;
     }
 
-    /** Takes out what a compaction drops; the result may be empty. */
+    /** Removes the revisions that a compaction drops; the result may be empty. */
     Leaf trimmed(long newBatch, long compactRevision) {
         Leaf kept = Leaf.empty(newBatch);
         kept.keys = new byte[keys.length];
@@ -256,7 +257,10 @@ final class Leaf extends Node {
         return kept;
     }
 
-    /** A key whose newest revision is a tombstone below the compaction is gone; one exactly there stays. */
+    /**
+     * A key is removed if its newest revision is a tombstone below the compact revision. A tombstone at exactly that
+     * revision is kept.
+     */
     private boolean vanishes(int slot, long compactRevision) {
         return KeyRevision.tombstone(newest, slot) && KeyRevision.main(newest, slot) < compactRevision;
     }

@@ -4,13 +4,13 @@ import io.binnacle.base.Bytes;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** A node of the tree. The writer may change it in place while {@link #batch} is its own; others must not. */
+/** A tree node. Only the writer may modify it in place, and only while {@link #batch} is the current batch. */
 abstract sealed class Node permits Leaf, Inner {
 
-    /** Number of the writer's batch that made this node: a node of an older batch may be seen by views. */
+    /** The number of the write batch that created this node. Nodes from older batches may be visible to views. */
     final long batch;
 
-    /** Keys below that are live, that is whose newest revision is a put. */
+    /** The number of live keys in this subtree, that is, keys whose newest revision is a put. */
     int live;
 
     Node(long batch, int live) {
@@ -18,19 +18,19 @@ abstract sealed class Node permits Leaf, Inner {
         this.live = live;
     }
 
-    /** A copy that the batch may change. */
+    /** Returns a copy that the given batch may modify. */
     abstract Node copy(long newBatch);
 
-    /** Whether it has so few entries that it should join a neighbour; {@code leafKeys} is the bound of leaves. */
+    /** Whether the node is small enough to be merged with a sibling; {@code leafKeys} is the leaf capacity. */
     abstract boolean small(int leafKeys);
 
-    /** Whether the next put below may need a split of this node. */
+    /** Whether the next put into this subtree may require splitting this node. */
     abstract boolean overfull(int leafKeys);
 
-    /** Moves the upper part into a new node of the batch. */
+    /** Moves the upper part into a new node owned by the batch. */
     abstract Split split(long newBatch, boolean atEnd);
 
-    /** The new right neighbour after a split, and the smallest key that belongs there (perhaps a shorter one). */
+    /** The new right sibling after a split, and its separator: its smallest key, possibly shortened. */
     static final class Split {
         final byte[] separator;
         final Node right;
@@ -55,7 +55,7 @@ abstract sealed class Node permits Leaf, Inner {
                 left, 0, left.length, right.array(), right.offset(), right.offset() + right.length());
     }
 
-    /** Replaces an optional array by one of another length with a hole or a removed place. */
+    /** Copies an optional array to a new length, to add or remove a slot. */
     static @Nullable KeyHistory @Nullable [] grown(@Nullable KeyHistory @Nullable [] older, int capacity) {
         return older == null ? null : Arrays.copyOf(older, capacity);
     }

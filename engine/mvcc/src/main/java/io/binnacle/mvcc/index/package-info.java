@@ -1,12 +1,13 @@
 /**
- * The key index: which revisions of which keys there are, without their values.
+ * The key index: tracks the revisions of each key, without their values.
  *
- * <p>Entry points: {@link io.binnacle.mvcc.index.KeyIndex} for the one writer, {@link
- * io.binnacle.mvcc.index.IndexView} for readers. A copy-on-write B+tree: a view is the root of one moment and stays
- * valid and unchanged for ever; between two views the writer copies a node once and then works on its own copy.
+ * <p>Entry points: {@link io.binnacle.mvcc.index.KeyIndex} for the single writer and
+ * {@link io.binnacle.mvcc.index.IndexView} for readers. The index is a copy-on-write B+tree. A view is the root at one
+ * point in time and stays valid and unchanged indefinitely; between two views, the writer copies a node once and then
+ * modifies its own copy.
  *
- * <p>Thread: the writer belongs to the apply thread; views may be read by any number of threads once they were
- * published safely. This package knows no storage, no transaction and no request.
+ * <p>Threading: the writer is owned by the apply thread; once safely published, views may be read by any number of
+ * threads. This package knows nothing about storage, transactions or requests.
  */
 @NullMarked
 package io.binnacle.mvcc.index;

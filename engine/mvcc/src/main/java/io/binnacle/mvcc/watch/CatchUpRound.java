@@ -7,53 +7,53 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bounded reading of history for some watchers of a shard.
+ * A bounded read of history on behalf of some of a shard's watchers.
  *
- * @param entries whom it serves
- * @param then told the result, on the agent's thread
+ * @param entries the watchers to serve
+ * @param then called with the result, on the agent's thread
  */
 record CatchUpRound(List<Entry> entries, Consumer<Result> then) {
 
     /**
-     * What a watcher needs, as of when the round was made.
+     * A watcher's requirements at the time the round was created.
      *
-     * @param watcher only handed back: its shard's loop owns it
+     * @param watcher only passed back, since it is owned by its shard's loop
      */
     record Entry(Watcher watcher, KeyRange range, int flavor, long next) {}
 
     /**
-     * What was read.
+     * The result of a round.
      *
      * @param revision the revision of the view that was read
-     * @param served what came of each entry
+     * @param served the outcome for each entry
      */
     record Result(long revision, List<Served> served) {}
 
-    /** What came of an entry. */
+    /** The outcome for one entry. */
     sealed interface Served {
         /** The entry. */
         Entry entry();
     }
 
-    /** It needs what is compacted. */
+    /** The watcher needs a revision that has been compacted. */
     record Compacted(Entry entry, long compactRevision) implements Served {}
 
-    /** Its events were found. */
+    /** The watcher's events were found. */
     record Read(Entry entry, Found found) implements Served {}
 
-    /** Its events could not be made, for a reason that nobody expected. */
+    /** Building the watcher's events failed unexpectedly. */
     record Broken(Entry entry, RuntimeException why) implements Served {}
 
     /**
-     * Events; may be shared by watchers of the same shard.
+     * The events found; may be shared by watchers of the same shard.
      *
-     * @param payloads ascending
-     * @param longer the revision after them, if that is too long for a payload
-     * @param reached everything below this revision is in the payloads
+     * @param payloads in ascending revision order
+     * @param longer the revision following the payloads, if it is too large for a payload
+     * @param reached the payloads cover everything below this revision
      */
     record Found(List<Payload> payloads, @Nullable LongRevision longer, long reached) {}
 
-    /** The result if nothing came of it. */
+    /** The result when the whole round failed. */
     Result broken(RuntimeException why) {
         List<Served> served = new ArrayList<>(entries.size());
         for (Entry entry : entries) served.add(new Broken(entry, why));

@@ -2,9 +2,7 @@ package io.binnacle.mvcc.watch;
 
 import io.binnacle.api.kv.WatchRequest;
 
-/**
- * What makes the events of two watchers of the same range differ: a set of bits, so that it can be an array's index.
- */
+/** The options that make events differ between watchers of the same range, as a bit set usable as an array index. */
 final class Flavor {
 
     /** The number of flavors. */

@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads the changes from the lowest revision that a round's watchers need, all of a revision or nothing of it, up to
- * the round's bounds, and makes their responses. Watchers of one range share the matching, those that also have the
- * same flavor and needs share everything. Of a revision that is too long for that it is only found out where its events
- * are.
+ * Reads changes starting at the lowest revision that a round's watchers need, in whole revisions and up to the round's
+ * limits, and builds their responses. Watchers of the same range share the matching; those that also have the same
+ * flavor and next revision share everything. For a revision too large to buffer, only the positions of its events are
+ * recorded.
  */
 final class HistoryScan {
 
@@ -28,17 +28,17 @@ final class HistoryScan {
     private long current;
     private int ofCurrent;
     private long reached;
-    /** The last revision of the round, if it has more records than are held; else 0. */
+    /** The round's last revision if it has too many records to buffer; otherwise 0. */
     private long longer;
-    /** Events of it that were read once more, to find out their length. */
+    /** The number of its events that were reread to measure their size. */
     private int measured;
 
     private record Share(KeyRange range, int flavor, long next) {}
 
-    /** What was read of a range. */
+    /** The events read for one range. */
     private static final class Matched {
         private final List<WatchEvent> events = new ArrayList<>();
-        /** The places of the newest revision's events. */
+        /** The sub revisions of the newest revision's events. */
         private final Runs places = new Runs();
 
         private long newest;
@@ -112,12 +112,15 @@ final class HistoryScan {
             return new CatchUpRound.Read(entry, shared.computeIfAbsent(share, of -> find(of, header, pairs)));
         } catch (RuntimeException unexpected) {
             if (StoreDamage.isFromStore(unexpected)) throw unexpected;
-            // the others are to be served all the same
+            // the other watchers must still be served
             return new CatchUpRound.Broken(entry, unexpected);
         }
     }
 
-    /** Whole revisions, as far as they go together; at least one, or else a long one. Others' work ends a round too. */
+    /**
+     * Collects as many whole revisions as fit: at least one, or else a long revision. Work done for other watchers also
+     * counts towards the round's limit.
+     */
     private CatchUpRound.Found find(Share share, Bytes header, PreviousPairs pairs) {
         Matched matched = index.get(share.range());
         if (matched == null) return new CatchUpRound.Found(List.of(), null, reached);
@@ -150,7 +153,10 @@ final class HistoryScan {
         return new CatchUpRound.Found(before, found, found == null ? revision + 1 : revision);
     }
 
-    /** Responses of a bounded number of revisions each; the number counts revisions that match, filtered out or not. */
+    /**
+     * Builds responses with a limited number of revisions each. Every matching revision counts, even if its events are
+     * filtered out.
+     */
     private final class Responses {
         private final Bytes header;
         private final List<Payload> payloads = new ArrayList<>();
@@ -163,8 +169,8 @@ final class HistoryScan {
         }
 
         /**
-         * Adds the events of a revision; false, and nothing is added, if more former pairs would have to be held than
-         * are.
+         * Adds a revision's events. Returns false and adds nothing if their previous pairs would exceed the memory
+         * limit.
          */
         boolean add(List<WatchEvent> events, int flavor, PreviousPairs pairs) {
             if (revisions == limits.responseRevisions()) end();

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The watchers of a shard that need what only the store has, and the round of reading for some of them. For the shard's
- * loop.
+ * The watchers of a shard that must catch up from the store, and the catch-up round running for some of them. Confined
+ * to the shard's loop.
  */
 final class LateWatchers {
 
@@ -28,7 +28,7 @@ final class LateWatchers {
         this.catchUp = catchUp;
     }
 
-    /** How many there are. Any thread. */
+    /** The number of late watchers. Thread-safe. */
     int count() {
         return count;
     }
@@ -49,7 +49,7 @@ final class LateWatchers {
         count = 0;
     }
 
-    /** Sends some of those who wait to the store, those with about the same gap together. */
+    /** Starts a catch-up round for some of the waiting watchers, grouping those that are about equally far behind. */
     void startRound() {
         if (roundRuns || waiting.isEmpty()) return;
         List<CatchUpRound.Entry> entries = new ArrayList<>();
@@ -58,7 +58,7 @@ final class LateWatchers {
         int looked = 0;
         while (each.hasNext() && entries.size() < limits.roundWatchers() && looked++ < 8 * limits.roundWatchers()) {
             Watcher watcher = each.next();
-            if (!watcher.stream.room()) { // what would be read for it could not be sent
+            if (!watcher.stream.room()) { // its events could not be sent anyway
                 each.remove();
                 watcher.stream.lags(watcher);
                 continue;
@@ -99,7 +99,7 @@ final class LateWatchers {
             }
             watcher.seen = Math.max(watcher.seen, revision);
             watcher.stream.send(watcher, payload);
-            if (!watcher.is(State.SCANNED)) return; // the client left
+            if (!watcher.is(State.SCANNED)) return; // the client disconnected
         }
         watcher.next = Math.max(watcher.next, found.reached());
         if (found.longer() != null && !watcher.stream.room()) {

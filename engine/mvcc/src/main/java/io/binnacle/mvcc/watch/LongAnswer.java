@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a watcher is sent of a {@link LongRevision}: one response, or fragments where its client takes those. It is read
- * from the store while the client takes it, each piece from the newest view, so a slow client holds neither memory nor
- * pages. For the shard's loop.
+ * A watcher's response for a {@link LongRevision}: a single message, or fragments if the client accepts them. It is
+ * read from the store as the client consumes it, each chunk from the latest view, so a slow client pins neither memory
+ * nor pages. Confined to the shard's loop.
  */
 public final class LongAnswer {
 
-    /** About what is read in one step. */
+    /** Approximate number of bytes read per step. */
     private static final int STEP_BYTES = 64 << 10;
 
     final Watcher watcher;
@@ -45,20 +45,21 @@ public final class LongAnswer {
         return lengthBytes;
     }
 
-    /** Whether the client was given everything. */
+    /** Whether the whole response has been delivered. */
     public boolean isWhole() {
         return watcher.fragment ? run == events.places().count() : given == lengthBytes;
     }
 
-    /** Whether there is nothing more to give, be it that a compaction has overtaken it. */
+    /** Whether there is nothing left to send, because the response is complete or a compaction overtook it. */
     boolean isOver() {
         return overtaken || isWhole();
     }
 
     /**
-     * The next piece of the response.
+     * The next chunk of the response.
      *
-     * @throws IllegalStateException if a compaction has overtaken it; the client then asks again from this revision on
+     * @throws IllegalStateException if a compaction has overtaken the response; the client then retries from this
+     *     revision
      */
     public Bytes next(int bytesMax) {
         byte[] piece = new byte[(int) Math.min(bytesMax, lengthBytes - given)];
@@ -75,7 +76,10 @@ public final class LongAnswer {
         return Bytes.of(piece);
     }
 
-    /** The next fragment, shorter than a limit as far as single events are; empty if a compaction has overtaken it. */
+    /**
+     * The next fragment, smaller than the limit unless a single event is too large. Empty if a compaction has overtaken
+     * the response.
+     */
     Bytes fragment(int limitBytes) {
         Bytes head = Payload.head(events.header(), watcher.id, true);
         List<Bytes> fields = read(Math.min(STEP_BYTES, limitBytes - head.length()));
@@ -93,8 +97,8 @@ public final class LongAnswer {
     }
 
     /**
-     * The next events as fields of a {@link WatchResponse}, at least one, otherwise fewer bytes than the limit; none if
-     * they are not there any more.
+     * Reads the next events as fields of a {@link WatchResponse}: always at least one, and more while the total stays
+     * below the limit. Returns an empty list if the events no longer exist.
      */
     private List<Bytes> read(int bytesMax) {
         List<Bytes> fields = new ArrayList<>();

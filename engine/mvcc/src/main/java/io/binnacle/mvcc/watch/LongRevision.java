@@ -7,17 +7,17 @@ import io.binnacle.mvcc.MvccView;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the events of a revision are that are too many to be held, for the watchers of one range and flavor. Each
- * watcher has a {@link LongAnswer} of its own, which reads them.
+ * Locates the events of a revision too large to buffer, for the watchers of one range and flavor. Each watcher reads
+ * them through its own {@link LongAnswer}.
  *
- * @param header the encoded header of the responses
+ * @param header the encoded response header
  * @param places the sub revisions of the events
- * @param eventBytes their length, encoded as fields of a response
- * @param compactRevision the compact revision when they were found
+ * @param eventBytes their total size when encoded as response fields
+ * @param compactRevision the compact revision at the time they were found
  */
 record LongRevision(long revision, int flavor, Bytes header, Runs places, long eventBytes, long compactRevision) {
 
-    /** Reads the events once, to know how long they are; null if none of the places holds one for this flavor. */
+    /** Reads the events once to measure their size. Returns null if none of them passes this flavor's filter. */
     static @Nullable LongRevision find(MvccView view, long revision, int flavor, Bytes header, Runs places) {
         Runs found = new Runs();
         long[] bytes = {0};
@@ -35,13 +35,13 @@ record LongRevision(long revision, int flavor, Bytes header, Runs places, long e
         return new LongRevision(revision, flavor, header, found, bytes[0], view.compactRevision());
     }
 
-    /** Takes events, one after the other, as long as it wants. */
+    /** Receives events one at a time until it stops the scan. */
     interface Visitor {
-        /** One event; whether another one is wanted. */
+        /** Handles one event and returns whether to continue. */
         boolean accept(WatchEvent event);
     }
 
-    /** Reads the events of a revision between two places. */
+    /** Reads the events of a revision between two sub revisions. */
     static void scan(MvccView view, long revision, int from, int to, Visitor visitor) {
         view.backend()
                 .scan(
@@ -51,7 +51,10 @@ record LongRevision(long revision, int flavor, Bytes header, Runs places, long e
                         (key, record) -> visitor.accept(WatchEvent.stored(key, record)));
     }
 
-    /** Whether a view has the events as they were found: a compaction takes former pairs away, then records. */
+    /**
+     * Whether the view still has the events exactly as they were found. Compaction removes their previous pairs first,
+     * then their records.
+     */
     boolean isWithin(MvccView view) {
         return view.compactRevision() < revision || view.compactRevision() == compactRevision;
     }

@@ -6,8 +6,8 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way of one stream's answers to its client. While the sink is writable, they go out at once. When it is not, the
- * transport takes a bounded number more ({@link WatchLimits#waitingResponses}). For the shard's loop.
+ * Delivers one stream's responses to its client. While the sink is writable, responses are sent immediately; otherwise
+ * the transport buffers a limited number ({@link WatchLimits#waitingResponses}). Confined to the shard's loop.
  */
 final class Outlet {
 
@@ -17,9 +17,12 @@ final class Outlet {
     private int waitingResponses;
 
     private long waitingBytes;
-    /** What is sent piece by piece. */
+    /** The response being sent in chunks. */
     private @Nullable LongAnswer longAnswer;
-    /** Answers to requests that have to wait for its end: a request that was asked for before may still come. */
+    /**
+     * Replies held until the long response ends. A client request that was already solicited can still arrive
+     * meanwhile.
+     */
     private final ArrayDeque<Bytes> held = new ArrayDeque<>();
 
     Outlet(WatchSink sink, WatchLimits limits) {
@@ -27,12 +30,12 @@ final class Outlet {
         this.limits = limits;
     }
 
-    /** Whether the client, or the transport for it, takes one more answer with events. */
+    /** Whether the client or the transport's buffer can accept another event response. */
     boolean room() {
         return longAnswer == null && hasRoom();
     }
 
-    /** Whether it takes one more answer to a request. */
+    /** Whether another reply to a request can be accepted. */
     boolean takesAnswers() {
         return !isPulled() && hasRoom();
     }
@@ -46,7 +49,7 @@ final class Outlet {
         return waitingResponses < limits.waitingResponses() && waitingBytes < limits.waitingBytes();
     }
 
-    /** Whether a single message is being sent piece by piece, between which nothing else can be. */
+    /** Whether a single message is being sent in chunks, which nothing else may interleave with. */
     private boolean isPulled() {
         return longAnswer != null && !longAnswer.watcher.fragment;
     }
@@ -61,24 +64,24 @@ final class Outlet {
         sink.send(message);
     }
 
-    /** Begins with an answer for which there is {@link #room}; {@link #goOn} does the rest. */
+    /** Starts a long response, which requires {@link #room}. {@link #goOn} sends the rest. */
     void send(LongAnswer answer) {
         longAnswer = answer;
         if (!answer.watcher.fragment) sink.send(answer);
     }
 
-    /** What is being sent piece by piece; null if nothing is. */
+    /** The response being sent in chunks, or null if there is none. */
     @Nullable
     LongAnswer longAnswer() {
         return longAnswer;
     }
 
-    /** Whether the long answer's next fragment can be made now. */
+    /** Whether the long response's next fragment can be built. */
     boolean takesFragment() {
         return longAnswer != null && longAnswer.watcher.fragment && sink.writable();
     }
 
-    /** Goes on with the long answer, by one fragment if it comes in those; whether that was the end of it. */
+    /** Continues the long response, sending one fragment if it is fragmented. Returns whether it has ended. */
     boolean goOn(LongAnswer answer) {
         if (takesFragment() && !answer.watcher.is(State.ENDED)) {
             Bytes fragment = answer.fragment(limits.fragmentBytes());

@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The events of one response, encoded, for all watchers that shall hear just them: only the watch id differs, and where
- * that is the same too (most streams have one watcher, whose id is 0) the whole message is shared. For one thread at a
- * time.
+ * The encoded events of one response, shared by all watchers that receive exactly these events. Only the watch id
+ * differs, and if that matches too (most streams have a single watcher with id 0), the whole message is shared. Use
+ * from one thread at a time.
  */
 final class Payload {
 
@@ -19,7 +19,7 @@ final class Payload {
     private static final int FRAGMENT_FIELD = 7;
     private static final int FRAGMENT_BYTES = Wire.sizeUnlessFalse(FRAGMENT_FIELD, true);
 
-    /** The first revision that a watcher misses which does not get this. */
+    /** The first revision a watcher would miss if it did not receive this payload. */
     final long firstRevision;
 
     private final Bytes header;
@@ -29,10 +29,10 @@ final class Payload {
     private long messageId;
 
     /**
-     * A response's content.
+     * Creates the content of a response.
      *
      * @param header the encoded header
-     * @param events one or more encoded fields; belongs to the payload from now on
+     * @param events one or more encoded fields; the payload takes ownership of the list
      */
     Payload(long firstRevision, Bytes header, List<Bytes> events) {
         this.firstRevision = firstRevision;
@@ -45,7 +45,7 @@ final class Payload {
         this.eventBytes = bytes;
     }
 
-    /** How many events it has. */
+    /** The number of events. */
     int count() {
         return events.size();
     }
@@ -60,8 +60,8 @@ final class Payload {
     }
 
     /**
-     * The response for a watcher in pieces shorter than a limit, as far as single events are. All but the last say that
-     * more follows.
+     * The response for a watcher, split into fragments smaller than the limit unless a single event is too large. All
+     * but the last have the fragment flag set.
      */
     List<Bytes> pieces(long watchId, int limitBytes) {
         Bytes whole = message(watchId);
@@ -81,7 +81,7 @@ final class Payload {
         return pieces;
     }
 
-    /** What comes before the events of a response. */
+    /** The fields that precede the events in a response. */
     static Bytes head(Bytes header, long watchId, boolean fragment) {
         return new Payload(0, header, List.of()).piece(watchId, 0, 0, 0, fragment);
     }
@@ -90,7 +90,7 @@ final class Payload {
         return Wire.sizeOfBytesField(HEADER_FIELD, header.length()) + Wire.sizeUnlessZero(WATCH_ID_FIELD, watchId);
     }
 
-    /** As {@link WatchResponse#encoded} writes it, without making a header again for each watcher. */
+    /** Produces the same encoding as {@link WatchResponse#encoded}, without re-encoding the header for each watcher. */
     private Bytes piece(long watchId, int from, int to, int bytes, boolean fragment) {
         ProtoWriter out = new ProtoWriter(overhead(watchId) + FRAGMENT_BYTES + bytes);
         out.bytesField(HEADER_FIELD, header);

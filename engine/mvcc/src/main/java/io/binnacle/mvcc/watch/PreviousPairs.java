@@ -8,8 +8,8 @@ import io.binnacle.mvcc.index.KeyRevision;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads pairs as they were before an event, from one view: a given one, or the newest one, taken when it is first
- * needed and held until {@link #close}. For one thread.
+ * Reads the previous pairs of events from one view: either a given view, or the latest one, acquired on first use and
+ * held until {@link #close}. Not thread-safe.
  */
 final class PreviousPairs implements AutoCloseable {
 
@@ -23,7 +23,7 @@ final class PreviousPairs implements AutoCloseable {
         this.source = source;
     }
 
-    /** From this view, which the caller holds. */
+    /** Reads from the given view, which the caller holds. */
     PreviousPairs(MvccView view) {
         this.source = null;
         this.view = view;
@@ -45,7 +45,7 @@ final class PreviousPairs implements AutoCloseable {
         return pair;
     }
 
-    /** Bytes of all pairs that were read. */
+    /** The total size in bytes of the pairs read. */
     long bytes() {
         return bytes;
     }

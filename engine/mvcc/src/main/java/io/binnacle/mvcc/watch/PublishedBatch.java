@@ -5,10 +5,10 @@ import io.binnacle.mvcc.EventBatch;
 import java.util.List;
 
 /**
- * A batch on its way to the shards.
+ * A batch being delivered to the shards.
  *
- * @param batch at least one event
- * @param bytes about what it holds in memory
+ * @param batch contains at least one event
+ * @param bytes its approximate memory footprint
  */
 record PublishedBatch(EventBatch batch, long bytes) {
 

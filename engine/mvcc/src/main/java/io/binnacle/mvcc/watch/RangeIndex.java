@@ -8,9 +8,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values by the range of keys that they are about, found by a key inside: single keys in a hash table, the others in an
- * interval tree. The tree is a treap ordered by range, each node knowing the greatest end below it, so a look-up costs
- * the logarithm of the number of distinct ranges plus what it finds. For one thread.
+ * Maps key ranges to values and finds the ranges that contain a given key. Single keys go in a hash table and other
+ * ranges in an interval tree. The tree is a treap ordered by range, with each node storing the greatest end in its
+ * subtree, so a lookup is logarithmic in the number of distinct ranges, plus the number of matches. Not thread-safe.
  */
 final class RangeIndex<T> {
 
@@ -29,7 +29,7 @@ final class RangeIndex<T> {
 
         @Nullable
         Node<T> right;
-        /** The greatest end in this subtree; null if one has none. */
+        /** The greatest end in this subtree; null if any of its ranges is unbounded. */
         @Nullable
         Bytes reach;
 
@@ -80,7 +80,7 @@ final class RangeIndex<T> {
         root = insert(root, range, value);
     }
 
-    /** Takes a range out; without effect if it is not in. */
+    /** Removes a range if present. */
     void remove(KeyRange range) {
         if (isPoint(range)) {
             points.remove(range.from());
@@ -89,7 +89,7 @@ final class RangeIndex<T> {
         }
     }
 
-    /** Gives all values whose range contains the key; they may not change the index meanwhile. */
+    /** Visits all values whose range contains the key. The consumer must not modify the index. */
     void visit(Bytes key, Consumer<? super T> to) {
         T point = points.get(key);
         if (point != null) to.accept(point);
@@ -100,7 +100,7 @@ final class RangeIndex<T> {
         Node<T> node = start;
         while (node != null && (node.reach == null || node.reach.compareTo(key) > 0)) {
             if (node.left != null) visit(node.left, key, to);
-            if (node.range.from().compareTo(key) > 0) return; // so does everything to the right
+            if (node.range.from().compareTo(key) > 0) return; // everything to the right starts past the key too
             if (node.range.to() == null || node.range.to().compareTo(key) > 0) to.accept(node.value);
             node = node.right;
         }
@@ -184,7 +184,7 @@ final class RangeIndex<T> {
         return aTo.compareTo(bTo);
     }
 
-    /** Spreads a counter over all longs (the finalizer of SplitMix64): priorities that are the same in every run. */
+    /** The SplitMix64 finalizer: spreads a counter over all longs to give deterministic priorities. */
     private static long mix(long counter) {
         long z = counter * 0x9E3779B97F4A7C15L;
         z = (z ^ (z >>> 30)) * 0xBF58476D1CE4E5B9L;

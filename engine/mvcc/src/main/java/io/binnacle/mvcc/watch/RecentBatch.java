@@ -10,28 +10,32 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One revision's events on their way through a shard: which groups match them, and the payloads made for those so far.
- * For the shard's loop.
+ * One revision's events as they pass through a shard: the groups they match and the payloads built for those groups so
+ * far. Confined to the shard's loop.
  */
 final class RecentBatch {
 
-    /** Stands for a payload that is too much for one step of the loop: whoever needs it reads it from the store. */
+    /**
+     * Marks a payload too large to build in one step of the loop. Watchers that need it read from the store instead.
+     */
     static final Payload TOO_LONG = new Payload(0, Bytes.EMPTY, List.of());
 
     private static final Matched NONE = new Matched(0);
 
     final long revision;
     private final List<Event> changes;
-    private final @Nullable WatchEvent[] events; // made when they are wanted
+    private final @Nullable WatchEvent[] events; // created lazily
     private final Bytes header;
     private final WatchSource source;
     private final WatchLimits limits;
-    /** Events of each group; a batch of one event needs no table: all groups that match have the same. */
+    /**
+     * The events matched by each group. Unused for a single-event batch, where all matching groups get the same event.
+     */
     private final Map<WatchGroup, Matched> matched = new HashMap<>(2);
 
     private final Matched one = new Matched(1);
     private long bytes;
-    /** Events that were looked at for groups. */
+    /** The number of events matched against groups so far. */
     private int looked;
 
     private int visited;
@@ -40,10 +44,10 @@ final class RecentBatch {
         private int[] places;
         private int count;
         private final @Nullable Payload[] payloads = new Payload[Flavor.COUNT];
-        /** A bit for each flavor whose payload, perhaps none, is known. */
+        /** One bit per flavor whose payload (possibly null) has been computed. */
         private int known;
 
-        /** The first places, up to this number. */
+        /** Starts with the first {@code count} event positions. */
         Matched(int count) {
             this.places = new int[count];
             this.count = count;
@@ -70,17 +74,17 @@ final class RecentBatch {
         this.limits = limits;
     }
 
-    /** Bytes of its records and of the former pairs that were read for it. */
+    /** The size in bytes of the batch's records and of the previous pairs read for it. */
     long bytes() {
         return bytes;
     }
 
-    /** Whether all groups are found that match. */
+    /** Whether all matching groups have been found. */
     boolean isMatched() {
         return looked == changes.size();
     }
 
-    /** Goes on finding the groups that match, each once, and gives them to a list; how many of the steps are left. */
+    /** Continues finding matching groups, adding each to the list once. Returns the number of steps left. */
     int match(RangeIndex<WatchGroup> index, List<WatchGroup> to, int steps) {
         if (changes.size() == 1) {
             looked = 1;
@@ -93,7 +97,7 @@ final class RecentBatch {
             visited = 1;
             index.visit(changes.get(place).key(), group -> {
                 visited++;
-                if (group.since >= revision) return; // it came while others were looked for
+                if (group.since >= revision) return; // created while matching was in progress
                 Matched of = matched.get(group);
                 if (of == null) {
                     of = new Matched(0);
@@ -107,7 +111,10 @@ final class RecentBatch {
         return Math.max(0, left);
     }
 
-    /** What a group's watchers of a flavor hear of this revision; null if nothing, or {@link #TOO_LONG}. */
+    /**
+     * This revision's payload for a group's watchers of one flavor: null if there are no events, or possibly
+     * {@link #TOO_LONG}.
+     */
     @Nullable
     Payload payload(WatchGroup group, int flavor) {
         Matched of = matchedBy(group);
@@ -122,7 +129,7 @@ final class RecentBatch {
     private Matched matchedBy(WatchGroup group) {
         if (changes.size() == 1) return group.range.contains(changes.getFirst().key()) ? one : NONE;
         Matched of = matched.get(group);
-        if (of == null) { // the group is younger than the batch
+        if (of == null) { // the group was created after the batch
             of = new Matched(0);
             for (int at = 0; at < changes.size() && of.count <= limits.turnSteps(); at++) {
                 if (group.range.contains(changes.get(at).key())) of.add(at);

@@ -4,7 +4,10 @@ import io.binnacle.base.Check;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** The newest batches of a shard, one a revision without a gap, bounded by number and bytes. For the shard's loop. */
+/**
+ * A shard's most recent batches, one per revision with no gaps, limited by count and size. Confined to the shard's
+ * loop.
+ */
 final class RecentBatches {
 
     private final @Nullable RecentBatch[] ring;
@@ -29,7 +32,7 @@ final class RecentBatches {
         trim();
     }
 
-    /** Counts what a batch holds since it was added: former pairs that were read for it. */
+    /** Accounts for a batch's growth since it was added, caused by reading previous pairs. */
     void grew(RecentBatch batch, long by) {
         if (by == 0 || !has(batch.revision)) return;
         bytes += by;
@@ -50,12 +53,12 @@ final class RecentBatches {
         return (int) (revision % ring.length);
     }
 
-    /** Whether this revision and all newer ones are here. */
+    /** Whether this revision and all newer ones are cached. */
     boolean has(long revision) {
         return count > 0 && revision >= oldest && revision < oldest + count;
     }
 
-    /** The batch of a revision that is here. */
+    /** The batch for a revision, which must be cached. */
     RecentBatch get(long revision) {
         return Check.present(ring[place(revision)]);
     }

@@ -2,16 +2,16 @@ package io.binnacle.mvcc.watch;
 
 import java.util.Arrays;
 
-/** Ascending numbers, kept as the runs without a gap that they form. For one thread. */
+/** Ascending numbers, stored as runs of consecutive values. Not thread-safe. */
 final class Runs {
 
-    /** The first number of a run and the one after its last, in turns. */
+    /** The inclusive start and exclusive end of each run, interleaved. */
     private int[] bounds = new int[2];
 
     private int count;
     private int size;
 
-    /** Adds a number above all others. */
+    /** Adds a number, which must be greater than all previous ones. */
     void add(int number) {
         size++;
         if (count > 0 && bounds[2 * count - 1] == number) {
@@ -44,7 +44,7 @@ final class Runs {
         return bounds[2 * run];
     }
 
-    /** The number after the last one of a run. */
+    /** The exclusive end of a run. */
     int to(int run) {
         return bounds[2 * run + 1];
     }

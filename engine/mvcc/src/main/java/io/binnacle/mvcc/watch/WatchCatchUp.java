@@ -10,9 +10,10 @@ import java.util.Queue;
 import org.jctools.queues.varhandle.MpscVarHandleArrayQueue;
 
 /**
- * The agent that reads for watchers what they missed. Each shard has at most one round here; a turn takes one round.
- * The first begins at once. After a round the next one waits for as long as the round took, so that history never takes
- * more than half of a thread from those who are up to date, and what comes meanwhile is read for together.
+ * The agent that reads the history that watchers missed. Each shard has at most one round pending, and each iteration
+ * runs one round. The first starts immediately. After each round the agent pauses for as long as the round took, so
+ * catch-up never takes more than half a thread away from synced watchers, and watchers that arrive in the meantime
+ * share one read.
  */
 final class WatchCatchUp implements Agent {
 
@@ -33,7 +34,7 @@ final class WatchCatchUp implements Agent {
         this.inbox = new MpscVarHandleArrayQueue<>(Math.max(2, 2 * shards));
     }
 
-    /** Takes a round; a shard's next one only when this one has ended. */
+    /** Submits a round. A shard must not submit another until this one has finished. */
     void submit(CatchUpRound round) {
         if (!inbox.offer(round)) throw new IllegalStateException("more rounds than shards");
         waker.wake();
@@ -64,7 +65,7 @@ final class WatchCatchUp implements Agent {
             result = new HistoryScan(view, source, limits).run(round);
         } catch (RuntimeException unexpected) {
             if (StoreDamage.isFromStore(unexpected)) throw unexpected;
-            // the shard must hear of it, or it never asks again
+            // the shard must be notified, or it will never submit another round
             result = round.broken(unexpected);
         } finally {
             view.release();

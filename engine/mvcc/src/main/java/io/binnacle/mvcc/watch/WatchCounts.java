@@ -3,7 +3,9 @@ package io.binnacle.mvcc.watch;
 import io.binnacle.base.Histogram;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What was sent to watchers, and how long the transport took to accept it, in seconds. Safe for all threads. */
+/**
+ * Metrics on responses sent to watchers and the time, in seconds, that the transport took to accept them. Thread-safe.
+ */
 public final class WatchCounts {
 
     private final LongAdder events = new LongAdder();
@@ -31,22 +33,22 @@ public final class WatchCounts {
         return events.sum();
     }
 
-    /** Responses with events. */
+    /** Send times of responses with events. */
     public Histogram sends() {
         return sends;
     }
 
-    /** The same, divided by the number of events. */
+    /** Send times divided by the number of events. */
     public Histogram sendsPerEvent() {
         return sendsPerEvent;
     }
 
-    /** Answers to requests of clients. */
+    /** Send times of replies to client requests. */
     public Histogram answers() {
         return answers;
     }
 
-    /** Progress reports. */
+    /** Send times of progress notifications. */
     public Histogram reports() {
         return reports;
     }

@@ -6,7 +6,7 @@ import io.binnacle.backend.RevisionKey;
 import io.binnacle.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
-/** One change, encoded when it is first wanted and then shared by all watchers. For one thread at a time. */
+/** One change, encoded on first use and then shared by all watchers. Use from one thread at a time. */
 final class WatchEvent {
 
     final long revision;
@@ -19,11 +19,11 @@ final class WatchEvent {
     private @Nullable Bytes withPrevious;
 
     /**
-     * A change.
+     * Creates an event.
      *
-     * @param sub its place among the changes of the revision
-     * @param record the stored record; a deletion's holds the key alone
-     * @param create whether a put made the key
+     * @param sub its position among the revision's changes
+     * @param record the stored record; for a deletion it contains only the key
+     * @param create whether a put created the key
      */
     WatchEvent(long revision, int sub, boolean put, Bytes key, Bytes record, boolean create) {
         this.revision = revision;
@@ -34,7 +34,7 @@ final class WatchEvent {
         this.create = create;
     }
 
-    /** A change as it is stored. */
+    /** Creates an event from a stored record. */
     static WatchEvent stored(Bytes revisionKey, Bytes record) {
         long main = RevisionKey.main(revisionKey);
         boolean put = !RevisionKey.isTombstone(revisionKey);
@@ -47,12 +47,12 @@ final class WatchEvent {
                 put && KeyValue.createRevision(record) == main);
     }
 
-    /** Whether a watcher of this flavor hears of it. */
+    /** Whether a watcher of this flavor receives the event. */
     boolean passes(int flavor) {
         return put ? !Flavor.noPut(flavor) : !Flavor.noDelete(flavor);
     }
 
-    /** Whether the field for a watcher of this flavor is there. */
+    /** Whether the field for this flavor has already been encoded. */
     boolean isMade(int flavor) {
         return (!Flavor.previous(flavor) || create ? plain : withPrevious) != null;
     }

@@ -3,17 +3,20 @@ package io.binnacle.mvcc.watch;
 import io.binnacle.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
-/** Who may watch what. On the loop. */
+/** Authorizes watches. Called on the loop. */
 @FunctionalInterface
 public interface WatchGate {
 
-    /** Why [key, rangeEnd) may not be watched, as the client is told; null if it may. Asked for every new watcher. */
+    /**
+     * Returns the reason to give the client if it may not watch [key, rangeEnd), or null if it may. Called for every
+     * new watcher.
+     */
     @Nullable
     String refusal(Bytes key, Bytes rangeEnd);
 
     /**
-     * The same for one that was let in. Asked before it hears of anything else once {@link WatchSource#rights} have
-     * changed.
+     * The same check for an existing watcher. After {@link WatchSource#rights} changes, it runs before anything else is
+     * sent to that watcher.
      */
     default @Nullable String withdrawal(Bytes key, Bytes rangeEnd) {
         return refusal(key, rangeEnd);

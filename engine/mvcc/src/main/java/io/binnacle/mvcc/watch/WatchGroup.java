@@ -5,14 +5,14 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All watchers of a shard that watch the same range: they are matched once. Those that are up to date stand in a row to
- * be served; the others are only counted, so that they cost nothing while they wait. Its range never changes; the rest
- * is the loop's.
+ * All watchers of a shard that watch the same range, so that events are matched once for all of them. Synced watchers
+ * are kept in an array for delivery; the rest are only counted and cost nothing while they wait. The range is
+ * immutable; all other state is confined to the loop.
  */
 final class WatchGroup {
 
     final KeyRange range;
-    /** The shard's revision when it was made: watchers that are up to date need nothing up to there. */
+    /** The shard's revision when the group was created. Synced watchers need no events up to this revision. */
     final long since;
 
     private @Nullable Watcher[] served = new Watcher[1];
@@ -24,36 +24,36 @@ final class WatchGroup {
         this.since = since;
     }
 
-    /** How many are up to date. */
+    /** The number of synced watchers. */
     int count() {
         return count;
     }
 
-    /** One of those who are up to date; null if there is none at that place: they may leave while others are served. */
+    /** The synced watcher at an index, or null if there is none, since watchers may leave during delivery. */
     @Nullable
     Watcher served(int place) {
         return place < count ? served[place] : null;
     }
 
-    /** Takes in a new watcher, which is up to date. */
+    /** Adds a new, synced watcher. */
     void add(Watcher watcher) {
         members++;
         serve(watcher);
     }
 
-    /** Lets go of one that is no longer served; whether it was the last one. */
+    /** Removes a watcher that is no longer being served. Returns whether it was the last member. */
     boolean remove() {
         return --members == 0;
     }
 
-    /** Serves one that has caught up. */
+    /** Resumes delivery to a watcher that has caught up. */
     void serve(Watcher watcher) {
         if (count == served.length) served = Arrays.copyOf(served, 2 * count);
         watcher.place = count;
         served[count++] = watcher;
     }
 
-    /** Serves one no more; the last one takes its place. */
+    /** Stops delivery to a watcher; the last watcher moves into its slot. */
     void rest(Watcher watcher) {
         Watcher last = served[--count];
         served[count] = null;

@@ -7,7 +7,7 @@ import io.binnacle.mvcc.EventBatch;
 import java.util.ArrayList;
 import java.util.List;
 
-/** All watching of one member: a shard for each event loop, and the agent that helps watchers catch up. */
+/** A member's watch subsystem: one shard per event loop, plus the catch-up agent. */
 public final class WatchHub {
 
     private final List<WatchShard> shards;
@@ -15,10 +15,10 @@ public final class WatchHub {
     private final WatchCounts counts = new WatchCounts();
 
     /**
-     * A hub with a shard for each loop.
+     * Creates a hub with one shard per loop.
      *
-     * @param loops as many as there are event loops with clients
-     * @param waker wakes the agent of {@link #catchUp}
+     * @param loops one for each event loop that serves clients
+     * @param waker wakes the {@link #catchUp} agent
      */
     public WatchHub(List<? extends WatchLoop> loops, WatchSource source, WatchLimits limits, Clock clock, Waker waker) {
         this.catchUp = new WatchCatchUp(source, limits, clock, waker, loops.size());
@@ -28,8 +28,8 @@ public final class WatchHub {
     }
 
     /**
-     * Tells of changes, in order of revisions, after a view with them was published. Costs the apply thread, its only
-     * caller, an offer and at most a wake for each shard with watchers; never waits.
+     * Publishes changes in revision order, after a view containing them has been published. Apply thread only. Costs an
+     * offer and at most one wakeup per shard with watchers, and never blocks.
      */
     public void publish(List<EventBatch> batches) {
         for (int at = 0; at < batches.size(); at++) {
@@ -43,8 +43,8 @@ public final class WatchHub {
     }
 
     /**
-     * The store was replaced by a newer one: watchers read from it what they missed. Apply thread, after its view was
-     * published.
+     * Signals that the store was replaced by a newer one, from which watchers read the events they missed. Call on the
+     * apply thread after publishing the new store's view.
      */
     public void replaced() {
         for (WatchShard shard : shards) {
@@ -53,7 +53,7 @@ public final class WatchHub {
         }
     }
 
-    /** The shard of a loop; for that loop only. */
+    /** The shard of a loop. Use it only on that loop. */
     public WatchShard shard(int loop) {
         return shards.get(loop);
     }
@@ -63,33 +63,33 @@ public final class WatchHub {
         return catchUp;
     }
 
-    /** What was sent to watchers. Any thread. */
+    /** Metrics on responses sent to watchers. Thread-safe. */
     public WatchCounts counts() {
         return counts;
     }
 
-    /** The number of streams. Any thread. */
+    /** The number of streams. Thread-safe. */
     public int streams() {
         int sum = 0;
         for (WatchShard shard : shards) sum += shard.streams();
         return sum;
     }
 
-    /** Revisions that were published and not yet given to watchers, one for each loop with watchers. Any thread. */
+    /** The number of revisions published but not yet delivered, counted once per loop with watchers. Thread-safe. */
     public int pending() {
         int sum = 0;
         for (WatchShard shard : shards) sum += shard.pending();
         return sum;
     }
 
-    /** The number of watchers. Any thread. */
+    /** The number of watchers. Thread-safe. */
     public int watchers() {
         int sum = 0;
         for (WatchShard shard : shards) sum += shard.watchers();
         return sum;
     }
 
-    /** The number of watchers that are being caught up from the store. Any thread. */
+    /** The number of watchers catching up from the store. Thread-safe. */
     public int slowWatchers() {
         int sum = 0;
         for (WatchShard shard : shards) sum += shard.slowWatchers();

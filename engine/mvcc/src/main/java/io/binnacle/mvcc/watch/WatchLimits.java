@@ -3,21 +3,22 @@ package io.binnacle.mvcc.watch;
 import io.binnacle.base.Check;
 
 /**
- * The bounds of watching.
+ * Limits for the watch subsystem.
  *
- * @param queueBatches batches that may wait between the apply thread and a shard
- * @param queueBytes bytes of records in those batches; one batch is taken in any case
- * @param recentBatches batches that a shard keeps for watchers that are a little behind
- * @param recentBytes bytes of records in those batches
- * @param waitingResponses answers with events that a stream takes while its client does not
- * @param waitingBytes bytes of such answers; the first may pass it
- * @param roundWatchers watchers that one round of catching up serves
- * @param roundRecords records that one round reads before it ends at the next revision
- * @param roundBytes bytes of records that one round reads before it ends at the next revision
- * @param responseRevisions revisions in one answer of a watcher that catches up
- * @param fragmentBytes an answer of this length or more is split for watchers that want that
- * @param turnSteps answers and batches that a shard deals with before its loop turns to others
- * @param pauseNanos the least time between a shard's rounds, nanoseconds; the last round's own time if that is longer
+ * @param queueBatches batches that may be queued between the apply thread and a shard
+ * @param queueBytes record bytes in those batches; one batch is always accepted
+ * @param recentBatches batches that a shard caches for watchers that are slightly behind
+ * @param recentBytes record bytes in those batches
+ * @param waitingResponses event responses that a stream buffers while its client is not reading
+ * @param waitingBytes bytes of those responses; the first response may exceed this
+ * @param roundWatchers watchers served by one catch-up round
+ * @param roundRecords records a round reads before stopping at the next revision boundary
+ * @param roundBytes record bytes a round reads before stopping at the next revision boundary
+ * @param responseRevisions revisions per response for a watcher that is catching up
+ * @param fragmentBytes responses of at least this size are split for watchers that request fragments
+ * @param turnSteps responses and batches a shard processes before yielding its loop
+ * @param pauseNanos the minimum pause between a shard's rounds, in nanoseconds; the last round's duration is used if
+ *     longer
  */
 public record WatchLimits(
         int queueBatches,
@@ -43,9 +44,9 @@ public record WatchLimits(
     }
 
     /**
-     * Those of a member.
+     * The limits a member uses.
      *
-     * @param fragmentBytes {@code --max-request-bytes} and what the transport allows above it
+     * @param fragmentBytes {@code --max-request-bytes} plus the transport's extra allowance
      */
     public static WatchLimits defaults(int fragmentBytes) {
         return new WatchLimits(

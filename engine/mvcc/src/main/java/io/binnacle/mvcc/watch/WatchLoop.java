@@ -1,13 +1,15 @@
 package io.binnacle.mvcc.watch;
 
-/** The loop that a shard of watchers lives on: runs tasks one at a time, in order, on a thread of its own. */
+/** The loop that a watch shard runs on. Executes tasks one at a time, in order, on its own thread. */
 @FunctionalInterface
 public interface WatchLoop {
 
-    /** Runs a task soon. Any thread. */
+    /** Runs a task soon. Thread-safe. */
     void execute(Runnable task);
 
-    /** Runs a task once the loop has looked after all else that waits for it, its connections too. On the loop only. */
+    /**
+     * Runs a task after the loop has handled all other pending work, including its connections. Call only on the loop.
+     */
     default void executeLater(Runnable task) {
         execute(task);
     }

@@ -17,17 +17,17 @@ import org.jctools.queues.varhandle.SpscVarHandleArrayQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The watchers of one event loop. The loop owns everything here but {@link #offer} and {@link #wake}, which are the
- * apply thread's.
+ * The watchers of one event loop. Everything is confined to the loop except {@link #offer} and {@link #wake}, which the
+ * apply thread calls.
  *
- * <p>Invariants: every revision up to {@link #revision} is dealt with: each synced watcher was sent its events of it,
- * or the watcher's {@code next} is above; while a batch is being sent this holds for those before it. The recent
- * batches are the newest revisions up to {@link #revision}, without a gap. A watcher that is not synced has a
- * {@code next} from which on it still needs everything. While there is something to do a turn is scheduled.
+ * <p>Invariants: every revision up to {@link #revision} has been processed, meaning that each synced watcher was either
+ * sent its events or has a higher {@code next}. While a batch is being sent, this holds for the revisions before it.
+ * The recent batches are the latest revisions up to {@link #revision}, with no gaps. A watcher that is not synced still
+ * needs everything from its {@code next} onwards. A turn is scheduled whenever work is pending.
  *
- * <p>While there is no watcher the apply thread hands over nothing. The first watcher raises {@link #watching} before
- * it looks at the newest view; the apply thread publishes a view before it looks at {@link #watching}. So a batch that
- * is not handed over is in the view from which the watcher starts.
+ * <p>The apply thread hands over nothing while there are no watchers. The first watcher sets {@link #watching} before
+ * reading the latest view, and the apply thread publishes a view before reading {@link #watching}. Any batch that is
+ * not handed over is therefore in the view the watcher starts from.
  */
 public final class WatchShard {
 
@@ -50,24 +50,24 @@ public final class WatchShard {
     private final Set<WatchStream> streams = new LinkedHashSet<>();
     private final LateWatchers late;
     private final RecentBatches recent;
-    /** Streams that are to report once a revision is dealt with, the lowest one first. */
+    /** Streams waiting to report progress once a revision has been processed, lowest revision first. */
     private final ArrayDeque<Report> reports = new ArrayDeque<>();
 
     private RangeIndex<WatchGroup> index = new RangeIndex<>();
-    /** The batch whose events are being sent, null between two. */
+    /** The batch whose events are being sent; null between batches. */
     private @Nullable RecentBatch sending;
     /**
-     * The groups that hear of it, the one that is being served, and from where on downwards its members still are to
-     * be.
+     * The groups matching that batch, the group being served, and the index of its next member to serve (counting
+     * down).
      */
     private final List<WatchGroup> found = new ArrayList<>();
 
     private int groupAt;
     private int memberAt;
     private long revision;
-    /** Batches up to this revision were perhaps not handed over; 0 if all were. */
+    /** Batches up to this revision may have been dropped; 0 if none were. */
     private long lost;
-    /** Watchers that are not ended; {@link #watcherCount} tells others. */
+    /** The number of active watchers; published to other threads through {@link #watcherCount}. */
     private int members;
 
     private record Report(WatchStream stream, long revision) {}
@@ -89,7 +89,10 @@ public final class WatchShard {
         this.late = new LateWatchers(this, loop, limits, catchUp);
     }
 
-    /** Takes a batch if anybody watches; never waits. Apply thread, after the batch's view was published. */
+    /**
+     * Enqueues a batch if there are any watchers. Never blocks. Call on the apply thread after publishing the batch's
+     * view.
+     */
     void offer(PublishedBatch batch) {
         if (!watching) return;
         if (queuedBytes.get() > limits.queueBytes() || !queue.offer(batch)) {
@@ -99,32 +102,35 @@ public final class WatchShard {
         }
     }
 
-    /** Has the loop look at the queue. Apply thread. */
+    /** Wakes the loop to process the queue. Apply thread only. */
     void wake() {
         if (watching && !scheduled.get() && scheduled.compareAndSet(false, true)) loop.execute(turn);
     }
 
-    /** What was published is no longer all that happened: every watcher is to read from the store. Apply thread. */
+    /**
+     * Signals that the published batches are incomplete, so every watcher must catch up from the store. Apply thread
+     * only.
+     */
     void reset() {
         overflowed = true;
     }
 
-    /** Watchers. Any thread. */
+    /** The number of watchers. Thread-safe. */
     int watchers() {
         return watcherCount;
     }
 
-    /** Watchers that are behind and have to be caught up from the store. Any thread. */
+    /** The number of watchers that must catch up from the store. Thread-safe. */
     int slowWatchers() {
         return late.count();
     }
 
-    /** Streams. Any thread. */
+    /** The number of streams. Thread-safe. */
     int streams() {
         return streamCount;
     }
 
-    /** Revisions that wait in the queue. Any thread. */
+    /** The number of queued revisions. Thread-safe. */
     int pending() {
         return queue.size();
     }
@@ -133,7 +139,7 @@ public final class WatchShard {
         return counts;
     }
 
-    /** The clock of what is counted. */
+    /** The clock used for metrics. */
     long nanoTime() {
         return clock.nanoTime();
     }
@@ -142,7 +148,7 @@ public final class WatchShard {
         return source;
     }
 
-    /** Begins a stream. */
+    /** Opens a stream. */
     public WatchStream open(WatchSink sink, WatchGate gate) {
         WatchStream stream = new WatchStream(this, sink, gate, limits);
         streams.add(stream);
@@ -160,8 +166,9 @@ public final class WatchShard {
     }
 
     /**
-     * Takes a step that changes what is kept here. If one ends half-way, nobody knows any more who lacks what: all
-     * streams end, and their clients go on from where they were, here or elsewhere. The loop hears of the reason.
+     * Runs a step that modifies the shard's state. If it fails partway, each watcher's position is unknown, so all
+     * streams are aborted and their clients resume where they left off, on this member or another. The exception
+     * propagates to the loop.
      */
     void change(Runnable step) {
         try {
@@ -189,20 +196,20 @@ public final class WatchShard {
         for (WatchStream stream : all) {
             try {
                 stream.breakOff();
-            } catch (RuntimeException another) { // the rest must end all the same
+            } catch (RuntimeException another) { // the remaining streams must still be aborted
                 reason.addSuppressed(another);
             }
         }
     }
 
-    /** Has the loop hear of something that went wrong for one stream only, without an end to what is being done. */
+    /** Reports a single stream's failure to the loop without interrupting the current work. */
     void tell(RuntimeException unexpected) {
         loop.execute(() -> {
             throw unexpected;
         });
     }
 
-    /** Runs a task after what else waits for the loop. */
+    /** Runs a task after the loop's other pending work. */
     void later(Runnable task) {
         loop.executeLater(task);
     }
@@ -211,12 +218,15 @@ public final class WatchShard {
         if (scheduled.compareAndSet(false, true)) loop.executeLater(turn);
     }
 
-    /** Sends some of what waits; thousands of watchers of one key must not keep the loop from its other clients. */
+    /**
+     * Sends a bounded amount of pending output, so that thousands of watchers on one key cannot starve the loop's other
+     * clients.
+     */
     private void work() {
-        scheduled.set(false); // before looking: what is offered from now on schedules anew
+        scheduled.set(false); // clear first, so that a later offer schedules another turn
         if (overflowed) {
             overflowed = false;
-            lost = source.revision(); // at least what was lost when the flag went up; what comes later is in the queue
+            lost = source.revision(); // covers all dropped batches; later ones are in the queue
         }
         for (int left = limits.turnSteps(); left > 0; left--) {
             if (isReportDue()) {
@@ -244,7 +254,7 @@ public final class WatchShard {
 
     private void begin(PublishedBatch published) {
         long at = published.batch().revision();
-        if (at <= revision) return; // from before the first watcher came, or read from the store
+        if (at <= revision) return; // predates the first watcher, or read from the store
         if (at > revision + 1) lose(at - 1);
         revision = at;
         if (members == 0) return;
@@ -256,7 +266,7 @@ public final class WatchShard {
         memberAt = -1;
     }
 
-    /** Goes on with the batch that is being sent, if there is one, as long as there are steps left; how many are. */
+    /** Continues sending the current batch, if any, until the steps run out. Returns the number of steps left. */
     private int send(int steps) {
         RecentBatch batch = sending;
         if (batch == null) return steps;
@@ -275,8 +285,9 @@ public final class WatchShard {
     }
 
     /**
-     * Serves members of a group, one a step; from the end, since one who leaves meanwhile is replaced by the last, who
-     * was served. Who comes meanwhile needs nothing of this batch, or reads it from the store.
+     * Serves a group's members, one per step. Iterates backwards, because a watcher that leaves meanwhile is replaced
+     * by the last one, which has already been served. A watcher that joins meanwhile either does not need this batch or
+     * reads it from the store.
      */
     private int serve(RecentBatch batch, WatchGroup group, int steps) {
         Payload payload = null;
@@ -303,7 +314,10 @@ public final class WatchShard {
         return payload;
     }
 
-    /** Sends the events of a revision and moves the watcher past it, unless there is no room or they are too many. */
+    /**
+     * Sends a revision's events and advances the watcher past it, unless the stream is full or there are too many
+     * events.
+     */
     private void deliver(Watcher watcher, Payload payload, long at) {
         if (payload == RecentBatch.TOO_LONG) {
             watcher.next = at;
@@ -317,7 +331,7 @@ public final class WatchShard {
         }
     }
 
-    /** Revisions up to this one did not come: whoever is not past them reads them from the store. */
+    /** Handles the loss of revisions up to the given one: watchers not yet past them catch up from the store. */
     private void lose(long upTo) {
         for (WatchStream stream : streams) {
             for (Watcher watcher : stream.watchers()) {
@@ -330,7 +344,7 @@ public final class WatchShard {
         revision = upTo;
     }
 
-    /** Registers a watcher; what it starts from and when it was made are one moment. */
+    /** Registers a watcher. Registration and the choice of its starting point are atomic. */
     Watcher add(WatchStream stream, long id, KeyRange range, WatchRequest.Create request, Object rights) {
         boolean first = !watching;
         watching = true;
@@ -352,15 +366,15 @@ public final class WatchShard {
         return watcher;
     }
 
-    /** Serves a new watcher, once its client was told of it. */
+    /** Starts serving a new watcher, once its creation has been acknowledged to the client. */
     void begin(Watcher watcher) {
         if (watcher.is(State.ENDED)) return;
-        if (watcher.start == 0 || watcher.start > watcher.seen) return; // synced, from what comes
+        if (watcher.start == 0 || watcher.start > watcher.seen) return; // synced: needs only future events
         late.add(watcher);
         late.startRound();
     }
 
-    /** Takes a watcher out; without effect if it is not in. */
+    /** Removes a watcher if it is registered. */
     void remove(Watcher watcher) {
         if (watcher.is(State.ENDED)) return;
         boolean counted = !watcher.is(State.COMPACTED);
@@ -376,8 +390,8 @@ public final class WatchShard {
     }
 
     /**
-     * Brings a watcher that has room on from {@code next}: it is synced if it lacks nothing or only what is still at
-     * hand, else it has to wait for a round.
+     * Advances a watcher whose stream has capacity, starting at {@code next}. It becomes synced if it is missing
+     * nothing or only cached batches; otherwise it waits for a catch-up round.
      */
     void settle(Watcher watcher) {
         while (watcher.next <= revision) {
@@ -402,7 +416,7 @@ public final class WatchShard {
         watcher.become(State.SYNCED);
     }
 
-    /** Has a stream report once everything is dealt with that has happened by now. */
+    /** Makes a stream report progress once all revisions up to the current one have been processed. */
     void report(WatchStream stream) {
         reports.add(new Report(stream, source.revision()));
         if (reports.size() == 1 && isReportDue()) reports.remove().stream().report();
@@ -413,7 +427,7 @@ public final class WatchShard {
         return next != null && sending == null && next.revision() <= revision;
     }
 
-    /** Whether the watcher has had everything up to {@link #dealt} and may be told so. */
+    /** Whether the watcher has received everything up to {@link #dealt} and may be sent a progress notification. */
     boolean reports(Watcher watcher) {
         return watcher.is(State.SYNCED)
                 && dealt() >= watcher.start
@@ -421,7 +435,7 @@ public final class WatchShard {
                 && dealt() >= watcher.next - 1;
     }
 
-    /** Every revision up to this one is dealt with. */
+    /** Every revision up to this one has been processed. */
     long dealt() {
         return sending == null ? revision : revision - 1;
     }

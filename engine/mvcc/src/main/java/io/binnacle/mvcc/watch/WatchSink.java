@@ -2,21 +2,23 @@ package io.binnacle.mvcc.watch;
 
 import io.binnacle.base.Bytes;
 
-/** Where one stream's answers go. Called on the loop of the stream's shard only. */
+/** The destination of one stream's responses. Called only on the loop of the stream's shard. */
 public interface WatchSink {
 
-    /** False while too much waits for the client; {@link WatchStream#writable} is to be called when that ends. */
+    /**
+     * False while too much data is queued for the client. {@link WatchStream#writable} must be called once it drains.
+     */
     boolean writable();
 
     /** Sends an encoded WatchResponse, which other streams may share. Never dropped, even if not writable. */
     void send(Bytes watchResponse);
 
     /**
-     * Sends an answer that is made as the client takes it. Nothing else is sent until {@link WatchStream#writable} was
-     * called after its end.
+     * Sends a response that is built as the client consumes it. Nothing else is sent until it has ended and
+     * {@link WatchStream#writable} has been called.
      */
     void send(LongAnswer answer);
 
-    /** Ends the stream in a way that has its client go on elsewhere, from where it was. */
+    /** Aborts the stream in a way that makes the client resume elsewhere from where it left off. */
     void breakOff();
 }

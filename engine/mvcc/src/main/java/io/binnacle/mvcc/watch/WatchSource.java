@@ -3,18 +3,18 @@ package io.binnacle.mvcc.watch;
 import io.binnacle.api.kv.ResponseHeader;
 import io.binnacle.mvcc.MvccView;
 
-/** What watching needs of the member. Safe for all threads. */
+/** The member state that watches depend on. Thread-safe. */
 public interface WatchSource {
 
-    /** The newest published view, held for the caller, who releases it. */
+    /** Acquires the latest published view. The caller must release it. */
     MvccView hold();
 
     /** The revision of the newest published view. */
     long revision();
 
-    /** A header with this revision as it is, 0 included. */
+    /** A header with exactly this revision, even if it is 0. */
     ResponseHeader header(long revision);
 
-    /** Stands for who may watch what: another object after each change of that. */
+    /** An identity token for the current watch permissions, replaced whenever they change. */
     Object rights();
 }

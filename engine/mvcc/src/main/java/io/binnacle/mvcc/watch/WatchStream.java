@@ -15,11 +15,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client's watch stream: its watchers by id, and what its client still takes. Everything happens on the loop of its
- * shard.
+ * One client's watch stream: its watchers by id, and its flow control state. Confined to its shard's loop.
  *
- * <p>A watcher whose events find no {@link Outlet#room} remembers their revision, waits, and goes on from there when
- * the client reads again.
+ * <p>If there is no {@link Outlet#room} for a watcher's events, the watcher records their revision and resumes from it
+ * when the client reads again.
  */
 public final class WatchStream {
 
@@ -30,7 +29,7 @@ public final class WatchStream {
     private static final String COMPACTED = "etcdserver: mvcc: required revision has been compacted";
     private static final String EMPTY_RANGE = "mvcc: watcher range is empty";
     private static final String DUPLICATE_ID = "mvcc: duplicate watch ID provided on the WatchStream";
-    /** No client can take a longer message: lengths within one are numbers of 31 bits to most. */
+    /** Clients cannot accept a longer message: most treat the lengths within one as 31-bit numbers. */
     private static final String TOO_LONG = "mvcc: events of one revision are too long for a response without fragments";
 
     private final WatchShard shard;
@@ -39,7 +38,7 @@ public final class WatchStream {
     private final WatchLimits limits;
     private final Map<Long, Watcher> watchers = new LinkedHashMap<>();
     private final Set<Watcher> lagging = new LinkedHashSet<>();
-    /** Those that perhaps may not be told of progress; all others may. */
+    /** Watchers that might not be eligible for a progress notification; all others are. */
     private final Set<Watcher> doubtful = new LinkedHashSet<>();
 
     private final Outlet outlet;
@@ -57,7 +56,7 @@ public final class WatchStream {
         this.outlet = new Outlet(sink, limits);
     }
 
-    /** Carries out one request of the client; in order. */
+    /** Handles one client request. Requests are handled in order. */
     public void request(WatchRequest request) {
         shard.change(() -> {
             if (closed) return;
@@ -65,20 +64,20 @@ public final class WatchStream {
                 case WatchRequest.Create create -> create(create);
                 case WatchRequest.Cancel cancel -> cancel(cancel.watchId());
                 case WatchRequest.Progress _ -> askReport();
-                case WatchRequest.None _ -> {} // etcd passes over it
+                case WatchRequest.None _ -> {} // ignored, as in etcd
             }
         });
     }
 
     /**
-     * Whether the next request may be taken: answers to requests are not dropped, so a client that does not read is not
-     * read from.
+     * Whether the next request can be accepted. Replies are never dropped, so we stop reading from a client that is not
+     * reading.
      */
     public boolean takesRequests() {
         return outlet.takesAnswers();
     }
 
-    /** The client takes more. */
+    /** Called when the client can accept more data. */
     public void writable() {
         shard.change(this::goOn);
     }
@@ -111,7 +110,10 @@ public final class WatchStream {
         });
     }
 
-    /** Serves the watcher of a long answer as the others again; false if that answer can't be made whole any more. */
+    /**
+     * Returns the watcher of a long response to normal delivery. Returns false if that response can no longer be
+     * completed.
+     */
     private boolean endsWith(LongAnswer answer) {
         Watcher watcher = answer.watcher;
         if (watcher.is(State.ENDED)) return true;
@@ -124,10 +126,10 @@ public final class WatchStream {
         return true;
     }
 
-    /** The moment for progress reports of watchers that want them, once in an interval. */
+    /** Called once per interval to send progress notifications to the watchers that requested them. */
     public void tick() {
         shard.change(() -> {
-            // apart, since a send may end the stream
+            // copied: a send may close the stream
             List<Watcher> all = closed ? List.of() : List.copyOf(watchers.values());
             for (Watcher watcher : all) {
                 if (closed || watcher.is(State.COMPACTED) || !isAllowed(watcher)) continue;
@@ -137,7 +139,7 @@ public final class WatchStream {
         });
     }
 
-    /** Ends all watchers; nothing is sent any more. */
+    /** Cancels all watchers; nothing more is sent. */
     public void close() {
         if (!closed) shard.change(this::leave);
     }
@@ -155,20 +157,20 @@ public final class WatchStream {
         doubtful.clear();
     }
 
-    /** Ends in a way that has the client go on elsewhere, though it did nothing wrong. */
+    /** Aborts the stream, through no fault of the client, so that the client resumes elsewhere. */
     private void end() {
         if (closed) return;
         leave();
         sink.breakOff();
     }
 
-    /** Ends for a reason that nobody expected, which is this stream's alone. */
+    /** Aborts the stream after an unexpected error that affects only this stream. */
     void fail(RuntimeException unexpected) {
         shard.tell(unexpected);
         end();
     }
 
-    /** Ends together with its shard's picture of it. */
+    /** Aborts the stream when the shard discards its state. */
     void breakOff() {
         closed = true;
         for (Watcher watcher : watchers.values()) watcher.drop();
@@ -176,11 +178,11 @@ public final class WatchStream {
         sink.breakOff();
     }
 
-    /** Refusals come in etcd's order: revision, rights, range, id. */
+    /** Validates in etcd's order: revision, permissions, range, id. */
     private void create(WatchRequest.Create request) {
         Bytes key = request.key().isEmpty() ? ZERO_KEY : request.key();
         Bytes end = request.rangeEnd();
-        Object rights = shard.source().rights(); // before they are looked at
+        Object rights = shard.source().rights(); // read before the permission check
         String reason;
         try {
             reason = refusal(request, key, end);
@@ -229,8 +231,8 @@ public final class WatchStream {
     }
 
     /**
-     * Whether the watcher may still hear of its keys; that is looked at once after each change of rights. One that may
-     * not ends.
+     * Whether the watcher may still receive events for its keys. Rechecked once after each permission change; a watcher
+     * that has lost access is cancelled.
      */
     @SuppressWarnings("ReferenceEquality") // each change makes a new object
     private boolean isAllowed(Watcher watcher) {
@@ -251,7 +253,10 @@ public final class WatchStream {
         shard.report(this);
     }
 
-    /** All has been dealt with that had happened when a report was asked for: one for the whole stream, or none. */
+    /**
+     * Called once all revisions that existed at the time of a progress request have been processed. Sends one
+     * notification for the whole stream, or none.
+     */
     void report() {
         reportAsked = false;
         if (!closed && isWatching() && room() && allReport()) report(ALL_WATCHERS);
@@ -269,7 +274,8 @@ public final class WatchStream {
     }
 
     /**
-     * Whether all may be told of progress, but for those that a compaction has ended: they never hear anything again.
+     * Whether all watchers are eligible for a progress notification, ignoring those cancelled by a compaction, which
+     * receive nothing further.
      */
     private boolean allReport() {
         for (Iterator<Watcher> each = doubtful.iterator(); each.hasNext(); each.remove()) {
@@ -279,7 +285,7 @@ public final class WatchStream {
         return true;
     }
 
-    /** Whether the watcher may be told of progress is to be looked at again. */
+    /** Marks the watcher's eligibility for progress notifications for rechecking. */
     void doubts(Watcher watcher) {
         doubtful.add(watcher);
     }
@@ -304,7 +310,7 @@ public final class WatchStream {
         }
     }
 
-    /** Whether the client, or the transport for it, takes one more answer. */
+    /** Whether the client or the transport's buffer can accept another response. */
     boolean room() {
         return outlet.room();
     }
@@ -327,8 +333,7 @@ public final class WatchStream {
     }
 
     /**
-     * The same with events that are too many to be made at once; all watchers of the stream wait until the client has
-     * taken them.
+     * Sends events too numerous to encode at once. All the stream's watchers wait until the client has consumed them.
      */
     void send(Watcher watcher, LongRevision events) {
         watcher.sent = true;
@@ -349,13 +354,13 @@ public final class WatchStream {
         if (watcher.fragment) goOnLater();
     }
 
-    /** There was no room for the events from {@link Watcher#next} on. */
+    /** Marks a watcher as lagging: there was no capacity for its events from {@link Watcher#next} onwards. */
     void lags(Watcher watcher) {
         watcher.become(State.LAGGING);
         lagging.add(watcher);
     }
 
-    /** Ends a watcher that needs what is compacted; its id stays taken. */
+    /** Cancels a watcher that needs a compacted revision. Its id stays reserved. */
     void compacted(Watcher watcher, long compactRevision) {
         shard.remove(watcher);
         watcher.become(State.COMPACTED);

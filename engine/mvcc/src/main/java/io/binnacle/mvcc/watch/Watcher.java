@@ -2,22 +2,22 @@ package io.binnacle.mvcc.watch;
 
 import io.binnacle.api.kv.WatchRequest;
 
-/** One watcher. The loop of its shard owns it; its final fields may be read by the agent that catches it up. */
+/** One watcher. Owned by its shard's loop; the catch-up agent may read its final fields. */
 final class Watcher {
 
-    /** Where a watcher stands. */
+    /** The states of a watcher. */
     enum State {
         /** Served from the shard's queue. */
         SYNCED,
-        /** Waits until its client takes more. */
+        /** Waiting for its client to accept more data. */
         LAGGING,
-        /** Waits for a round of catching up. */
+        /** Waiting for a catch-up round. */
         UNSYNCED,
-        /** In such a round. */
+        /** Being served by a catch-up round. */
         SCANNED,
-        /** Ended by a compaction; only its id lives on. */
+        /** Cancelled by a compaction; only its id remains reserved. */
         COMPACTED,
-        /** Gone. */
+        /** Removed. */
         ENDED
     }
 
@@ -27,25 +27,26 @@ final class Watcher {
     final int flavor;
     final boolean fragment;
     final boolean progressNotify;
-    /** The first revision that its client asked for; 0 for what is new. */
+    /** The start revision the client requested; 0 for new events only. */
     final long start;
 
     private State state = State.SYNCED;
     /**
-     * The first revision that it may still get; everything below was sent or is not for it. While it is synced,
-     * everything up to the shard's revision is dealt with too, and this number stays where it was when nothing is sent.
+     * The first revision the watcher may still receive; everything below was sent or does not apply. While the watcher
+     * is synced, everything up to the shard's revision has been processed too, and this field advances only when
+     * something is sent.
      */
     long next;
-    /** The newest revision that any of its answers carried: no progress report goes back behind it. */
+    /** The highest revision in any of the watcher's responses. Progress notifications never report a lower one. */
     long seen;
     /** Whether it was sent events since the last progress tick. */
     boolean sent;
-    /** What {@link WatchSource#rights} was when it was last found to be allowed. */
+    /** The value of {@link WatchSource#rights} at the last successful permission check. */
     Object rights;
-    /** Its place among those of its group that are served. */
+    /** The watcher's index among its group's synced watchers. */
     int place;
 
-    /** A synced watcher, which is a member of its group from now on. */
+    /** Creates a synced watcher and adds it to its group. */
     Watcher(
             WatchStream stream,
             WatchGroup group,
@@ -75,7 +76,10 @@ final class Watcher {
         return state == wanted;
     }
 
-    /** Moves it; its group serves it only while it is synced, and its stream has to look at it anew once it was not. */
+    /**
+     * Changes the state. The group serves the watcher only while it is synced, and the stream must recheck it once it
+     * has fallen out of sync.
+     */
     void become(State next) {
         if (state == next) return;
         if (state == State.SYNCED) {
@@ -87,7 +91,7 @@ final class Watcher {
         state = next;
     }
 
-    /** Ends it where its group can't be relied on any more. */
+    /** Ends the watcher without updating its group, whose state can no longer be trusted. */
     void drop() {
         state = State.ENDED;
     }

@@ -9,7 +9,8 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * What the index costs in memory; the figures are printed, the bounds are loose. {@code -Dtest.keys=} for more keys.
+ * Measures the index's memory use. The figures are printed and the bounds are loose. Use {@code -Dtest.keys=} for more
+ * keys.
  */
 class IndexCostTest {
 
@@ -82,7 +83,7 @@ class IndexCostTest {
         return index;
     }
 
-    /** Twenty bytes, in no order. */
+    /** A twenty-byte key; successive keys are unordered. */
     private static Bytes key(int at) {
         byte[] key = "/registry/0000000000".getBytes(StandardCharsets.US_ASCII);
         long number = (at * 2654435761L) & 0x1ffffffffL;
@@ -94,7 +95,7 @@ class IndexCostTest {
         return ((com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean()).getCurrentThreadAllocatedBytes();
     }
 
-    /** Of this thread alone: other work on the machine does not count. */
+    /** CPU time of this thread only, so other load on the machine does not count. */
     private static long cpuNanos() {
         return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
     }

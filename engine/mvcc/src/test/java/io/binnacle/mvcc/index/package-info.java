@@ -1,4 +1,4 @@
-/** Tests of the index alone. */
+/** Tests of the index in isolation. */
 @NullMarked
 package io.binnacle.mvcc.index;
 

@@ -30,25 +30,25 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The key-value API in the plainest way: a list of all changes ever, replayed for every question. */
+/** The simplest possible implementation of the key-value API: a list of all changes, replayed for every query. */
 public final class NaiveStore {
 
     /** One change; {@code pair} is null if it deleted the key. */
     public record Change(
             long main, int sub, Bytes key, @Nullable KeyValue pair) {}
 
-    /** An answer, or why there is none. */
+    /** A response, or the reason the request was rejected. */
     public record Answer(@Nullable Object message, @Nullable KvRefusal refusal) {}
 
-    /** A hash with the revisions it was made of. */
+    /** A hash and the revisions it was computed for. */
     public record Hash(int hash, long revision, long compactRevision) {}
 
     private final List<Change> log = new ArrayList<>();
-    /** What a member that finished its compactions has on disk. */
+    /** The changes a member has on disk once its compactions have finished. */
     private List<Change> stored = new ArrayList<>();
 
     private final Map<Long, Hash> cached = new HashMap<>();
-    /** Revisions whose compaction took another hash than was given before it. */
+    /** Revisions whose compaction hash differs from the hash reported before the compaction. */
     private final Set<Long> unlikeBefore = new HashSet<>();
 
     private final Set<Long> leases;
@@ -94,7 +94,7 @@ public final class NaiveStore {
         return write(List.of(request), true, new IdentityHashMap<>());
     }
 
-    /** A transaction that may write, or only reads. */
+    /** Executes a read-write or read-only transaction. */
     public Answer txn(Txn request) {
         IdentityHashMap<Txn, Boolean> path = new IdentityHashMap<>();
         fix(request, at(revision), path);
@@ -150,7 +150,7 @@ public final class NaiveStore {
         return null;
     }
 
-    /** Operations of one entry, on a state of their own. */
+    /** Executes the operations of one entry on a private state. */
     private final class Execution {
         final SortedMap<Bytes, KeyValue> state;
         final IdentityHashMap<Txn, Boolean> path;
@@ -215,7 +215,9 @@ public final class NaiveStore {
         }
     }
 
-    /** A range on the store as it was when it stood at {@code current} and was compacted at {@code compacted}. */
+    /**
+     * Reads a range as of when the store's revision was {@code current} and its compact revision was {@code compacted}.
+     */
     public Answer range(Range request, long current, long compacted) {
         if (request.revision() > current) return new Answer(null, KvRefusal.FUTURE_REVISION);
         if (request.revision() > 0 && request.revision() < compacted) return new Answer(null, KvRefusal.COMPACTED);
@@ -296,7 +298,10 @@ public final class NaiveStore {
         return end.compareTo(key) <= 0 ? new TreeMap<>() : state.subMap(key, end);
     }
 
-    /** The refusal, or null. {@code hashed}: whether all earlier compactions have finished. */
+    /**
+     * Returns the reason for rejection, or null on success. {@code hashed}: whether all earlier compactions have
+     * finished.
+     */
     public @Nullable KvRefusal compact(long at, boolean hashed) {
         if (at <= compactRevision) return KvRefusal.COMPACTED;
         if (at > revision) return KvRefusal.FUTURE_REVISION;
@@ -316,12 +321,12 @@ public final class NaiveStore {
         return null;
     }
 
-    /** A new process knows no hashes of old compactions. */
+    /** A restart discards the hashes of earlier compactions. */
     public void restart() {
         cached.clear();
     }
 
-    /** What a compaction at the revision keeps of what is not above it. */
+    /** The changes at or below the revision that survive a compaction at that revision. */
     private List<Change> newestAt(long at, boolean tombstonesThere) {
         Map<Bytes, Change> newest = new HashMap<>();
         for (Change change : stored) {
@@ -331,7 +336,7 @@ public final class NaiveStore {
         return new ArrayList<>(newest.values());
     }
 
-    /** HashKV of a member whose compactions have finished; null: refused. */
+    /** HashKV on a member whose compactions have finished; null if the request is rejected. */
     public @Nullable Hash hash(long at) {
         Hash known = cached.get(at);
         if (known != null && !unlikeBefore.contains(at)) return known;

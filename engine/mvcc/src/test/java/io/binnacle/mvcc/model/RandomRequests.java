@@ -73,7 +73,7 @@ public final class RandomRequests {
                 filtered ? bound(current) : 0);
     }
 
-    /** A put that passes the checks of its own. */
+    /** A put that passes request validation. */
     public Put put() {
         boolean ignoreValue = oneIn(8);
         boolean ignoreLease = oneIn(8);

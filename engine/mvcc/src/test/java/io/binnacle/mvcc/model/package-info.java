@@ -1,4 +1,4 @@
-/** The naive twin of the store, for comparison: every state is replayed from the list of all changes. One thread. */
+/** A naive reference model of the store, which replays every state from the list of all changes. Single-threaded. */
 @NullMarked
 package io.binnacle.mvcc.model;
 

@@ -18,10 +18,10 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** A client that checks every answer as it comes, and reads only when the test lets it. */
+/** A client that checks every response as it arrives, and reads only when the test allows it. */
 final class ListeningClient implements WatchSink {
 
-    /** What a client knows of one watcher. */
+    /** The client's state for one watcher. */
     private static final class Heard {
         final WatchRequest.Create request;
         final KeyRange range;
@@ -51,12 +51,12 @@ final class ListeningClient implements WatchSink {
     private @Nullable LongAnswer pulled;
     private byte[] pulledBytes = new byte[0];
     private int pulledLength;
-    /** Whether the stream was ended so that its client begins anew. */
+    /** Whether the stream was aborted, requiring the client to open a new one. */
     boolean brokenOff;
 
     long reports;
     long answers;
-    /** Header revision of the newest report for the whole stream. */
+    /** The header revision of the latest stream-wide progress notification. */
     long reported;
 
     ListeningClient(NaiveHistory history, LongSupplier compactRevision, int fragmentBytes) {
@@ -65,7 +65,7 @@ final class ListeningClient implements WatchSink {
         this.fragmentBytes = fragmentBytes;
     }
 
-    /** Whether it reads; if not, the transport holds a message before it is no longer writable. */
+    /** Sets whether the client is reading. If not, the transport buffers one message and then becomes unwritable. */
     void reads(boolean whether) {
         reads = whether;
         if (reads) unread = 0;
@@ -109,7 +109,7 @@ final class ListeningClient implements WatchSink {
         return pulled != null && reads && !brokenOff;
     }
 
-    /** Takes a piece of a long answer; whether that was the last one. */
+    /** Reads a chunk of a long response and returns whether it was the last. */
     boolean pulls(int bytesMax) {
         LongAnswer answer = pulled;
         if (answer == null || !reads) return false;
@@ -261,7 +261,9 @@ final class ListeningClient implements WatchSink {
         }
     }
 
-    /** At the end, when nothing is under way any more: nothing was left out. True if no watcher lacks anything. */
+    /**
+     * Checks, once all activity has stopped, that no event was skipped. Returns true if no watcher is missing anything.
+     */
     boolean complete(long revision) {
         boolean reportable = watchers.values().stream().anyMatch(heard -> !heard.compacted);
         for (Heard heard : watchers.values()) {

@@ -10,11 +10,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Every change there ever was, with the pair before it: what watchers are compared with. */
+/** Every change ever made, with its previous pair. Watchers are checked against this. */
 final class NaiveHistory {
 
     /**
-     * A change as a watcher without options would get it, and the pair before, the default instance if there was none.
+     * A change as a watcher with no options would receive it, plus the previous pair (the default instance if there was
+     * none).
      */
     record Change(long revision, Bytes key, Event event, KeyValue before) {}
 
@@ -42,7 +43,7 @@ final class NaiveHistory {
         }
     }
 
-    /** What a watcher is to hear, in order. */
+    /** The changes a watcher should receive, in order. */
     List<Change> from(long revision, KeyRange range, boolean noPut, boolean noDelete) {
         List<Change> heard = new ArrayList<>();
         for (Change change : changes) {

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How a response is put together and split. */
+/** Tests how responses are assembled and fragmented. */
 class PayloadTest {
 
     private static final Bytes HEADER = new ResponseHeader(1, 2, 9, 3).encoded();

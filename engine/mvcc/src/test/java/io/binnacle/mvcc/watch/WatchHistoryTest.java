@@ -22,7 +22,8 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * Random watchers over random histories: everyone hears exactly what is theirs, whatever is slow, full or compacted.
+ * Random watchers over random histories: each receives exactly its own events, despite slowness, full queues and
+ * compactions.
  */
 class WatchHistoryTest {
 
@@ -66,7 +67,7 @@ class WatchHistoryTest {
         public void detach(long leaseId, Bytes key) {}
     }
 
-    /** One history; what runs on several threads in a member takes turns here. */
+    /** One history. Work that runs on several threads in a member is interleaved on one thread here. */
     private static final class History implements Clock, WatchSource {
         private final Random random;
         private final NaiveHistory naive = new NaiveHistory();
@@ -165,7 +166,7 @@ class WatchHistoryTest {
             view.release();
         }
 
-        /** Everything that is under way ends. */
+        /** Runs all pending work to completion. */
         private void settle() throws Exception {
             publish();
             for (int idle = 0; idle < 3; idle++) {
@@ -183,7 +184,7 @@ class WatchHistoryTest {
             }
         }
 
-        /** A client takes some of a long answer; whether there was one. */
+        /** Has a client read part of a long response. Returns whether it had one. */
         private boolean pull(int at) {
             if (clients.get(at).pulls(1 + random.nextInt(500))) {
                 streams.get(at).writable();
@@ -192,7 +193,7 @@ class WatchHistoryTest {
             return clients.get(at).isPulling();
         }
 
-        /** Those whose stream was ended ask again, as others. */
+        /** Drops clients whose streams were aborted; they come back as new clients. */
         private void forgetBrokenOff() {
             for (int at = streams.size() - 1; at >= 0; at--) {
                 if (!clients.get(at).brokenOff) continue;
@@ -247,7 +248,7 @@ class WatchHistoryTest {
             MvccView before = view;
             view = store.view();
             before.release();
-            if (random.nextInt(3) == 0) turn(); // between the view and the news of it
+            if (random.nextInt(3) == 0) turn(); // between publishing the view and its events
             hub.publish(List.copyOf(unpublished));
             unpublished.clear();
             if (random.nextInt(40) == 0) hub.replaced();

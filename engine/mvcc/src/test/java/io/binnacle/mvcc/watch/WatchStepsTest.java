@@ -24,15 +24,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * No task of a loop does more than a bounded part of what there is to do for watchers, and what fails takes only its
- * own with it.
- */
+/** Each loop task does a bounded amount of watch work, and a failure affects only the streams involved. */
 class WatchStepsTest {
 
     private static final WatchLimits LIMITS = WatchLimits.defaults(1 << 20);
 
-    /** A store and a shard whose loop runs a task when it is told to. */
+    /** A store and a shard whose loop runs tasks on demand. */
     private static final class Bed implements Clock, WatchSource {
         final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
         final List<RuntimeException> thrown = new ArrayList<>();
@@ -76,7 +73,7 @@ class WatchStepsTest {
             return rights;
         }
 
-        /** Writes in one revision, and tells of it. */
+        /** Writes one revision and publishes it. */
         void write(Change change) {
             WriteTxn txn = store.write(WatchThreadsTest.NO_LEASES);
             change.in(txn);
@@ -92,13 +89,13 @@ class WatchStepsTest {
             write(txn -> txn.put(Bytes.utf8(key), Bytes.utf8(value), 0));
         }
 
-        /** Runs the next task; whether there was one. */
+        /** Runs the next task and returns whether there was one. */
         boolean turn() {
             Runnable task = tasks.poll();
             if (task == null) return false;
             try {
                 task.run();
-            } catch (RuntimeException failed) { // as a loop does that goes on
+            } catch (RuntimeException failed) { // keep going, like a real loop
                 thrown.add(failed);
             }
             return true;
@@ -114,7 +111,7 @@ class WatchStepsTest {
         void in(WriteTxn txn);
     }
 
-    /** A client that keeps what it is sent. */
+    /** A client that records its responses. */
     private static final class Client implements WatchSink {
         final List<WatchResponse> heard = new ArrayList<>();
         boolean reads = true;
@@ -152,7 +149,7 @@ class WatchStepsTest {
             brokenOff = true;
         }
 
-        /** Takes a long answer in pieces of a length. */
+        /** Reads a long response in chunks of the given size. */
         void take(int bytesMax) {
             LongAnswer answer = java.util.Objects.requireNonNull(longAnswer);
             byte[] all = new byte[Math.toIntExact(answer.lengthBytes())];
@@ -181,7 +178,7 @@ class WatchStepsTest {
         });
     }
 
-    /** Lets everything happen that is to; the most events that a client was sent by one task of the loop. */
+    /** Runs all pending work. Returns the largest number of events sent to the client by a single loop task. */
     private static int mostAtOnce(Bed bed, Client client, WatchStream stream) throws Exception {
         int most = 0;
         for (int idle = 0; idle < 2; idle++) {
@@ -200,7 +197,7 @@ class WatchStepsTest {
         return most;
     }
 
-    /** All ways in which a client may ask for the deletions, which come with what was there if it wants that. */
+    /** Covers every way a client can request the deletions, with previous values if it asks for them. */
     @ParameterizedTest
     @CsvSource({
         "false, false, false",
@@ -239,7 +236,7 @@ class WatchStepsTest {
         }
     }
 
-    /** 200 revisions for 500 clients wait when one asks how far it is. */
+    /** One client requests progress while 200 revisions are pending for 500 clients. */
     @Test
     void aReportThatIsAskedForWaitsItsTurnBehindTheEventsThatItCovers() {
         Bed bed = new Bed();

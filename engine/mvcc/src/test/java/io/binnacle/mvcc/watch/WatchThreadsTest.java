@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The hand-over between the apply thread, the loops and the agent, on real threads. */
+/** Tests the handoff between the apply thread, the loops and the agent, using real threads. */
 class WatchThreadsTest {
 
     private static final long REVISIONS = 500;
@@ -44,7 +44,7 @@ class WatchThreadsTest {
         public void detach(long leaseId, Bytes key) {}
     };
 
-    /** Wants every revision from the one after its creation on; belongs to a loop. */
+    /** Expects every revision after its creation. Confined to one loop. */
     private static final class Client implements WatchSink {
         final CompletableFuture<Long> finished = new CompletableFuture<>();
         private final long start;
@@ -101,7 +101,7 @@ class WatchThreadsTest {
 
         @Override
         public MvccView hold() {
-            while (true) { // a view that was let go between the two looks has a successor
+            while (true) { // if the view is released before we acquire it, there is a newer one
                 MvccView now = view;
                 if (now.acquire()) return now;
             }
@@ -165,7 +165,10 @@ class WatchThreadsTest {
         source.hold().release();
     }
 
-    /** From now on, or every third time from the beginning; another on the same loop comes and goes. */
+    /**
+     * Watches from the current revision or, every third time, from an earlier one. Also opens and closes another stream
+     * on the same loop.
+     */
     private static Client watch(WatchHub hub, List<ExecutorService> loops, int number, long revision) {
         int loop = number % loops.size();
         long start = number % 3 == 2 ? Math.max(2, revision / 2) : 0;

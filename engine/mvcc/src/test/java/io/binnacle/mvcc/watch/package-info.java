@@ -1,4 +1,4 @@
-/** Tests of watching: a naive model of what every watcher is to hear, and the parts on their own. */
+/** Watch tests: a naive model of the events each watcher should receive, and tests of individual components. */
 @NullMarked
 package io.binnacle.mvcc.watch;
 

@@ -7,8 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bytes of raftpb.ConfChange, ConfChangeSingle and ConfChangeV2 (proto2, fields in ascending order). Field numbers are
- * those of etcd's raft.proto; unknown fields are skipped.
+ * Encodes and decodes raftpb.ConfChange, ConfChangeSingle and ConfChangeV2 (proto2, fields in ascending order). Field
+ * numbers match etcd's raft.proto; unknown fields are skipped.
  */
 final class ChangeCodec {
 

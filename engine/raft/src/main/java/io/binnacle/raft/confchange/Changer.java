@@ -12,36 +12,39 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Computes the membership after a change. What it starts from is left as it is; members that are new begin to be probed
- * at the last index of the log, since a follower's own answer finds the place faster than a snapshot would.
+ * Computes the configuration that results from a change, without modifying the current one. New members are first
+ * probed at the last log index, since the follower's response locates the match point faster than a snapshot would.
  */
 public final class Changer {
 
-    /** What a change gives. */
+    /** The result of a change. */
     public sealed interface Outcome permits Changed, Refused {}
 
-    /** The next membership, with the progress of its members. */
+    /** The new configuration and the progress of its members. */
     public record Changed(Configuration configuration, ProgressMap progress) implements Outcome {}
 
-    /** Why there is none, in etcd's words. */
+    /** A rejected change, with etcd's error message. */
     public record Refused(String reason) implements Outcome {}
 
     private final Tracker tracker;
     private final long lastIndex;
 
-    /** Changes start from what the tracker has in force; the log ends at {@code lastIndex}. */
+    /** Starts from the tracker's active configuration, for a log that ends at {@code lastIndex}. */
     public Changer(Tracker tracker, long lastIndex) {
         this.tracker = tracker;
         this.lastIndex = lastIndex;
     }
 
-    /** Applies a change in the way that it asks for. */
+    /** Applies a change using the transition it specifies. */
     public Outcome change(ConfChangeV2 change) {
         if (change.leavesJoint()) return leaveJoint();
         return change.entersJoint() ? enterJoint(change.autoLeave(), change.changes()) : simple(change.changes());
     }
 
-    /** Makes a joint membership: the old voters go out, and come in as the changes say. */
+    /**
+     * Enters a joint configuration: the current voters become the outgoing half, and the changes apply to the incoming
+     * half.
+     */
     public Outcome enterJoint(boolean autoLeave, List<ConfChangeSingle> changes) {
         Draft draft = new Draft();
         if (draft.isJoint()) return new Refused("config is already joint");
@@ -53,7 +56,7 @@ public final class Changer {
         return draft.finish();
     }
 
-    /** Leaves a joint membership: the outgoing half is forgotten, and learners to be become learners. */
+    /** Leaves a joint configuration: the outgoing half is dropped, and pending learners become learners. */
     public Outcome leaveJoint() {
         Draft draft = new Draft();
         if (!draft.isJoint()) return new Refused("can't leave a non-joint config");
@@ -72,7 +75,7 @@ public final class Changer {
         return draft.finish();
     }
 
-    /** Applies changes of which at most one is of a voter: then the old and the new majorities overlap, thesis §4.1. */
+    /** Applies changes that affect at most one voter, so that the old and new majorities overlap, thesis §4.1. */
     public Outcome simple(List<ConfChangeSingle> changes) {
         Draft draft = new Draft();
         if (draft.isJoint()) return new Refused("can't apply simple config change in joint config");
@@ -86,9 +89,9 @@ public final class Changer {
     }
 
     /**
-     * The membership that a stored one describes, built by changes from nobody, so that it is as consistent as any.
+     * Rebuilds a stored configuration by applying changes to an empty one, so that the usual invariants hold.
      *
-     * @param tracker names the in-flight limits; what it has in force is replaced on the way
+     * @param tracker supplies the in-flight limits; its active configuration is replaced in the process
      */
     public static Changed restore(Tracker tracker, long lastIndex, ConfState stored) {
         List<ConfChangeSingle> out = new ArrayList<>();
@@ -119,7 +122,7 @@ public final class Changer {
         };
     }
 
-    /** A membership in the making. */
+    /** A configuration under construction. */
     private final class Draft {
         private IdSet incoming = tracker.configuration().incoming();
         private IdSet outgoing = tracker.configuration().outgoing();
@@ -134,7 +137,7 @@ public final class Changer {
 
         void apply(List<ConfChangeSingle> changes) {
             for (ConfChangeSingle change : changes) {
-                if (change.nodeId() == 0) continue; // how etcd writes a change that was refused when applied
+                if (change.nodeId() == 0) continue; // etcd's marker for a change rejected at apply time
                 switch (change.type()) {
                     case ADD_NODE -> makeVoter(change.nodeId());
                     case ADD_LEARNER_NODE -> makeLearner(change.nodeId());
@@ -157,7 +160,7 @@ public final class Changer {
             incoming = incoming.plus(id);
         }
 
-        /** A voter that still votes in the outgoing half must not be a learner yet: it waits in learnersNext. */
+        /** A voter in the outgoing half cannot be a learner yet, so it is staged in learnersNext. */
         private void makeLearner(long id) {
             Progress known = progress.get(id);
             if (known == null) {
@@ -181,11 +184,11 @@ public final class Changer {
             incoming = incoming.minus(id);
             learners = learners.minus(id);
             learnersNext = learnersNext.minus(id);
-            if (!outgoing.contains(id)) progress = progress.minus(id); // else it still votes
+            if (!outgoing.contains(id)) progress = progress.minus(id); // otherwise it is still a voter
         }
 
         private void begin(long id, boolean learner) {
-            // Active at first, so that check-quorum gives a member that was just added time to be heard of.
+            // Start as active, so that check-quorum gives a newly added member time to respond.
             Progress fresh = new Progress(0, Math.max(lastIndex, 1), learner, true, tracker.newInflights());
             progress = progress.plus(id, fresh);
         }

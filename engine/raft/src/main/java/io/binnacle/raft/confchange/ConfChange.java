@@ -6,13 +6,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change of one member, raftpb.ConfChange: the form that etcd uses.
+ * A single-member change, raftpb.ConfChange. This is the form etcd uses.
  *
- * @param id the caller's id of the request
- * @param idSet whether the id is on the wire: not in the entries that found a group
- * @param type what happens
- * @param nodeId to whom; 0: to nobody, so the change was refused when it was applied
- * @param context the caller's own
+ * @param id the caller's request ID
+ * @param idSet whether the ID is present on the wire; false in bootstrap entries
+ * @param type the type of change
+ * @param nodeId the affected member, or 0 if the change was rejected at apply time
+ * @param context opaque application data
  */
 public record ConfChange(
         long id,

@@ -1,10 +1,10 @@
 package io.binnacle.raft.confchange;
 
 /**
- * What happens to one member.
+ * A change to one member.
  *
- * @param type what
- * @param nodeId to whom; 0: to nobody
+ * @param type the type of change
+ * @param nodeId the affected member, or 0 for none
  */
 public record ConfChangeSingle(ConfChangeType type, long nodeId) {
 

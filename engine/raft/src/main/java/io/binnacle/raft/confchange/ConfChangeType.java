@@ -1,14 +1,14 @@
 package io.binnacle.raft.confchange;
 
-/** What happens to one member. The numbers are those of raftpb.ConfChangeType. */
+/** The type of change to a member. The numbers match raftpb.ConfChangeType. */
 public enum ConfChangeType {
-    /** It becomes a voter. */
+    /** Makes the member a voter. */
     ADD_NODE(0, "ConfChangeAddNode"),
-    /** It leaves. */
+    /** Removes the member. */
     REMOVE_NODE(1, "ConfChangeRemoveNode"),
-    /** Nothing: the caller changes something of its own, in log order. */
+    /** A no-op for Raft; lets the application update its own state in log order. */
     UPDATE_NODE(2, "ConfChangeUpdateNode"),
-    /** It becomes a learner. */
+    /** Makes the member a learner. */
     ADD_LEARNER_NODE(3, "ConfChangeAddLearnerNode");
 
     private final int number;

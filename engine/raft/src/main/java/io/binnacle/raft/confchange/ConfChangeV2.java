@@ -6,18 +6,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change of any number of members, raftpb.ConfChangeV2. One without changes leaves a joint membership.
+ * A change to any number of members, raftpb.ConfChangeV2. An empty change leaves a joint configuration.
  *
- * @param transition how; null (not on the wire): {@link Transition#AUTO}
- * @param changes what happens, in order
- * @param context the caller's own
+ * @param transition the transition mode; null (absent on the wire) means {@link Transition#AUTO}
+ * @param changes the changes, in order
+ * @param context opaque application data
  */
 public record ConfChangeV2(
         @Nullable Transition transition,
         List<ConfChangeSingle> changes,
         @Nullable Bytes context) implements MembershipChange {
 
-    /** Leaves a joint membership. */
+    /** The change that leaves a joint configuration. */
     public static final ConfChangeV2 LEAVE_JOINT = new ConfChangeV2(null, List.of(), null);
 
     /** Copies the list. */
@@ -25,17 +25,17 @@ public record ConfChangeV2(
         changes = List.copyOf(changes);
     }
 
-    /** Whether it leaves a joint membership. */
+    /** Whether this change leaves a joint configuration. */
     public boolean leavesJoint() {
         return (transition == null || transition == Transition.AUTO) && changes.isEmpty();
     }
 
-    /** Whether it goes through a joint membership. */
+    /** Whether this change enters a joint configuration. */
     public boolean entersJoint() {
         return (transition != null && transition != Transition.AUTO) || changes.size() > 1;
     }
 
-    /** Whether the joint membership that it enters is left automatically. */
+    /** Whether the resulting joint configuration is left automatically. */
     public boolean autoLeave() {
         return transition != Transition.JOINT_EXPLICIT;
     }

@@ -1,10 +1,10 @@
 package io.binnacle.raft.confchange;
 
-/** The data of a membership entry is not an encoded change: the log or a peer is broken. */
+/** Thrown when a membership entry cannot be decoded, which indicates a corrupt log or a faulty peer. */
 public final class MalformedChange extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
-    /** Creates the error with what was found. */
+    /** Creates the exception with a description of the problem. */
     public MalformedChange(String message) {
         super(message);
     }

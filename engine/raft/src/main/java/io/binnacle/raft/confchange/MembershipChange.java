@@ -5,7 +5,7 @@ import io.binnacle.raft.Entry;
 import io.binnacle.raft.EntryType;
 import org.jspecify.annotations.Nullable;
 
-/** What a membership entry carries, in the old form or the new one. */
+/** The payload of a membership entry, in the original or the V2 format. */
 public sealed interface MembershipChange permits ConfChange, ConfChangeV2 {
 
     /** The type of its entry. */
@@ -14,7 +14,7 @@ public sealed interface MembershipChange permits ConfChange, ConfChangeV2 {
     /** The encoded raftpb message. */
     Bytes encode();
 
-    /** The same in the form that can say everything. */
+    /** Converts this change to the more general V2 format. */
     ConfChangeV2 asV2();
 
     /** The entry that proposes it. */
@@ -25,7 +25,7 @@ public sealed interface MembershipChange permits ConfChange, ConfChangeV2 {
     /**
      * Decodes the data of a membership entry.
      *
-     * @throws MalformedChange if it is not one
+     * @throws MalformedChange if the data is invalid
      */
     static MembershipChange of(EntryType type, @Nullable Bytes data) {
         Bytes encoded = data == null ? Bytes.EMPTY : data;

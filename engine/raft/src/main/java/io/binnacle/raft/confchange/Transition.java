@@ -1,12 +1,12 @@
 package io.binnacle.raft.confchange;
 
-/** How a change goes through a joint membership. The numbers are those of raftpb.ConfChangeTransition. */
+/** How a change uses joint consensus. The numbers match raftpb.ConfChangeTransition. */
 public enum Transition {
     /** Joint only if more than one member changes, and left automatically. */
     AUTO(0, "ConfChangeTransitionAuto"),
-    /** Joint in any case, left automatically. */
+    /** Always joint, and left automatically. */
     JOINT_IMPLICIT(1, "ConfChangeTransitionJointImplicit"),
-    /** Joint in any case, left when an empty change is proposed. */
+    /** Always joint, and left when an empty change is proposed. */
     JOINT_EXPLICIT(2, "ConfChangeTransitionJointExplicit");
 
     private final int number;

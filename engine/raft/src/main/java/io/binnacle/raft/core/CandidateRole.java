@@ -6,7 +6,7 @@ import io.binnacle.raft.RaftLogger.Level;
 import io.binnacle.raft.Role;
 import io.binnacle.raft.StepResult;
 
-/** What messages of its own term mean to a candidate or pre-candidate. */
+/** Handles current-term messages for a candidate or pre-candidate. */
 final class CandidateRole {
 
     private final Core core;
@@ -34,7 +34,7 @@ final class CandidateRole {
             case VOTE_RESP, PRE_VOTE_RESP -> {
                 MessageType mine =
                         core.role() == Role.PRE_CANDIDATE ? MessageType.PRE_VOTE_RESP : MessageType.VOTE_RESP;
-                if (m.type() == mine) elections.onVoteResponse(m); // else left over from before
+                if (m.type() == mine) elections.onVoteResponse(m); // otherwise stale
             }
             case TIMEOUT_NOW ->
                 core.debug(Core.hex(core.id) + " [term " + core.term() + " state "

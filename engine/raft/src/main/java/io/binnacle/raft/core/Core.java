@@ -36,11 +36,13 @@ final class Core {
     private long leader;
     private Role role = Role.FOLLOWER;
 
-    /** As leader: whom the leadership is being handed to, thesis §3.10; proposals wait outside meanwhile. */
+    /**
+     * Leader only: the target of a leadership transfer, thesis §3.10. No proposals are accepted during the transfer.
+     */
     private long transferee;
     /**
-     * As leader: a membership change may be in the log up to here, so another one is accepted only when this is
-     * applied. Too high is safe, so a new leader begins with its last index.
+     * Leader only: the highest index that may hold a membership change. Another change is accepted only once this index
+     * is applied. Overestimating is safe, so a new leader starts with its last index.
      */
     private long pendingConfIndex;
 
@@ -79,7 +81,7 @@ final class Core {
         return new HardState(term, vote, log.committed());
     }
 
-    /** Takes over what was saved before a restart. */
+    /** Loads the hard state saved before a restart. */
     void load(HardState saved) {
         log.restoreCommitted(saved.commit());
         term = saved.term();
@@ -95,7 +97,7 @@ final class Core {
         info(hex(id) + " became follower at term " + term);
     }
 
-    /** Keeps term and vote: a pre-election promises nothing, thesis §9.6. */
+    /** Keeps the term and vote, since a pre-vote is not binding, thesis §9.6. */
     void becomePreCandidate() {
         Check.that(role != Role.LEADER, "invalid transition [leader -> pre-candidate]");
         tracker.resetVotes();
@@ -112,7 +114,7 @@ final class Core {
         info(hex(id) + " became candidate at term " + term);
     }
 
-    /** Begins the term with an empty entry, whose commit commits all before it: thesis §3.6.2. */
+    /** Starts the term with an empty entry; committing it commits all earlier entries, thesis §3.6.2. */
     void becomeLeader() {
         Check.that(role != Role.FOLLOWER, "invalid transition [follower -> leader]");
         reset(term);
@@ -143,7 +145,7 @@ final class Core {
         reads.reset();
     }
 
-    /** A leader was heard of in this term. */
+    /** Records contact from this term's leader. */
     void follow(long from) {
         timer.heardOfLeader();
         leader = from;
@@ -158,7 +160,7 @@ final class Core {
         vote = candidate;
     }
 
-    /** Whether it may campaign: a voter in force, whose log is not about to be replaced. */
+    /** Whether this member may campaign: it is a current voter, and its log is not about to be replaced. */
     boolean isPromotable() {
         Progress own = tracker.progressOf(id);
         return own != null && !own.isLearner() && !log.hasUnstableSnapshot();
@@ -186,30 +188,32 @@ final class Core {
         pendingConfIndex = index;
     }
 
-    /** Whether the leader has committed in its own term, so that its commit index is not behind: thesis §6.4. */
+    /**
+     * Whether the leader has committed an entry in its own term, so that its commit index is up to date, thesis §6.4.
+     */
     boolean hasCommittedInTerm() {
         return log.termOrZero(log.committed()) == term;
     }
 
-    /** Appends one entry of the leader's own. */
+    /** Appends one entry to the leader's log. */
     void appendOwn(Entry proposed) {
         long index = log.lastIndex() + 1;
         log.append(proposed.at(term, index));
         acknowledgeOwn(index);
     }
 
-    /** Appends entries of the leader's own, at their places. */
+    /** Appends entries, with term and index already assigned, to the leader's log. */
     void appendOwn(EntrySlice placed) {
         log.append(placed);
         acknowledgeOwn(placed.last().index());
     }
 
-    /** The own log counts for the quorum once it is durable, like everybody's. */
+    /** Like any member's log, the leader's counts towards the quorum only once it is durable. */
     private void acknowledgeOwn(long index) {
         outbox.sendAfterAppend(Message.indexed(MessageType.APP_RESP, id, id, term, index));
     }
 
-    /** Moves the commit index to what a quorum has, if that is of this term. */
+    /** Advances the commit index to the highest entry on a quorum, if that entry is from this term. */
     boolean tryCommit() {
         return log.tryCommit(term, tracker.committed());
     }
@@ -240,7 +244,7 @@ final class Core {
         if (logger.takes(Level.ERROR)) logger.log(Level.ERROR, line);
     }
 
-    /** The beginning of lines about votes. */
+    /** The common prefix of vote-related log lines. */
     String describeLast() {
         return hex(id) + " [logterm: " + log.lastTerm() + ", index: " + log.lastIndex();
     }

@@ -2,18 +2,18 @@ package io.binnacle.raft.core;
 
 import java.util.random.RandomGenerator;
 
-/** Time in ticks since things happened, and when they are due. */
+/** Tracks election and heartbeat timeouts, in ticks. */
 final class ElectionTimer {
 
     private final int electionTicks;
     private final int spreadTicks;
     private final int heartbeatTicks;
     private final RandomGenerator random;
-    private int sinceLeader; // as leader: since the last check of the quorum
+    private int sinceLeader; // on a leader: since the last quorum check
     private int sinceHeartbeat;
     private int timeoutTicks;
 
-    /** An election is due after {@code electionTicks} and less than {@code spreadTicks} more. */
+    /** The election timeout is {@code electionTicks} plus a random amount less than {@code spreadTicks}. */
     ElectionTimer(int electionTicks, int spreadTicks, int heartbeatTicks, RandomGenerator random) {
         this.electionTicks = electionTicks;
         this.spreadTicks = spreadTicks;
@@ -21,24 +21,24 @@ final class ElectionTimer {
         this.random = random;
     }
 
-    /** Begins anew with another timeout, so that candidates seldom collide: thesis §3.4. */
+    /** Restarts with a new random timeout, so that candidates rarely collide, thesis §3.4. */
     void restart() {
         sinceLeader = 0;
         sinceHeartbeat = 0;
         timeout(electionTicks + random.nextInt(spreadTicks));
     }
 
-    /** Sets after how many ticks without a leader an election is due. */
+    /** Sets the election timeout, in ticks. */
     void timeout(int ticks) {
         timeoutTicks = ticks;
     }
 
-    /** A leader was heard of, or a vote given. */
+    /** Resets the election timer after contact from a leader or after granting a vote. */
     void heardOfLeader() {
         sinceLeader = 0;
     }
 
-    /** Counts a tick of a follower or candidate. */
+    /** Counts a tick on a follower or candidate. */
     void tick() {
         sinceLeader++;
     }
@@ -48,7 +48,7 @@ final class ElectionTimer {
         return sinceLeader >= timeoutTicks;
     }
 
-    /** Counts a tick of a leader; whether an election timeout has passed since the last time. */
+    /** Counts a tick on a leader; returns true once per election timeout. */
     boolean tickLeader() {
         sinceHeartbeat++;
         sinceLeader++;
@@ -57,14 +57,14 @@ final class ElectionTimer {
         return true;
     }
 
-    /** Whether a heartbeat is due; then it counts as sent. */
+    /** Returns whether a heartbeat is due, and if so treats it as sent. */
     boolean takeHeartbeat() {
         if (sinceHeartbeat < heartbeatTicks) return false;
         sinceHeartbeat = 0;
         return true;
     }
 
-    /** Ticks until a leader that was heard of may be doubted; 0 or less: now. */
+    /** The ticks until the current leader's lease expires; 0 or less if it has expired. */
     int leaseTicksLeft() {
         return electionTicks - sinceLeader;
     }

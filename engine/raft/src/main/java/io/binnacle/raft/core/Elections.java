@@ -12,16 +12,16 @@ import io.binnacle.raft.quorum.VoteResult;
 /** Campaigns and votes, thesis §3.4, §3.6.1, and pre-votes, §9.6. */
 final class Elections {
 
-    /** Encoded bytes of log that are looked through at a time for a membership change. */
+    /** The page size, in encoded bytes, when scanning the log for membership changes. */
     private static final long SCAN_PAGE_BYTES = 1 << 20;
 
-    /** How a campaign came about. */
+    /** The type of campaign. */
     enum Campaign {
-        /** Asks first whether it could win. */
+        /** First checks whether the election could be won. */
         PRE_ELECTION,
-        /** Raises the term. */
+        /** Increments the term. */
         ELECTION,
-        /** The leader asked for it, so voters need not protect the leader. */
+        /** Requested by the leader, so voters need not honour its lease. */
         TRANSFER
     }
 
@@ -33,7 +33,7 @@ final class Elections {
         this.replication = replication;
     }
 
-    /** Starts an election if this member may. */
+    /** Starts an election if this member is eligible. */
     void start(Campaign campaign) {
         if (core.isLeader()) {
             core.debug(Core.hex(core.id) + " ignoring MsgHup because already leader");
@@ -52,13 +52,13 @@ final class Elections {
         campaign(campaign);
     }
 
-    /** A committed change that is not in force here might make this a majority of the wrong members. */
+    /** With a committed but unapplied change, this member could count a majority of the wrong configuration. */
     private boolean hasUnappliedMembershipChange() {
         long low = core.log.applied() + 1;
         long end = core.log.committed() + 1;
         while (low < end) {
             LogRead read = core.log.entries(low, end, SCAN_PAGE_BYTES);
-            if (!(read instanceof EntrySlice page)) return true; // cannot tell, so not now
+            if (!(read instanceof EntrySlice page)) return true; // unknown, so do not campaign yet
             for (int at = 0; at < page.size(); at++) {
                 if (page.get(at).changesMembership()) return true;
             }
@@ -75,11 +75,11 @@ final class Elections {
             core.becomeCandidate();
         }
         MessageType type = pre ? MessageType.PRE_VOTE : MessageType.VOTE;
-        long voteTerm = pre ? core.term() + 1 : core.term(); // a pre-candidate asks for the term that it would begin
+        long voteTerm = pre ? core.term() + 1 : core.term(); // a pre-vote uses the next term
         IdSet voters = core.tracker.configuration().voters().all();
         for (int at = 0; at < voters.size(); at++) {
             long to = voters.at(at);
-            if (to == core.id) { // the own vote counts once it is durable
+            if (to == core.id) { // our own vote counts once it is durable
                 core.outbox.sendAfterAppend(Message.bare(type.voteResponse(), to, core.id, voteTerm));
                 continue;
             }
@@ -96,7 +96,7 @@ final class Elections {
         }
     }
 
-    /** Answers a candidate of this term, or a pre-candidate of any. */
+    /** Responds to a vote request for this term, or a pre-vote request for any term. */
     void onVoteRequest(Message m) {
         boolean pre = m.type() == MessageType.PRE_VOTE;
         boolean mayVote = core.votedFor() == m.from()
@@ -104,7 +104,7 @@ final class Elections {
                 || (pre && m.term() > core.term());
         if (mayVote && core.log.isUpToDate(m.logTerm(), m.index())) {
             core.info(describe(m, " cast ", " for "));
-            // For a pre-vote the term of the request: the candidate would ignore an answer from a lower one.
+            // Use the request's term, since a pre-candidate would ignore a response with a lower one.
             core.outbox.sendAfterAppend(Message.bare(m.type().voteResponse(), m.from(), core.id, m.term()));
             if (!pre) {
                 core.voteFor(m.from());
@@ -116,20 +116,20 @@ final class Elections {
         }
     }
 
-    /** Of two that ask at the same time both would be told that they can win: the one with the lower id waits. */
+    /** Two simultaneous pre-candidates could both win the pre-vote, so the one with the lower ID backs off. */
     private void yieldTo(Message m) {
         if (core.role() != Role.PRE_CANDIDATE || Long.compareUnsigned(core.id, m.from()) > 0) return;
         core.info(Core.hex(core.id) + " gives up its own pre-vote for that of " + Core.hex(m.from()));
         core.becomeFollower(core.term(), NodeId.NONE);
     }
 
-    /** Refuses a vote with the own term, so that a candidate that is behind learns of it. */
+    /** Rejects a vote request with our own term, so that a stale candidate learns it. */
     void refuse(Message m) {
         core.info(describe(m, " rejected ", " from "));
         core.outbox.sendAfterAppend(Message.refusal(m.type().voteResponse(), m.from(), core.id, core.term()));
     }
 
-    /** Says that a candidate is not listened to while the leader is alive. */
+    /** Logs that a vote request was ignored because the leader is still alive. */
     void ignore(Message m) {
         core.info(describe(m, " ignored ", " from ") + ": lease is not expired (remaining ticks: "
                 + core.timer.leaseTicksLeft() + ")");
@@ -141,7 +141,7 @@ final class Elections {
                 + "] at term " + core.term();
     }
 
-    /** Counts an answer to this candidate. */
+    /** Tallies a vote response. */
     void onVoteResponse(Message m) {
         String kind = m.type().label();
         core.info(Core.hex(core.id) + " received " + kind + (m.reject() ? " rejection" : "") + " from "

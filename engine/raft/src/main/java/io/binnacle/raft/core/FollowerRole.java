@@ -11,7 +11,7 @@ import io.binnacle.raft.ReadState;
 import io.binnacle.raft.Snapshot;
 import io.binnacle.raft.StepResult;
 
-/** What messages of its own term mean to a follower. */
+/** Handles current-term messages for a follower. */
 final class FollowerRole {
 
     private final Core core;
@@ -44,7 +44,7 @@ final class FollowerRole {
         return StepResult.OK;
     }
 
-    /** A message of the term's leader. */
+    /** Handles a message from this term's leader. */
     void onLeader(Message m) {
         core.follow(m.from());
         switch (m.type()) {
@@ -55,7 +55,7 @@ final class FollowerRole {
     }
 
     private void onAppend(Message m) {
-        if (m.index() < core.log.committed()) { // an old append; what is committed cannot conflict
+        if (m.index() < core.log.committed()) { // stale append; committed entries cannot conflict
             acknowledge(m.from(), core.log.committed());
             return;
         }
@@ -69,7 +69,7 @@ final class FollowerRole {
                     + "] rejected MsgApp [logterm: " + m.logTerm() + ", index: " + m.index() + "] from "
                     + Core.hex(m.from()));
         }
-        // The logs can agree nowhere where ours has a later term than the entry that the leader has there.
+        // The logs cannot match at any index where our term is higher than the leader's.
         long hint = core.log.lastIndexWithTermAtMost(m.logTerm(), Math.min(m.index(), core.log.lastIndex()));
         long hintTerm = core.log.termOrZero(hint);
         core.outbox.sendAfterAppend(Message.rejectedAppend(m.from(), core.id, core.term(), m.index(), hint, hintTerm));
@@ -82,7 +82,7 @@ final class FollowerRole {
         }
     }
 
-    /** Leaves only when the entries are durable. */
+    /** The response is sent only once the entries are durable. */
     private void acknowledge(long to, long index) {
         core.outbox.sendAfterAppend(Message.indexed(MessageType.APP_RESP, to, core.id, core.term(), index));
     }
@@ -128,7 +128,7 @@ final class FollowerRole {
             core.info(Core.hex(core.id) + " no leader at term " + core.term() + "; dropping " + what + " msg");
             return;
         }
-        if (m.type() == MessageType.READ_INDEX) { // carries no term: it is not about this one
+        if (m.type() == MessageType.READ_INDEX) { // not tied to a term, so it carries none
             core.outbox.send(Message.carrying(MessageType.READ_INDEX, core.leader(), senderOf(m), m.entries()));
         } else {
             core.outbox.send(Message.bare(m.type(), core.leader(), senderOf(m), core.term()));
@@ -150,7 +150,8 @@ final class FollowerRole {
 
     private void forgetLeader() {
         if (core.options.readOnly() == ReadOnlyOption.LEASE_BASED) {
-            core.error("ignoring MsgForgetLeader due to ReadOnlyLeaseBased"); // the lease counts on our loyalty
+            // the lease relies on us not voting for others
+            core.error("ignoring MsgForgetLeader due to ReadOnlyLeaseBased");
             return;
         }
         if (core.leader() == NodeId.NONE) return;

@@ -18,7 +18,7 @@ import io.binnacle.raft.tracker.ProgressState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What messages of its own term mean to a leader. */
+/** Handles current-term messages for a leader. */
 final class LeaderRole {
 
     private final Core core;
@@ -62,7 +62,7 @@ final class LeaderRole {
         }
     }
 
-    /** One tick: the quorum is checked once in an election timeout, which also bounds a transfer. */
+    /** Handles a tick. The quorum is checked once per election timeout, which is also the time limit for a transfer. */
     void tick() {
         if (core.timer.tickLeader()) {
             if (core.options.checkQuorum()) checkQuorum();
@@ -84,7 +84,9 @@ final class LeaderRole {
 
     // Proposals.
 
-    /** Appends commands of this member's own callers: the hot path, so each entry is made once, at its place. */
+    /**
+     * Appends commands from local callers. This is the hot path, so each entry is allocated once, with its final index.
+     */
     StepResult proposeCommands(List<Bytes> commands) {
         if (!takesProposals()) return StepResult.PROPOSAL_DROPPED;
         Entry[] placed = new Entry[commands.size()];
@@ -95,7 +97,7 @@ final class LeaderRole {
         return append(EntrySlice.of(placed));
     }
 
-    /** Appends proposed entries; membership changes that may not be made now become empty entries. */
+    /** Appends proposed entries, replacing membership changes that are not currently allowed with empty entries. */
     StepResult propose(EntrySlice proposed) {
         Check.that(!proposed.isEmpty(), "stepped empty MsgProp");
         if (!takesProposals()) return StepResult.PROPOSAL_DROPPED;
@@ -110,7 +112,7 @@ final class LeaderRole {
         return append(EntrySlice.of(placed));
     }
 
-    /** Whether a change that adds, removes or alters a member would be admitted now; another may be on its way. */
+    /** Whether a change that adds, removes or updates a member would be accepted; false if another may be pending. */
     boolean admitsChanges() {
         return core.pendingConfIndex() <= core.log.applied()
                 && !core.tracker.configuration().voters().isJoint();
@@ -148,7 +150,7 @@ final class LeaderRole {
         return entry;
     }
 
-    /** Why a change must not be proposed now, or null. What is in force may lag behind what is in the log. */
+    /** The reason a change cannot be proposed yet, or null. The active configuration may lag behind the log. */
     private @Nullable String refusal(ConfChangeV2 change) {
         if (core.pendingConfIndex() > core.log.applied()) {
             return "possible unapplied conf change at index " + core.pendingConfIndex() + " (applied to "
@@ -161,11 +163,11 @@ final class LeaderRole {
         return null;
     }
 
-    /** Leaves an automatic joint membership once the change that made it is applied. */
+    /** Leaves an auto-leave joint configuration once the change that entered it has been applied. */
     void leaveJointIfDue() {
         if (!core.isLeader() || !core.tracker.configuration().autoLeave()) return;
         if (core.log.applied() < core.pendingConfIndex()) return;
-        // No data: the encoding of a change that changes nothing.
+        // Null data decodes as an empty change.
         Entry leave = new Entry(EntryType.CONF_CHANGE_V2, true, 0, 0, null);
         StepResult result = propose(EntrySlice.of(leave));
         if (result == StepResult.OK) {
@@ -176,7 +178,7 @@ final class LeaderRole {
         }
     }
 
-    // Answers of members.
+    // Responses from members.
 
     private void onAppendResponse(Message m, Progress member) {
         member.recentActive(true);
@@ -184,14 +186,14 @@ final class LeaderRole {
             onRejectedAppend(m, member);
             return;
         }
-        // A probe that was sent before anything matched is answered by what already matches.
+        // A successful probe may acknowledge only the index that already matches.
         boolean news = member.acknowledged(m.index())
                 || (member.match() == m.index() && member.state() == ProgressState.PROBE);
         if (!news) return;
         switch (member.state()) {
             case PROBE -> member.becomeReplicate();
             case SNAPSHOT -> {
-                // Any index will do from which the log can go on, whatever snapshot was sent last.
+                // Any index from which replication can resume is enough, regardless of which snapshot was last sent.
                 if (member.match() + 1 >= core.log.firstIndex()) {
                     core.debug(
                             Core.hex(core.id) + " recovered from needing snapshot, resumed sending replication messages"
@@ -210,7 +212,7 @@ final class LeaderRole {
             replication.append(m.from(), member, true); // sooner than the next heartbeat
         }
         if (!isOwn) {
-            boolean sent = true; // room was made, perhaps for more than one append; bounded by the in-flight limit
+            boolean sent = true; // the window may have space for several appends, up to the in-flight limit
             while (sent) sent = replication.append(m.from(), member, false);
         }
         if (m.from() == core.transferee() && member.match() == core.log.lastIndex()) {
@@ -220,7 +222,7 @@ final class LeaderRole {
         }
     }
 
-    /** Finds where to probe next, thesis §3.5, skipping whole terms: the logs can agree nowhere behind the hint. */
+    /** Finds the next index to probe (thesis §3.5), skipping whole terms. The logs cannot match past the hint. */
     private void onRejectedAppend(Message m, Progress member) {
         if (core.logs(Level.DEBUG)) {
             core.debug(Core.hex(core.id) + " received MsgAppResp(rejected, hint: (index " + m.rejectHint() + ", term "
@@ -236,7 +238,7 @@ final class LeaderRole {
     private void onHeartbeatResponse(Message m, Progress member) {
         member.recentActive(true);
         member.resumeAppends();
-        // In REPLICATE this probes a member whose window is full because its answers were lost.
+        // In REPLICATE, this probes a member whose window is full because its responses were lost.
         if (member.match() < core.log.lastIndex() || member.state() == ProgressState.PROBE) {
             replication.append(m.from(), member, true);
         }
@@ -252,7 +254,7 @@ final class LeaderRole {
         }
         core.debug(Core.hex(core.id) + " snapshot " + (m.reject() ? "failed" : "succeeded")
                 + ", resumed sending replication messages to " + Core.hex(m.from()) + " [" + member + "]");
-        member.pauseAppends(); // until it answers, or for a heartbeat interval if the snapshot was lost
+        member.pauseAppends(); // until it responds, or for a heartbeat interval if the snapshot was lost
     }
 
     private void onUnreachable(Message m, Progress member) {
@@ -288,7 +290,7 @@ final class LeaderRole {
             return;
         }
         core.info(self + inTerm + "starts to transfer leadership to " + other);
-        core.timer.heardOfLeader(); // a transfer has one election timeout
+        core.timer.heardOfLeader(); // a transfer must finish within one election timeout
         core.transferee(to);
         if (member.match() == core.log.lastIndex()) {
             sendTimeoutNow(to);

@@ -11,7 +11,7 @@ import io.binnacle.raft.tracker.Configuration;
 import io.binnacle.raft.tracker.Progress;
 import io.binnacle.raft.tracker.ProgressMap;
 
-/** Puts memberships in force: at a restart, when a change is applied, and when a snapshot is installed. */
+/** Activates configurations: on restart, when a change is applied, and when a snapshot is installed. */
 final class Memberships {
 
     private final Core core;
@@ -24,20 +24,20 @@ final class Memberships {
         this.reads = reads;
     }
 
-    /** Puts a stored membership in force. */
+    /** Activates a stored configuration. */
     void restore(ConfState stored) {
         Changer.Changed restored = Changer.restore(core.tracker, core.log.lastIndex(), stored);
         ConfState reached = switchTo(restored.configuration(), restored.progress());
         Check.that(stored.isEquivalentTo(reached), "membership %s was restored as %s", stored, reached);
     }
 
-    /** Puts a change in force that is being applied. */
+    /** Activates a change as its entry is applied. */
     ConfState apply(ConfChangeV2 change) {
         Changer changer = new Changer(core.tracker, core.log.lastIndex());
         return switch (changer.change(change)) {
             case Changer.Changed(Configuration configuration, ProgressMap progress) ->
                 switchTo(configuration, progress);
-            case Changer.Refused(String reason) -> throw new IllegalStateException(reason); // members would differ
+            case Changer.Refused(String reason) -> throw new IllegalStateException(reason); // members would diverge
         };
     }
 
@@ -53,7 +53,7 @@ final class Memberships {
         }
         if (configuration.incoming().isEmpty()) return stored;
 
-        if (core.tryCommit()) { // fewer voters may already have agreed
+        if (core.tryCommit()) { // a smaller quorum may already be satisfied
             reads.onCommit();
             replication.appendToAll();
         } else {
@@ -65,7 +65,9 @@ final class Memberships {
         return stored;
     }
 
-    /** Replaces the log by a snapshot, unless the log has all of it or this member is not in it. */
+    /**
+     * Replaces the log with a snapshot, unless the log already covers it or this member is not in its configuration.
+     */
     boolean install(Snapshot snapshot) {
         if (snapshot.index() <= core.log.committed()) return false;
         if (core.role() != Role.FOLLOWER) {

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What waits for the next ready. Messages that promise something durable wait apart: they leave only when all that was
- * given out with them, or before, is stored.
+ * Output queued for the next Ready. Messages that imply durability are queued separately, and sent only once everything
+ * handed out with or before them has been persisted.
  */
 final class Outbox {
 

@@ -30,17 +30,17 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * One member of a group: a pure state machine. Any number of inputs may be given, then {@link #ready()} says all that
- * they ask of the world.
+ * One member of a Raft group, as a pure state machine. After any number of inputs, {@link #ready()} returns all the
+ * resulting work for the caller.
  *
- * <p>Same inputs, same outputs: it blocks on nothing, reads no clock and draws chance from the given generator only.
- * One thread calls it. A broken invariant throws and is never to be caught except to stop the member. Behaves message
- * for message like etcd's raft, with one exception that no peer can see: a single voter answers read indexes only after
- * its term's first commit.
+ * <p>Deterministic: it never blocks, reads no clock, and takes randomness only from the given generator. Not
+ * thread-safe. A broken invariant throws an exception that must not be caught except to stop the member. Matches etcd's
+ * raft message for message, with one exception that peers cannot observe: a single voter serves read indexes only after
+ * the first commit of its term.
  */
 public final class RaftNode {
 
-    /** What {@link #match} says where nothing is known. */
+    /** Returned by {@link #match} when the match index is unknown. */
     public static final long NO_MATCH = -1;
 
     private final Core core;
@@ -52,10 +52,10 @@ public final class RaftNode {
     private final Storage storage;
 
     /**
-     * A member as it was saved. With an empty storage it belongs to no group: {@link #bootstrap} founds one, or a
-     * leader's messages bring it into theirs.
+     * Creates a node from its saved state. With empty storage it belongs to no group until {@link #bootstrap} creates
+     * one or a leader's messages bring it into an existing one.
      *
-     * @param random draws election timeouts
+     * @param random the source of randomized election timeouts
      */
     public RaftNode(RaftConfig config, Storage storage, RandomGenerator random, RaftLogger logger) {
         this.storage = storage;
@@ -82,7 +82,8 @@ public final class RaftNode {
         memberships.restore(saved.confState());
         if (!saved.hardState().isEmpty()) core.load(saved.hardState());
         if (config.applied() > 0) {
-            // What was applied was committed, though the saved commit index may lag: a moved one is not synced alone.
+            // Applied entries are committed, but the saved commit index may lag because advancing it does not force a
+            // sync.
             log.restoreCommitted(Math.max(log.committed(), config.applied()));
             log.appliedTo(config.applied(), 0);
         }
@@ -104,8 +105,8 @@ public final class RaftNode {
     }
 
     /**
-     * Founds a group: every founder must give the same peers in the same order. Their addition is in the log as
-     * committed, at term 1, and in force at once; the entries are given out like others.
+     * Bootstraps a new group. Every initial member must pass the same peers in the same order. The entries that add
+     * them are appended as committed at term 1 and take effect immediately; they are handed out like any other entries.
      *
      * @throws IllegalStateException if the storage is not empty
      */
@@ -124,12 +125,12 @@ public final class RaftNode {
         }
         core.log.append(EntrySlice.of(entries));
         core.log.commitTo(entries.length);
-        for (ConfChange change : changes) memberships.apply(change.asV2()); // so that it can campaign at once
+        for (ConfChange change : changes) memberships.apply(change.asV2()); // so that it can campaign immediately
     }
 
     // Inputs.
 
-    /** One tick of the caller's clock has passed. */
+    /** Advances the logical clock by one tick. */
     public void tick() {
         if (core.isLeader()) {
             leaderRole.tick();
@@ -137,7 +138,7 @@ public final class RaftNode {
         }
         core.timer.tick();
         if (core.isPromotable() && core.timer.isElectionDue()) {
-            core.timer.heardOfLeader(); // counts anew, with the same timeout if nothing comes of it
+            core.timer.heardOfLeader(); // restarts the count; same timeout if nothing comes of the campaign
             stepper.campaign();
         }
     }
@@ -147,7 +148,7 @@ public final class RaftNode {
         stepper.campaign();
     }
 
-    /** Proposes commands, one entry each, which go to each follower in one message as far as limits allow. */
+    /** Proposes commands, one per entry. They are sent to each follower in a single message, limits permitting. */
     public StepResult propose(List<Bytes> commands) {
         if (commands.isEmpty()) return StepResult.OK;
         if (core.isLeader()) return leaderRole.proposeCommands(commands);
@@ -156,22 +157,20 @@ public final class RaftNode {
         return stepLocal(MessageType.PROP, core.id, EntrySlice.of(entries));
     }
 
-    /**
-     * Proposes a change of the membership. One that may not be made now enters the log as an empty entry.
-     */
+    /** Proposes a membership change. If it is not currently allowed, an empty entry is appended instead. */
     public StepResult proposeConfChange(MembershipChange change) {
         return stepLocal(MessageType.PROP, core.id, EntrySlice.of(change.toEntry()));
     }
 
     /**
-     * Whether a change of the membership may be proposed: a leader that has not applied the last one would make an
-     * empty entry of it.
+     * Whether a membership change may be proposed. A leader that has not applied the previous change would replace the
+     * new one with an empty entry.
      */
     public boolean admitsConfChanges() {
         return !core.isLeader() || leaderRole.admitsChanges();
     }
 
-    /** Takes a message of another member, or a response that one of this member's agents was given. */
+    /** Processes a message from another member, or a response delivered by a local agent. */
     public StepResult step(Message message) {
         MessageType type = message.type();
         boolean ownAgent = NodeId.isLocalAgent(message.from());
@@ -183,29 +182,29 @@ public final class RaftNode {
     }
 
     /**
-     * Asks for a read index; the answer is a read state with this context. It may never come (no leader, a lost
-     * message, a new leader): ask again after a while, with another context.
+     * Requests a read index. The result is a read state with this context. It may never arrive (no leader, a lost
+     * message, a leader change), so retry after a while with a new context.
      */
     public void readIndex(Bytes context) {
         stepLocal(MessageType.READ_INDEX, NodeId.NONE, EntrySlice.of(Entry.proposed(context)));
     }
 
-    /** Asks the leader, this member or another, to hand its leadership to a voter. */
+    /** Asks the leader, which may be this member, to transfer leadership to a voter. */
     public void transferLeader(long to) {
         stepLocal(MessageType.TRANSFER_LEADER, to, EntrySlice.EMPTY);
     }
 
-    /** As follower: forgets the leader, so that another one can be elected without waiting for a timeout. */
+    /** Makes a follower forget its leader, so that another can be elected without waiting for a timeout. */
     public void forgetLeader() {
         stepLocal(MessageType.FORGET_LEADER, NodeId.NONE, EntrySlice.EMPTY);
     }
 
-    /** The last message to a member could not be sent. */
+    /** Reports that the last message to a member could not be sent. */
     public void reportUnreachable(long member) {
         stepLocal(MessageType.UNREACHABLE, member, EntrySlice.EMPTY);
     }
 
-    /** How the sending of a snapshot to a member ended. */
+    /** Reports the outcome of sending a snapshot to a member. */
     public void reportSnapshot(long member, boolean delivered) {
         stepper.step(new Message(
                 MessageType.SNAP_STATUS,
@@ -224,7 +223,7 @@ public final class RaftNode {
                 List.of()));
     }
 
-    /** Entries for which the storage has answered "pending" are in memory now. */
+    /** Reports that entries the storage returned as pending have been loaded into memory. */
     public void storageFetched() {
         readies.storageFetched();
         replication.storageFetched();
@@ -236,51 +235,51 @@ public final class RaftNode {
 
     // Outputs.
 
-    /** Whether {@link #ready()} has anything to say. */
+    /** Whether {@link #ready()} has any work to return. */
     public boolean hasReady() {
         return readies.hasReady();
     }
 
-    /** All that the inputs so far ask of the world; it counts as taken. */
+    /** Returns the work resulting from the inputs so far and marks it as handed out. */
     public Ready ready() {
         return readies.next();
     }
 
-    /** Synchronous mode: all that the last ready asked for is done. */
+    /** Synchronous mode: reports that the last Ready has been fully processed. */
     public void advance() {
         Check.that(!core.options.asyncStorageWrites(), "advance() in asynchronous mode");
         for (Message message : readies.takeOnAdvance()) stepper.step(message);
     }
 
     /**
-     * Puts a membership change in force. To be called when its entry is applied, before that is acknowledged; for a
-     * change that the caller refuses, not at all.
+     * Activates a membership change. Call this when applying its entry, before acknowledging the entry. Do not call it
+     * for a change the application rejects.
      *
-     * @return the membership to store with snapshots from here on
-     * @throws IllegalStateException if the change is impossible: the members' logs differ
+     * @return the configuration to store with subsequent snapshots
+     * @throws IllegalStateException if the change is impossible, which means the members' logs have diverged
      */
     public ConfState applyConfChange(MembershipChange change) {
         return memberships.apply(change.asV2());
     }
 
-    // What it knows.
+    // Accessors.
 
     /** The member's id. */
     public long id() {
         return core.id;
     }
 
-    /** The newest term seen. */
+    /** The latest term seen. */
     public long term() {
         return core.term();
     }
 
-    /** The leader's id, {@link NodeId#NONE}: unknown. */
+    /** The leader's ID, or {@link NodeId#NONE} if unknown. */
     public long leader() {
         return core.leader();
     }
 
-    /** What this member is. */
+    /** This member's role. */
     public Role role() {
         return core.role();
     }
@@ -301,8 +300,8 @@ public final class RaftNode {
     }
 
     /**
-     * How far a member's log is known to match this leader's; {@link #NO_MATCH} where this member does not lead or that
-     * one is none.
+     * The highest index at which a member's log is known to match this leader's; {@link #NO_MATCH} if this node is not
+     * the leader or the member is unknown.
      */
     public long match(long member) {
         Progress progress = core.isLeader() ? core.tracker.progressOf(member) : null;
@@ -310,24 +309,24 @@ public final class RaftNode {
     }
 
     /**
-     * Whether this member leads and is handing over: it takes no proposals until another leads or an election timeout
-     * has passed.
+     * Whether this member is a leader with a transfer in progress. It accepts no proposals until another member takes
+     * over or an election timeout passes.
      */
     public boolean handsOver() {
         return core.isLeader() && core.transferee() != NodeId.NONE;
     }
 
-    /** Whether this member leads and has committed in its term, so that what it has applied is current. */
+    /** Whether this member is the leader and has committed in its term, so that its applied state is current. */
     public boolean leadsWithCommit() {
         return core.isLeader() && core.hasCommittedInTerm();
     }
 
-    /** The membership in force. */
+    /** The active configuration. */
     public ConfState confState() {
         return core.tracker.configuration().confState();
     }
 
-    /** Everything an operator may want to see; allocates. */
+    /** The full status, for operators. Allocates. */
     public Status status() {
         List<Status.Member> members = new ArrayList<>();
         if (core.isLeader()) {
@@ -355,7 +354,7 @@ public final class RaftNode {
                 List.copyOf(members));
     }
 
-    /** For tests in this package: sets the election timeout that chance would have drawn. */
+    /** For tests in this package: overrides the randomized election timeout. */
     void electionTimeout(int ticks) {
         core.timer.timeout(ticks);
     }

@@ -9,22 +9,22 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Read-index requests that wait for a quorum to confirm the leader, thesis §6.4.
+ * Read-index requests waiting for a quorum to confirm leadership, thesis §6.4.
  *
- * <p>Requests are numbered from 1 within the leader's reign. A heartbeat carries the number of the newest one waiting,
- * as eight bytes little-endian, and the follower echoes it; a member that echoed n confirms all up to n. So the number
- * confirmed by a quorum is the same question as the index committed by one.
+ * <p>Requests are numbered from 1 within the leader's term. A heartbeat carries the number of the latest pending
+ * request as eight little-endian bytes, and the follower echoes it. Echoing n confirms all requests up to n, so the
+ * number confirmed by a quorum is computed the same way as the commit index.
  */
 final class ReadQueue {
 
-    /** A request and the commit index when it came. */
+    /** A request and the commit index when it arrived. */
     record Waiting(Message request, long index) {}
 
-    /** More requests than this are dropped: readers ask again after a while anyway. */
+    /** Requests beyond this limit are dropped; readers retry anyway. */
     private static final int WAITING_MAX = 1 << 16;
 
     private final ArrayDeque<Waiting> unconfirmed = new ArrayDeque<>();
-    private final ArrayDeque<Message> untilCommit = new ArrayDeque<>(); // came before the first commit of the term
+    private final ArrayDeque<Message> untilCommit = new ArrayDeque<>(); // arrived before the term's first commit
     private long confirmed; // number of the last request that was confirmed
 
     private long[] members = new long[4];
@@ -56,7 +56,7 @@ final class ReadQueue {
         unconfirmed.add(new Waiting(request, commitIndex));
     }
 
-    /** What the next heartbeats carry: null when nothing waits. */
+    /** The context for upcoming heartbeats, or null if no request is pending. */
     @Nullable
     Bytes heartbeatContext() {
         if (unconfirmed.isEmpty()) return null;
@@ -66,7 +66,7 @@ final class ReadQueue {
         return Bytes.of(encoded);
     }
 
-    /** A member has echoed a heartbeat's context; one that this leader cannot have sent says nothing. */
+    /** Records a heartbeat context echoed by a member. Contexts that this leader cannot have sent are ignored. */
     void echo(long from, Bytes context) {
         if (context.length() != Long.BYTES) return;
         long number = 0;
@@ -75,7 +75,7 @@ final class ReadQueue {
         echo(from, number);
     }
 
-    /** The leader confirms itself. */
+    /** Records the leader's own acknowledgement. */
     void confirmOwn(long id) {
         echo(id, newest());
     }

@@ -16,20 +16,20 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Makes readies: what changed since the last one, what is to be stored, applied and sent. */
+/** Builds each Ready: the state changes since the previous one, and the data to persist, apply and send. */
 final class Readies {
 
     private final Core core;
     private final boolean async;
 
-    // What the last ready said.
+    // The state reported by the last Ready.
     private long shownLeader;
     private Role shownRole;
     private HardState shownHard;
 
-    /** Committed entries are not in memory; set until the storage has fetched them. */
+    /** Set while the storage fetches committed entries that are not in memory. */
     private boolean waitsForStorage;
-    /** Synchronous mode: what the node tells itself when the ready is done. */
+    /** Synchronous mode: self-addressed messages to step once the Ready has been processed. */
     private final List<Message> onAdvance = new ArrayList<>();
 
     Readies(Core core) {
@@ -40,7 +40,7 @@ final class Readies {
         this.shownHard = core.hardState();
     }
 
-    /** Makes the next ready show the hard state whatever it is. */
+    /** Forces the next Ready to include the hard state. */
     void forgetHardState() {
         shownHard = HardState.EMPTY;
     }
@@ -89,7 +89,7 @@ final class Readies {
         return new Ready(soft, hard, core.outbox.takeReadStates(), entries, snapshot, committed, messages, mustSync);
     }
 
-    /** What is to be stepped now that the last ready is done; stepping does not add to it. */
+    /** Drains the messages to step after the last Ready has been processed. Stepping does not add to the result. */
     List<Message> takeOnAdvance() {
         List<Message> taken = List.copyOf(onAdvance);
         onAdvance.clear();
@@ -148,9 +148,9 @@ final class Readies {
     }
 
     /**
-     * Says that all entries up to the present end are stored. It is sent also when this ready has none but earlier ones
-     * are still being stored: their own acknowledgements are ignored if the term has changed since, so one in this term
-     * must follow.
+     * Acknowledges that all entries up to the current end of the log are persisted. Also sent when this Ready has no
+     * entries but earlier ones are still being written: their acknowledgements are ignored if the term has since
+     * changed, so one must follow in this term.
      */
     private Message storageAppendResponse(@Nullable Snapshot snapshot) {
         EntryId last = core.log.hasUnstableEntries() ? core.log.last() : new EntryId(0, 0);

@@ -13,8 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Read indexes at the leader, thesis §6.4: the commit index is a read index if this is still the leader and has
- * committed in its own term.
+ * Serves read indexes on the leader, thesis §6.4. The commit index is a valid read index if this member is still the
+ * leader and has committed in its own term.
  */
 final class Reads {
 
@@ -27,8 +27,9 @@ final class Reads {
     }
 
     /**
-     * Takes a request of this member's or of a follower's. Until the term's first commit it waits: the commit index may
-     * be behind. That holds for a single voter too, whose saved commit index may be older than what it acknowledged.
+     * Handles a local or forwarded request. It is postponed until the term's first commit, since the commit index may
+     * be stale. This also applies to a single voter, whose saved commit index may lag behind the writes it
+     * acknowledged.
      */
     void onRequest(Message request) {
         if (core.reads.isFull()) {
@@ -40,7 +41,7 @@ final class Reads {
         }
     }
 
-    /** The term has its first commit, or another one: what waited for it goes on. */
+    /** Called on each commit; resumes the requests that were waiting for the term's first commit. */
     void onCommit() {
         if (!core.hasCommittedInTerm()) return;
         for (Message waiting = core.reads.nextPostponed(); waiting != null; waiting = core.reads.nextPostponed()) {
@@ -60,15 +61,15 @@ final class Reads {
     }
 
     /**
-     * Whether this leader is the only voter. One that was removed may see a single voter too, which perhaps follows it
-     * no more.
+     * Whether this leader is the only voter. A removed leader may also see a single voter, but that voter may no longer
+     * be following it.
      */
     private boolean decidesAlone() {
         JointQuorum voters = core.tracker.configuration().voters();
         return voters.isSingleton() && voters.contains(core.id);
     }
 
-    /** A follower has answered a heartbeat. */
+    /** Handles a follower's heartbeat response. */
     void onHeartbeatResponse(long from, @Nullable Bytes context) {
         if (core.options.readOnly() != ReadOnlyOption.SAFE || context == null || context.isEmpty()) return;
         core.reads.echo(from, context);
@@ -106,7 +107,7 @@ final class Reads {
                 List.of()));
     }
 
-    /** What the request that carries these entries is known by. */
+    /** The context that identifies the request carrying these entries. */
     static Bytes contextOf(EntrySlice entries) {
         Entry first = entries.get(0);
         Bytes context = first.data();

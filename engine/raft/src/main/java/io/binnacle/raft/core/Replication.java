@@ -13,17 +13,17 @@ import io.binnacle.raft.tracker.ProgressMap;
 import io.binnacle.raft.tracker.ProgressState;
 import org.jspecify.annotations.Nullable;
 
-/** A leader's sending of its log, thesis §3.5, with the flow control of {@link Progress}. */
+/** Leader-side log replication (thesis §3.5), with flow control by {@link Progress}. */
 final class Replication {
 
     private final Core core;
-    private boolean waitsForStorage; // a member was left out because its entries are not in memory
+    private boolean waitsForStorage; // a member was skipped because its entries are not in memory
 
     Replication(Core core) {
         this.core = core;
     }
 
-    /** Sends to every other member what it lacks, or at least the commit index. */
+    /** Sends every other member its missing entries, or at least the commit index. */
     void appendToAll() {
         ProgressMap members = core.tracker.progress();
         for (int at = 0; at < members.size(); at++) {
@@ -31,7 +31,7 @@ final class Replication {
         }
     }
 
-    /** Sends to every other member what it lacks, nothing if it lacks nothing. */
+    /** Sends every other member its missing entries, skipping members that are up to date. */
     void appendMissingToAll() {
         ProgressMap members = core.tracker.progress();
         for (int at = 0; at < members.size(); at++) {
@@ -39,7 +39,7 @@ final class Replication {
         }
     }
 
-    /** Entries that were not in memory are there now. */
+    /** Called when pending entries have been loaded into memory. */
     void storageFetched() {
         if (!waitsForStorage) return;
         waitsForStorage = false;
@@ -47,10 +47,10 @@ final class Replication {
     }
 
     /**
-     * Sends one append, or a snapshot if the member needs what is gone.
+     * Sends one append, or a snapshot if the member needs compacted entries.
      *
-     * @param evenEmpty whether to send also without entries, for the commit index or as a probe
-     * @return whether something was sent
+     * @param evenEmpty whether to send an append without entries, to convey the commit index or as a probe
+     * @return whether a message was sent
      */
     boolean append(long to, Progress member, boolean evenEmpty) {
         if (member.isPaused()) return false;
@@ -100,7 +100,7 @@ final class Replication {
         return true;
     }
 
-    /** Tells everybody that the leader is alive, and what is committed as far as the member's log is known to match. */
+    /** Sends every other member a heartbeat, with the commit index capped at that member's match index. */
     void heartbeatToAll(@Nullable Bytes context) {
         ProgressMap members = core.tracker.progress();
         for (int at = 0; at < members.size(); at++) {

@@ -7,15 +7,15 @@ import io.binnacle.raft.tracker.ProgressState;
 import java.util.List;
 
 /**
- * What a member knows, for operators.
+ * A member's status, for operators.
  *
- * @param id the member
+ * @param id the member ID
  * @param hardState its term, vote and commit index
  * @param softState its leader and role
- * @param applied index that its state machine has
- * @param transferee whom it is handing its leadership to, 0: nobody
- * @param configuration the membership in force
- * @param members as leader: the progress of each member; else empty
+ * @param applied the last index applied to its state machine
+ * @param transferee the target of a leadership transfer, or 0 for none
+ * @param configuration the active configuration
+ * @param members the progress of each member if this is the leader, otherwise empty
  */
 public record Status(
         long id,
@@ -27,15 +27,15 @@ public record Status(
         List<Member> members) {
 
     /**
-     * What a leader knows of one member.
+     * The leader's view of one member.
      *
-     * @param id the member
-     * @param match highest index known to be in its log
-     * @param next next index to send
-     * @param state how it is fed
-     * @param recentActive whether it was heard of since the last check of the quorum
-     * @param learner whether it has no vote
-     * @param text all of it, as etcd's logs show it
+     * @param id the member ID
+     * @param match the highest index known to be in its log
+     * @param next the next index to send
+     * @param state the replication state
+     * @param recentActive whether it has responded since the last quorum check
+     * @param learner whether it is a non-voting member
+     * @param text the full progress, formatted as in etcd's logs
      */
     public record Member(
             long id, long match, long next, ProgressState state, boolean recentActive, boolean learner, String text) {}

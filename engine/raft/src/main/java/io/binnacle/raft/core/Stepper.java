@@ -8,7 +8,7 @@ import io.binnacle.raft.Snapshot;
 import io.binnacle.raft.StepResult;
 import org.jspecify.annotations.Nullable;
 
-/** Takes one message: first its term, then what is the same in all roles, then the role. */
+/** Processes one message: first the term check, then role-independent handling, then role-specific handling. */
 final class Stepper {
 
     private final Core core;
@@ -26,7 +26,7 @@ final class Stepper {
     }
 
     StepResult step(Message m) {
-        if (m.term() != 0) { // 0: local, or about no term
+        if (m.term() != 0) { // 0: local, or not tied to a term
             if (Long.compareUnsigned(m.term(), core.term()) > 0) {
                 if (!adoptTerm(m)) return StepResult.OK;
             } else if (m.term() != core.term()) {
@@ -57,21 +57,21 @@ final class Stepper {
         elections.start(core.options.preVote() ? Elections.Campaign.PRE_ELECTION : Elections.Campaign.ELECTION);
     }
 
-    /** A higher term makes everybody a follower, thesis §3.3; false if the message is not listened to. */
+    /** A higher term makes any member a follower, thesis §3.3. Returns false if the message must be ignored. */
     private boolean adoptTerm(Message m) {
         switch (m.type()) {
             case VOTE, PRE_VOTE -> {
                 boolean forced = m.isTransferCampaign();
                 boolean leaderAlive =
                         core.options.checkQuorum() && core.leader() != NodeId.NONE && core.timer.leaseTicksLeft() > 0;
-                if (leaderAlive && !forced) { // removed members must not disturb the others, thesis §4.2.3
+                if (leaderAlive && !forced) { // removed members must not disrupt the cluster, thesis §4.2.3
                     elections.ignore(m);
                     return false;
                 }
-                if (m.type() == MessageType.PRE_VOTE) return true; // asks about a term that nobody has begun
+                if (m.type() == MessageType.PRE_VOTE) return true; // refers to a term that has not started
             }
             case PRE_VOTE_RESP -> {
-                // A pre-vote was granted for a term to come. A refusal carries the term of who refused.
+                // A granted pre-vote carries a future term. A rejection carries the rejecting member's term.
                 if (!m.reject()) return true;
             }
             default -> {}
@@ -91,16 +91,16 @@ final class Stepper {
         switch (m.type()) {
             case APP, HEARTBEAT -> {
                 if (core.options.checkQuorum() || core.options.preVote()) {
-                    // We may have a higher term than a leader that has a quorum, and not be able to win: our term must
-                    // reach it, or it would ignore us and we it for ever.
+                    // We may be unable to win an election, yet have a higher term than a leader with a quorum. That
+                    // leader must learn our term, or we would ignore each other forever.
                     core.outbox.sendAfterAppend(Message.bare(MessageType.APP_RESP, m.from(), core.id, core.term()));
                 } else {
                     ignoreStale(m);
                 }
             }
-            case PRE_VOTE -> elections.refuse(m); // so that a candidate that is behind learns the term
+            case PRE_VOTE -> elections.refuse(m); // so that a stale candidate learns the term
             case STORAGE_APPEND_RESP -> {
-                // What was stored in an earlier term may be about to be overwritten by what is being stored now.
+                // Entries persisted in an earlier term may be about to be overwritten by a write in progress.
                 if (m.index() != 0) {
                     core.info(Core.hex(core.id) + " [term: " + core.term() + "] ignored entry appends from a "
                             + m.type().label() + " message with lower term [term: " + m.term() + "]");
@@ -129,7 +129,7 @@ final class Stepper {
         core.uncommitted.remove(entries.dataBytes());
     }
 
-    /** The state machine has everything up to an index, or had more already by a snapshot. */
+    /** Records that the state machine has applied up to an index; a snapshot may already have taken it further. */
     void appliedTo(long index, long bytes) {
         core.log.appliedTo(Math.max(index, core.log.applied()), bytes);
         leader.leaveJointIfDue();

@@ -1,8 +1,8 @@
 package io.binnacle.raft.core;
 
 /**
- * Data bytes of a leader's proposals that are not applied yet, bounded so that a leader without quorum does not fill
- * its memory. One proposal always passes, and empty entries always do.
+ * Tracks the data bytes of a leader's unapplied proposals, bounded so that a leader without a quorum cannot exhaust its
+ * memory. At least one proposal is always allowed, as are empty entries.
  */
 final class UncommittedBytes {
 
@@ -20,7 +20,7 @@ final class UncommittedBytes {
     }
 
     void remove(long fewer) {
-        bytes = Math.max(0, bytes - fewer); // entries of former terms are not counted
+        bytes = Math.max(0, bytes - fewer); // entries from earlier terms were not counted
     }
 
     void reset() {

@@ -1,11 +1,11 @@
 /**
- * The state machine: roles, elections, replication, reads and membership, split by what they are about.
+ * The Raft state machine, split by concern: roles, elections, replication, reads and membership.
  *
- * <p>Entry point and only public type but for its status: {@link io.binnacle.raft.core.RaftNode}. Owned by the
- * consensus thread. {@code Core} holds the state and the transitions between roles; {@code LeaderRole},
- * {@code CandidateRole} and {@code FollowerRole} say what each message means to whom; {@code Elections},
- * {@code Replication}, {@code Reads} and {@code Memberships} do it. Reads no clock, draws chance only from the
- * generator it is given, does no I/O.
+ * <p>The entry point, and the only public type apart from its status, is {@link io.binnacle.raft.core.RaftNode}. Owned
+ * by the consensus thread. {@code Core} holds the state and the role transitions; {@code LeaderRole},
+ * {@code CandidateRole} and {@code FollowerRole} dispatch messages for each role; {@code Elections},
+ * {@code Replication}, {@code Reads} and {@code Memberships} do the work. Reads no clock, does no I/O, and takes
+ * randomness only from the given generator.
  */
 @NullMarked
 package io.binnacle.raft.core;

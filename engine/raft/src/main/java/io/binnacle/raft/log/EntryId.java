@@ -1,9 +1,10 @@
 package io.binnacle.raft.log;
 
 /**
- * Names an entry: two logs that have an entry of the same index and term agree up to it (log matching, thesis §3.5).
+ * Identifies an entry. Two logs that contain an entry with the same index and term are identical up to it (log
+ * matching, thesis §3.5).
  *
- * @param term its term
- * @param index its place
+ * @param term the entry's term
+ * @param index the entry's index
  */
 public record EntryId(long term, long index) {}

@@ -11,25 +11,25 @@ import io.binnacle.raft.Storage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The whole log: the storage, and behind it what is unstable.
+ * The complete log: the storage followed by the unstable tail.
  *
- * <p>Always {@code applied <= applying <= committed <= lastIndex}.
+ * <p>Invariant: {@code applied <= applying <= committed <= lastIndex}.
  */
 public final class RaftLog {
 
     private final Storage storage;
     private final UnstableLog unstable;
     private final RaftLogger logger;
-    private final boolean applyUnstable; // synchronous mode: what is given out to apply is stored first anyway
+    private final boolean applyUnstable; // synchronous mode: entries are persisted before being applied anyway
     private final long applyingBytesMax;
 
     private long committed; // highest index known to be in the logs of a quorum
-    private long applying; // highest index given out to be applied
-    private long applied; // highest index that the state machine has
+    private long applying; // highest index handed out to be applied
+    private long applied; // highest index applied to the state machine
     private long applyingBytes; // encoded bytes of (applied, applying]
-    private boolean applyingPaused; // nothing more is given out until some is applied
+    private boolean applyingPaused; // nothing more is handed out until some entries are applied
 
-    /** A log that begins with what the storage has; nothing behind its snapshot counts as committed yet. */
+    /** Creates a log over the storage. Entries after its snapshot are not yet considered committed. */
     public RaftLog(Storage storage, RaftLogger logger, boolean applyUnstable, long applyingBytesMax) {
         this.storage = storage;
         this.logger = logger;
@@ -51,7 +51,7 @@ public final class RaftLog {
         return applied;
     }
 
-    /** Sets the commit index that was saved. */
+    /** Restores the saved commit index. */
     public void restoreCommitted(long index) {
         Check.that(
                 index >= committed && index <= lastIndex(),
@@ -95,26 +95,26 @@ public final class RaftLog {
         return storage.term(index);
     }
 
-    /** The term of an entry, 0 if it is not there. */
+    /** The term of an entry, or 0 if it is unavailable. */
     public long termOrZero(long index) {
         return Math.max(0, term(index));
     }
 
-    /** Whether the entry is here with this term. */
+    /** Whether the log has an entry with this term and index. */
     public boolean matches(long term, long index) {
         return term(index) == term;
     }
 
     /**
-     * Whether a candidate's last entry is not behind ours: later term, or same term and at least as long, thesis
-     * §3.6.1.
+     * Whether a candidate's log is at least as up to date as ours: its last term is later, or equal and its log at
+     * least as long, thesis §3.6.1.
      */
     public boolean isUpToDate(long term, long index) {
         long lastTerm = lastTerm();
         return term > lastTerm || (term == lastTerm && index >= lastIndex());
     }
 
-    /** Adds the entries of a leader's own term at the end. */
+    /** Appends entries from the leader's own term. */
     public void append(EntrySlice entries) {
         if (entries.isEmpty()) return;
         long first = entries.get(0).index();
@@ -122,16 +122,16 @@ public final class RaftLog {
         unstable.truncateAndAppend(entries);
     }
 
-    /** Adds one entry at the end, without a slice. */
+    /** Appends one entry without allocating a slice. */
     public void append(Entry entry) {
         Check.that(entry.index() == lastIndex() + 1, "entry is not the next one");
         unstable.append(entry);
     }
 
     /**
-     * Follower side of replication, thesis §3.5.
+     * The follower side of replication, thesis §3.5.
      *
-     * @return whether the entry before the given ones is here, so that now all of them are
+     * @return whether the preceding entry matched, in which case the log contains all the given entries
      */
     public boolean tryAppend(long prevTerm, long prevIndex, EntrySlice entries, long leaderCommit) {
         if (!matches(prevTerm, prevIndex)) return false;
@@ -146,7 +146,7 @@ public final class RaftLog {
         return true;
     }
 
-    /** Place of the first entry that is not here with its term, or -1 if all are. */
+    /** The position of the first entry that is missing from the log or has a different term, or -1 if all match. */
     private int firstConflict(EntrySlice entries) {
         for (int at = 0; at < entries.size(); at++) {
             Entry entry = entries.get(at);
@@ -163,18 +163,17 @@ public final class RaftLog {
     }
 
     /**
-     * The highest index, from {@code index} downwards, whose entry has at most this term: where a log that has the
-     * entry (term, index) can agree with this one at best. It is where entries are no longer here if none was found
-     * before.
+     * The highest index at or below {@code index} whose entry has at most this term. This is the last point at which a
+     * log containing (term, index) can match this one. The search also stops at the first unavailable entry.
      */
     public long lastIndexWithTermAtMost(long term, long index) {
         for (long at = index; at > 0; at--) {
-            if (term(at) <= term) return at; // also when the entry is not here: its term is not known
+            if (term(at) <= term) return at; // also if the entry is unavailable: its term is unknown
         }
         return 0;
     }
 
-    /** Moves the commit index up. */
+    /** Advances the commit index. */
     public void commitTo(long index) {
         if (index <= committed) return;
         Check.that(
@@ -185,14 +184,14 @@ public final class RaftLog {
         committed = index;
     }
 
-    /** Commits up to an index that a quorum has, if its entry is of this term: thesis §3.6.2. */
+    /** Commits up to an index replicated on a quorum, if its entry is from this term, thesis §3.6.2. */
     public boolean tryCommit(long term, long index) {
         if (index <= committed || term == 0 || !matches(term, index)) return false;
         commitTo(index);
         return true;
     }
 
-    /** Entries from {@code low} on, up to a limit of encoded bytes but at least one if there is any. */
+    /** Entries starting at {@code low}, up to a limit of encoded bytes but at least one if any exist. */
     public LogRead entries(long low, long maxBytes) {
         return low > lastIndex() ? EntrySlice.EMPTY : entries(low, lastIndex() + 1, maxBytes);
     }
@@ -211,7 +210,7 @@ public final class RaftLog {
     }
 
     private EntrySlice withUnstable(EntrySlice stored, long low, long cut, long high, long maxBytes) {
-        if (high <= cut || stored.size() < cut - low) return stored; // limited, or all that was asked for
+        if (high <= cut || stored.size() < cut - low) return stored; // cut short, or already complete
         if (maxBytes == Long.MAX_VALUE) return stored.join(unstable.slice(cut, high));
         long room = maxBytes - stored.encodedBytes();
         if (room <= 0) return stored;
@@ -219,56 +218,56 @@ public final class RaftLog {
         return more.size() == 1 && more.encodedBytes() > room ? stored : stored.join(more);
     }
 
-    // What is to be stored.
+    // Persisting.
 
-    /** Whether there is anything that nobody was asked to store, or whose storing is not acknowledged. */
+    /** Whether any entries are not yet acknowledged as persisted, including those not yet handed out. */
     public boolean hasUnstableEntries() {
         return unstable.hasEntries();
     }
 
-    /** Whether there are entries that nobody was asked to store. */
+    /** Whether any entries have not yet been handed out to be persisted. */
     public boolean hasNextUnstableEntries() {
         return unstable.hasNextEntries();
     }
 
-    /** Those entries. */
+    /** The entries not yet handed out to be persisted. */
     public EntrySlice nextUnstableEntries() {
         return unstable.nextEntries();
     }
 
-    /** The snapshot that nobody was asked to store, or null. */
+    /** The snapshot not yet handed out to be persisted, or null. */
     public @Nullable Snapshot nextUnstableSnapshot() {
         return unstable.nextSnapshot();
     }
 
-    /** Whether a received snapshot is not known to be stored. */
+    /** Whether a received snapshot is not yet known to be persisted. */
     public boolean hasUnstableSnapshot() {
         return unstable.snapshot() != null;
     }
 
-    /** All of it has been given out. */
+    /** Marks all unstable data as handed out. */
     public void acceptUnstable() {
         unstable.acceptInProgress();
     }
 
-    /** The storage has everything up to this entry. */
+    /** Marks the log as persisted up to this entry. */
     public void stableTo(long term, long index) {
         unstable.stableTo(term, index);
     }
 
-    /** The storage has the snapshot. */
+    /** Marks the snapshot as persisted. */
     public void stableSnapshotTo(long index) {
         unstable.stableSnapshotTo(index);
     }
 
-    // What is to be applied.
+    // Applying.
 
-    /** Whether there are committed entries to give out, as far as can be known without reading them. */
+    /** Whether there are committed entries to hand out, as far as can be determined without reading them. */
     public boolean hasNextCommitted() {
         return !applyingPaused && !hasUnstableSnapshot() && applying < maxAppliable();
     }
 
-    /** Committed entries to give out; may be {@link LogRead.Missing#PENDING}. */
+    /** The next committed entries to hand out; may be {@link LogRead.Missing#PENDING}. */
     public LogRead nextCommitted() {
         if (!hasNextCommitted()) return EntrySlice.EMPTY;
         long room = applyingBytesMax - applyingBytes;
@@ -280,7 +279,7 @@ public final class RaftLog {
         return applyUnstable ? committed : Math.min(committed, unstable.offset() - 1);
     }
 
-    /** These entries have been given out to be applied. */
+    /** Marks these entries as handed out to be applied. */
     public void acceptApplying(EntrySlice entries) {
         long index = entries.last().index();
         Check.that(
@@ -291,11 +290,11 @@ public final class RaftLog {
                 committed);
         applying = index;
         applyingBytes += entries.encodedBytes();
-        // What did not fit had to be left out, so wait for room even if a small entry might still fit.
+        // If the batch was cut short, wait for space even though a small entry might still fit.
         applyingPaused = applyingBytes >= applyingBytesMax || index < maxAppliable();
     }
 
-    /** The state machine has everything up to this index, {@code bytes} of which were given out. */
+    /** Records that the state machine has applied up to this index, releasing {@code bytes} of handed-out entries. */
     public void appliedTo(long index, long bytes) {
         Check.that(
                 index >= applied && index <= committed,
@@ -311,13 +310,13 @@ public final class RaftLog {
 
     // Snapshots.
 
-    /** The newest snapshot, or null if none can be had at the moment. */
+    /** The latest snapshot, or null if temporarily unavailable. */
     public @Nullable Snapshot snapshot() {
         Snapshot pending = unstable.snapshot();
         return pending != null ? pending : storage.snapshot();
     }
 
-    /** Replaces the whole log by a snapshot. */
+    /** Replaces the whole log with a snapshot. */
     public void restore(Snapshot snapshot) {
         if (logger.takes(Level.INFO)) {
             logger.log(
@@ -329,7 +328,7 @@ public final class RaftLog {
         unstable.restore(snapshot);
     }
 
-    /** As etcd's logs show it. */
+    /** Formatted as in etcd's logs. */
     @Override
     public String toString() {
         return "committed=" + committed + ", applied=" + applied + ", applying=" + applying + ", unstable.offset="

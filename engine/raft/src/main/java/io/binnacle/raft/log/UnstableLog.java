@@ -10,11 +10,12 @@ import io.binnacle.raft.Storage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The end of the log that the storage may not have yet: at most one snapshot, then entries from {@code offset} on.
- * Those below {@code offsetInProgress} have been given out to be stored.
+ * The tail of the log that may not be in storage yet: at most one snapshot, then entries starting at {@code offset}.
+ * Entries below {@code offsetInProgress} have been handed out to be persisted.
  *
- * <p>Entries that were given out may be replaced before they are stored, so an acknowledgement counts only if its term
- * fits, and the storage is trusted for an index only when no write of another entry with that index can be under way.
+ * <p>Handed-out entries may be replaced before they are persisted. An acknowledgement therefore counts only if its term
+ * matches, and the storage is trusted for an index only when no write of a different entry at that index can be in
+ * progress.
  */
 public final class UnstableLog {
 
@@ -25,7 +26,7 @@ public final class UnstableLog {
     private long offset;
     private long offsetInProgress; // offset <= offsetInProgress <= offset + size
 
-    // Slots [start, end) hold the entries. A slot that was shown in a slice is never written again.
+    // Slots [start, end) hold the entries. A slot that was exposed in a slice is never overwritten.
     private Entry[] slots = new Entry[FIRST_CAPACITY];
     private int start;
     private int end;
@@ -69,7 +70,7 @@ public final class UnstableLog {
         return snapshot == null ? -1 : snapshot.index();
     }
 
-    /** The term of an entry or of the snapshot, or {@link Storage#TERM_UNAVAILABLE} if it is neither. */
+    /** The term of the entry or snapshot at this index, or {@link Storage#TERM_UNAVAILABLE} if there is neither. */
     long termOrNone(long index) {
         if (index < offset) {
             return snapshot != null && snapshot.index() == index ? snapshot.term() : Storage.TERM_UNAVAILABLE;
@@ -78,30 +79,30 @@ public final class UnstableLog {
         return place < size() ? slots[start + (int) place].term() : Storage.TERM_UNAVAILABLE;
     }
 
-    /** Entries [low, high), which must be here. */
+    /** Entries [low, high), which must lie within the unstable log. */
     EntrySlice slice(long low, long high) {
         Check.that(low >= offset && high <= offset + size() && low <= high, "unstable slice out of bounds");
         return EntrySlice.of(slots, start + (int) (low - offset), start + (int) (high - offset));
     }
 
-    /** Entries that nobody has been asked to store. */
+    /** The entries not yet handed out to be persisted. */
     EntrySlice nextEntries() {
         return hasNextEntries() ? slice(offsetInProgress, offset + size()) : EntrySlice.EMPTY;
     }
 
-    /** The snapshot, if nobody has been asked to store it. */
+    /** The snapshot, unless it has already been handed out to be persisted. */
     @Nullable
     Snapshot nextSnapshot() {
         return snapshotInProgress ? null : snapshot;
     }
 
-    /** All that is here has been given out. */
+    /** Marks all entries and the snapshot as handed out. */
     void acceptInProgress() {
         if (hasEntries()) offsetInProgress = offset + size();
         if (snapshot != null) snapshotInProgress = true;
     }
 
-    /** The storage has everything up to this entry, unless the entry was replaced since. */
+    /** Marks the log as persisted up to this entry, unless the entry has since been replaced. */
     void stableTo(long term, long index) {
         long held = termOrNone(index);
         if (held == Storage.TERM_UNAVAILABLE) {
@@ -116,7 +117,7 @@ public final class UnstableLog {
             }
             return;
         }
-        if (held != term) { // an overwritten entry's write has ended; the one that overwrites it is still under way
+        if (held != term) { // a replaced entry was written; its replacement is still pending
             if (logger.takes(Level.INFO)) {
                 logger.log(
                         Level.INFO,
@@ -131,7 +132,7 @@ public final class UnstableLog {
         if (start == end) release();
     }
 
-    /** The storage has the snapshot. */
+    /** Marks the snapshot as persisted. */
     void stableSnapshotTo(long index) {
         if (snapshot != null && snapshot.index() == index) {
             snapshot = null;
@@ -139,7 +140,7 @@ public final class UnstableLog {
         }
     }
 
-    /** Begins anew with a snapshot. */
+    /** Resets the unstable log to a snapshot. */
     void restore(Snapshot received) {
         snapshot = received;
         snapshotInProgress = false;
@@ -148,7 +149,7 @@ public final class UnstableLog {
         release();
     }
 
-    /** Adds entries that begin at or before the end; what they overlap is replaced. */
+    /** Appends entries that start at or before the end, replacing any they overlap. */
     void truncateAndAppend(EntrySlice entries) {
         long first = entries.get(0).index();
         long kept = first - offset;
@@ -166,7 +167,7 @@ public final class UnstableLog {
             if (logger.takes(Level.INFO)) logger.log(Level.INFO, "truncate the unstable entries before index " + first);
             offsetInProgress = Math.min(offsetInProgress, first);
             end = start + (int) kept;
-            move(end - start + entries.size()); // the slots behind were shown
+            move(end - start + entries.size()); // the truncated slots were already exposed
         }
         append(entries);
     }
@@ -191,7 +192,10 @@ public final class UnstableLog {
         slots = fresh;
     }
 
-    /** Nothing is here: let go of a large or half used array, whose shown slots must stay as they are. */
+    /**
+     * Empties the log and drops the array if it is full, or large and over half used. Exposed slots must stay
+     * unchanged.
+     */
     private void release() {
         start = end;
         if (end == slots.length || (slots.length > FIRST_CAPACITY && end > slots.length / 2)) {

@@ -1,7 +1,7 @@
 /**
- * The log as the core sees it: what the storage has, and behind it what is not durable yet.
+ * The core's view of the log: the stored entries, followed by those that are not yet durable.
  *
- * <p>Entry point {@link io.binnacle.raft.log.RaftLog}. Owned by the consensus thread. Knows nothing of members or
+ * <p>Entry point: {@link io.binnacle.raft.log.RaftLog}. Owned by the consensus thread. Independent of members and
  * messages.
  */
 @NullMarked

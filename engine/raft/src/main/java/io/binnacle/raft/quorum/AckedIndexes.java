@@ -1,9 +1,9 @@
 package io.binnacle.raft.quorum;
 
-/** Up to which index each member has acknowledged. */
+/** The highest index each member has acknowledged. */
 @FunctionalInterface
 public interface AckedIndexes {
 
-    /** The index of one member, 0 if it is not known to have any. */
+    /** The index acknowledged by a member, or 0 if unknown. */
     long of(long id);
 }

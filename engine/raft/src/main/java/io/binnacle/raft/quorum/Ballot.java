@@ -1,16 +1,16 @@
 package io.binnacle.raft.quorum;
 
-/** What each member has said so far. */
+/** The votes received so far. */
 @FunctionalInterface
 public interface Ballot {
 
     /** A member's vote. */
     enum Vote {
-        /** Not heard of. */
+        /** No response yet. */
         MISSING,
         /** Granted. */
         YES,
-        /** Refused. */
+        /** Rejected. */
         NO
     }
 

@@ -8,7 +8,7 @@ import java.util.List;
 /** An immutable set of member ids in ascending unsigned order. */
 public final class IdSet {
 
-    /** Nobody. */
+    /** The empty set. */
     public static final IdSet EMPTY = new IdSet(new long[0]);
 
     private final long[] ids;
@@ -31,17 +31,17 @@ public final class IdSet {
         return set;
     }
 
-    /** How many there are. */
+    /** The number of IDs. */
     public int size() {
         return ids.length;
     }
 
-    /** Whether there is nobody. */
+    /** Whether the set is empty. */
     public boolean isEmpty() {
         return ids.length == 0;
     }
 
-    /** The id at a place in the order. */
+    /** The ID at this position in sorted order. */
     public long at(int place) {
         return ids[place];
     }
@@ -51,7 +51,7 @@ public final class IdSet {
         return place(id) >= 0;
     }
 
-    /** The place of an id in the order, or -(where it would be) - 1. */
+    /** The position of an ID, or -(insertion point) - 1 if it is absent. */
     public int place(long id) {
         for (int place = 0; place < ids.length; place++) { // groups are small
             int order = Long.compareUnsigned(ids[place], id);
@@ -61,7 +61,7 @@ public final class IdSet {
         return -ids.length - 1;
     }
 
-    /** The set with this id. */
+    /** Returns a set with this ID added. */
     public IdSet plus(long id) {
         int place = place(id);
         if (place >= 0) return this;
@@ -73,7 +73,7 @@ public final class IdSet {
         return new IdSet(more);
     }
 
-    /** The set without this id. */
+    /** Returns a set with this ID removed. */
     public IdSet minus(long id) {
         int place = place(id);
         if (place < 0) return this;
@@ -83,14 +83,14 @@ public final class IdSet {
         return new IdSet(fewer);
     }
 
-    /** All ids of both sets. */
+    /** The union of both sets. */
     public IdSet union(IdSet other) {
         IdSet all = this;
         for (long id : other.ids) all = all.plus(id);
         return all;
     }
 
-    /** How many ids are in one of the two sets only. */
+    /** The number of IDs in exactly one of the two sets. */
     public int differences(IdSet other) {
         int common = 0;
         for (long id : ids) {
@@ -99,7 +99,7 @@ public final class IdSet {
         return size() + other.size() - 2 * common;
     }
 
-    /** As a list. */
+    /** The IDs as a list. */
     public List<Long> toList() {
         List<Long> list = new ArrayList<>(ids.length);
         for (long id : ids) list.add(id);
@@ -116,7 +116,7 @@ public final class IdSet {
         return Arrays.hashCode(ids);
     }
 
-    /** As etcd's logs show it: {@code (1 2 3)}. */
+    /** Formatted as in etcd's logs: {@code (1 2 3)}. */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder("(");

@@ -1,17 +1,17 @@
 package io.binnacle.raft.quorum;
 
 /**
- * Two majorities that must both agree while a membership changes, thesis §4.3.
+ * Two majorities that must both agree during a membership change, thesis §4.3.
  *
- * @param incoming the new voters, or the only ones
- * @param outgoing the old voters; nobody when the membership is not joint
+ * @param incoming the new voters, or all voters if the configuration is not joint
+ * @param outgoing the old voters; empty if the configuration is not joint
  */
 public record JointQuorum(Majority incoming, Majority outgoing) {
 
-    /** Nobody at all. */
+    /** The quorum with no voters. */
     public static final JointQuorum EMPTY = new JointQuorum(Majority.EMPTY, Majority.EMPTY);
 
-    /** Of two sets of voters. */
+    /** Creates a quorum from two sets of voters. */
     public static JointQuorum of(IdSet incoming, IdSet outgoing) {
         return new JointQuorum(new Majority(incoming), new Majority(outgoing));
     }
@@ -21,7 +21,7 @@ public record JointQuorum(Majority incoming, Majority outgoing) {
         return !outgoing.voters().isEmpty();
     }
 
-    /** Everybody with a vote in either half. */
+    /** All voters in either half. */
     public IdSet all() {
         return incoming.voters().union(outgoing.voters());
     }
@@ -31,7 +31,7 @@ public record JointQuorum(Majority incoming, Majority outgoing) {
         return incoming.voters().contains(id) || outgoing.voters().contains(id);
     }
 
-    /** Whether one voter decides alone. */
+    /** Whether there is a single voter and the configuration is not joint. */
     public boolean isSingleton() {
         return incoming.voters().size() == 1 && !isJoint();
     }
@@ -41,7 +41,7 @@ public record JointQuorum(Majority incoming, Majority outgoing) {
         return Math.min(incoming.committedIndex(acked), outgoing.committedIndex(acked));
     }
 
-    /** Won if both halves are, lost if either is. */
+    /** The vote is won if it is won in both halves, and lost if it is lost in either. */
     public VoteResult result(Ballot ballot) {
         VoteResult in = incoming.result(ballot);
         VoteResult out = outgoing.result(ballot);
@@ -49,7 +49,7 @@ public record JointQuorum(Majority incoming, Majority outgoing) {
         return in == VoteResult.LOST || out == VoteResult.LOST ? VoteResult.LOST : VoteResult.PENDING;
     }
 
-    /** As etcd's logs show it: {@code (1 2 3)&&(1)}. */
+    /** Formatted as in etcd's logs: {@code (1 2 3)&&(1)}. */
     @Override
     public String toString() {
         return isJoint() ? incoming + "&&" + outgoing : incoming.toString();

@@ -3,25 +3,25 @@ package io.binnacle.raft.quorum;
 import java.util.Objects;
 
 /**
- * A simple majority of voters. The majority of nobody agrees to everything, which makes a membership that is not
- * joint a special case of a joint one.
+ * A simple majority of voters. An empty majority agrees to everything, which makes a non-joint configuration a special
+ * case of a joint one.
  *
- * @param voters who has a vote
+ * @param voters the voting members
  */
 public record Majority(IdSet voters) {
 
-    /** What the majority of nobody has committed. */
+    /** The commit index of an empty majority. */
     public static final long EVERYTHING = Long.MAX_VALUE;
 
-    /** Nobody. */
+    /** The majority with no voters. */
     public static final Majority EMPTY = new Majority(IdSet.EMPTY);
 
-    /** Checks that there is a set. */
+    /** Rejects a null set. */
     public Majority {
         Objects.requireNonNull(voters);
     }
 
-    /** How many voters make a quorum. */
+    /** The number of voters needed for a quorum. */
     public int quorum() {
         return voters.size() / 2 + 1;
     }
@@ -43,7 +43,7 @@ public record Majority(IdSet voters) {
         return committed;
     }
 
-    /** How the vote stands among these voters. */
+    /** The current result of the vote among these voters. */
     public VoteResult result(Ballot ballot) {
         int size = voters.size();
         if (size == 0) return VoteResult.WON;

@@ -1,12 +1,12 @@
 package io.binnacle.raft.quorum;
 
-/** How a vote stands. */
+/** The current result of a vote. */
 public enum VoteResult {
-    /** Neither is certain yet. */
+    /** Not yet decided. */
     PENDING("VotePending"),
-    /** A quorum can no longer say yes. */
+    /** A quorum of yes votes is no longer possible. */
     LOST("VoteLost"),
-    /** A quorum has said yes. */
+    /** A quorum has voted yes. */
     WON("VoteWon");
 
     private final String label;

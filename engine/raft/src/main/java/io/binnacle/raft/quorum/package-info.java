@@ -1,8 +1,8 @@
 /**
- * Who agreed: sets of members, majorities, and the two overlapping majorities of a joint membership (thesis §4.3).
+ * Quorum decisions: member sets, majorities, and the two overlapping majorities of a joint configuration (thesis §4.3).
  *
- * <p>Immutable values without allocation when asked. Entry point {@link io.binnacle.raft.quorum.JointQuorum}. Knows
- * nothing of logs or messages.
+ * <p>Values are immutable, and queries do not allocate. Entry point: {@link io.binnacle.raft.quorum.JointQuorum}.
+ * Independent of logs and messages.
  */
 @NullMarked
 package io.binnacle.raft.quorum;

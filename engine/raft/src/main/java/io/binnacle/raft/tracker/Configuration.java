@@ -5,35 +5,35 @@ import io.binnacle.raft.quorum.IdSet;
 import io.binnacle.raft.quorum.JointQuorum;
 
 /**
- * A membership, thesis chapter 4.
+ * A membership configuration, thesis chapter 4.
  *
- * @param voters the voters, of two halves while it is joint
- * @param autoLeave whether the leader leaves the joint membership by itself
- * @param learners members without a vote; nobody is voter and learner at once
- * @param learnersNext voters of the outgoing half who will be learners when the joint membership is left
+ * @param voters the voters, in two halves while the configuration is joint
+ * @param autoLeave whether the leader leaves the joint configuration automatically
+ * @param learners the non-voting members; no member is both a voter and a learner
+ * @param learnersNext outgoing voters that become learners on leaving the joint configuration
  */
 public record Configuration(JointQuorum voters, boolean autoLeave, IdSet learners, IdSet learnersNext) {
 
-    /** Nobody. */
+    /** The empty configuration. */
     public static final Configuration EMPTY = new Configuration(JointQuorum.EMPTY, false, IdSet.EMPTY, IdSet.EMPTY);
 
-    /** The voters of the new half, or the only ones. */
+    /** The incoming voters, or all voters if the configuration is not joint. */
     public IdSet incoming() {
         return voters.incoming().voters();
     }
 
-    /** The voters of the old half, if there are two. */
+    /** The outgoing voters of a joint configuration. */
     public IdSet outgoing() {
         return voters.outgoing().voters();
     }
 
-    /** As it is stored. */
+    /** Converts to the persisted form. */
     public ConfState confState() {
         return new ConfState(
                 incoming().toList(), learners.toList(), outgoing().toList(), learnersNext.toList(), autoLeave, true);
     }
 
-    /** As etcd's logs show it. */
+    /** Formatted as in etcd's logs. */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder("voters=").append(voters);

@@ -4,9 +4,8 @@ import io.binnacle.base.Check;
 import java.util.Arrays;
 
 /**
- * The appends on their way to one member, oldest first: a ring of (last index, data bytes), bounded in number and
- * bytes. The ring starts small and grows with use, so that a group that never has many in flight never pays for the
- * limit.
+ * The in-flight appends to one member, oldest first: a ring buffer of (last index, data bytes), bounded by count and
+ * bytes. The buffer starts small and grows on demand, so a high limit costs nothing unless it is used.
  */
 public final class Inflights {
 
@@ -20,7 +19,10 @@ public final class Inflights {
     private int count;
     private long bytes; // sum of the sizes held
 
-    /** An empty ring for at most {@code messagesMax} appends and {@code bytesMax} bytes (passed by the last one). */
+    /**
+     * Creates an empty buffer for at most {@code messagesMax} appends and {@code bytesMax} bytes. The last append may
+     * exceed the byte limit.
+     */
     public Inflights(int messagesMax, long bytesMax) {
         this.messagesMax = messagesMax;
         this.bytesMax = bytesMax;
@@ -34,12 +36,12 @@ public final class Inflights {
         return count == messagesMax || bytes >= bytesMax;
     }
 
-    /** How many are on their way. */
+    /** The number of appends in flight. */
     public int count() {
         return count;
     }
 
-    /** Takes note of an append whose last entry has this index; indexes ascend. */
+    /** Records an append whose last entry has this index. Indexes must be ascending. */
     public void add(long lastIndex, long dataBytes) {
         Check.that(!isFull(), "cannot add into a full in-flight window");
         if (count == lastIndexes.length) grow();
@@ -50,7 +52,7 @@ public final class Inflights {
         bytes += dataBytes;
     }
 
-    /** Forgets all appends up to this index: they have arrived. */
+    /** Releases all appends up to this acknowledged index. */
     public void freeTo(long index) {
         while (count > 0 && lastIndexes[start] <= index) {
             bytes -= sizes[start];
@@ -60,7 +62,7 @@ public final class Inflights {
         if (count == 0) start = 0;
     }
 
-    /** Forgets all. */
+    /** Releases all appends. */
     public void reset() {
         start = 0;
         count = 0;

@@ -3,22 +3,22 @@ package io.binnacle.raft.tracker;
 /**
  * A leader's view of one member's log.
  *
- * <p>Always {@code match < next}: everything up to {@code match} is known to be there, everything from {@code next} on
- * was not sent yet, what lies between is on its way (REPLICATE) or a guess (PROBE).
+ * <p>Invariant: {@code match < next}. Entries up to {@code match} are known to be replicated, and entries from
+ * {@code next} onward have not been sent. Those in between are in flight (REPLICATE) or only assumed to match (PROBE).
  */
 public final class Progress {
 
     private long match;
     private long next;
-    private long sentCommit; // highest commit index in a message on its way; below next
-    private long pendingSnapshot; // index of the snapshot on its way; only in SNAPSHOT, else 0
+    private long sentCommit; // highest commit index in flight; below next
+    private long pendingSnapshot; // index of the in-flight snapshot; 0 outside SNAPSHOT
     private ProgressState state = ProgressState.PROBE;
-    private boolean recentActive; // heard of since the last check of the quorum
-    private boolean appendPaused; // no append until an answer or a heartbeat's answer
+    private boolean recentActive; // responded since the last quorum check
+    private boolean appendPaused; // until an append or heartbeat response arrives
     private boolean learner;
     private final Inflights inflights;
 
-    /** A member whose log may match anything below {@code next}. */
+    /** Creates the progress of a member whose log may match at any index below {@code next}. */
     public Progress(long match, long next, boolean learner, boolean recentActive, Inflights inflights) {
         this.match = match;
         this.next = next;
@@ -37,12 +37,12 @@ public final class Progress {
         return next;
     }
 
-    /** How the member is fed. */
+    /** The replication state. */
     public ProgressState state() {
         return state;
     }
 
-    /** Index of the snapshot on its way, or 0. */
+    /** The index of the in-flight snapshot, or 0. */
     public long pendingSnapshot() {
         return pendingSnapshot;
     }
@@ -52,22 +52,22 @@ public final class Progress {
         return learner;
     }
 
-    /** Whether it was heard of since the last check of the quorum. */
+    /** Whether the member has responded since the last quorum check. */
     public boolean recentActive() {
         return recentActive;
     }
 
-    /** Sets whether it was heard of. */
+    /** Sets whether the member has responded recently. */
     public void recentActive(boolean active) {
         recentActive = active;
     }
 
-    /** What is on its way. */
+    /** The in-flight appends. */
     public Inflights inflights() {
         return inflights;
     }
 
-    /** A copy that can be changed without this one being; what is on its way is shared. */
+    /** Returns a copy that is independent except for the in-flight window, which is shared. */
     public Progress copy() {
         Progress copy = new Progress(match, next, learner, recentActive, inflights);
         copy.sentCommit = sentCommit;
@@ -77,12 +77,12 @@ public final class Progress {
         return copy;
     }
 
-    /** Makes it a learner or a voter. */
+    /** Marks the member as a learner or a voter. */
     public void learner(boolean isLearner) {
         learner = isLearner;
     }
 
-    /** Begins a new term: nothing is known, except of the own log. */
+    /** Resets for a new term, in which only the local member's match index is known. */
     public void restart(long knownMatch, long nextIndex) {
         match = knownMatch;
         next = nextIndex;
@@ -91,7 +91,7 @@ public final class Progress {
         enter(ProgressState.PROBE);
     }
 
-    /** Finds out anew where the logs agree; after a snapshot, behind it. */
+    /** Switches to probing for the match point, starting after the snapshot if one was sent. */
     public void becomeProbe() {
         long after = state == ProgressState.SNAPSHOT ? Math.max(match, pendingSnapshot) : match;
         enter(ProgressState.PROBE);
@@ -99,13 +99,13 @@ public final class Progress {
         sentCommit = Math.min(sentCommit, next - 1);
     }
 
-    /** The logs agree up to {@code match}. */
+    /** Switches to replicating, since the logs agree up to {@code match}. */
     public void becomeReplicate() {
         enter(ProgressState.REPLICATE);
         next = match + 1;
     }
 
-    /** A snapshot at this index is on its way. */
+    /** Records that a snapshot at this index is in flight. */
     public void becomeSnapshot(long snapshotIndex) {
         enter(ProgressState.SNAPSHOT);
         pendingSnapshot = snapshotIndex;
@@ -113,7 +113,7 @@ public final class Progress {
         sentCommit = snapshotIndex;
     }
 
-    /** The sending of the snapshot failed: probe again from what is known to match. */
+    /** Resumes probing from the match index after a snapshot failed to send. */
     public void snapshotFailed() {
         pendingSnapshot = 0;
         becomeProbe();
@@ -134,7 +134,7 @@ public final class Progress {
                     next += entries;
                     inflights.add(next - 1, dataBytes);
                 }
-                appendPaused = inflights.isFull(); // a heartbeat's answer lets one probe through
+                appendPaused = inflights.isFull(); // a heartbeat response allows one probe
             }
             case PROBE -> {
                 if (entries > 0) appendPaused = true;
@@ -143,17 +143,17 @@ public final class Progress {
         }
     }
 
-    /** Takes note of a message that carries this commit index. */
+    /** Records that this commit index was sent. */
     public void sentCommit(long commit) {
         sentCommit = commit;
     }
 
-    /** Whether a message with this commit index would tell the member anything it has not been sent. */
+    /** Whether sending this commit index would give the member new information. */
     public boolean canBumpCommit(long commit) {
         return commit > sentCommit && sentCommit < next - 1;
     }
 
-    /** The member has acknowledged up to {@code index}; false if that is old news. */
+    /** Records an acknowledgement up to {@code index}; returns false if it is stale. */
     public boolean acknowledged(long index) {
         if (index <= match) return false;
         match = index;
@@ -163,9 +163,10 @@ public final class Progress {
     }
 
     /**
-     * The member has refused an append behind {@code rejected}, and the logs may agree at {@code matchHint}.
+     * Records that the member rejected an append after index {@code rejected}, hinting that the logs may match at
+     * {@code matchHint}.
      *
-     * @return false if the refusal is stale: it answers an append that was superseded
+     * @return false if the rejection is stale because that append was superseded
      */
     public boolean refused(long rejected, long matchHint) {
         if (state == ProgressState.REPLICATE) {
@@ -174,24 +175,24 @@ public final class Progress {
             sentCommit = Math.min(sentCommit, next - 1);
             return true;
         }
-        if (next - 1 != rejected) return false; // a probe goes out one at a time, so only the last one counts
+        if (next - 1 != rejected) return false; // probes are sent one at a time, so only the latest counts
         next = Math.max(Math.min(rejected, matchHint + 1), match + 1);
         sentCommit = Math.min(sentCommit, next - 1);
         appendPaused = false;
         return true;
     }
 
-    /** Lets one append through again. */
+    /** Allows another append. */
     public void resumeAppends() {
         appendPaused = false;
     }
 
-    /** Holds appends back until something is heard. */
+    /** Pauses appends until the member responds. */
     public void pauseAppends() {
         appendPaused = true;
     }
 
-    /** Whether no append may be sent now. */
+    /** Whether appends are currently paused. */
     public boolean isPaused() {
         return state == ProgressState.SNAPSHOT || appendPaused;
     }

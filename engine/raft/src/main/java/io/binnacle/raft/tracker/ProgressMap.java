@@ -5,10 +5,10 @@ import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The progress of each member in ascending order of ids. Immutable as a map; its values change. */
+/** The progress of each member, in ascending ID order. The map is immutable, but its values are mutable. */
 public final class ProgressMap {
 
-    /** Of nobody. */
+    /** The empty map. */
     public static final ProgressMap EMPTY = new ProgressMap(IdSet.EMPTY, new Progress[0]);
 
     private final IdSet ids;
@@ -19,17 +19,17 @@ public final class ProgressMap {
         this.values = values;
     }
 
-    /** How many members there are. */
+    /** The number of members. */
     public int size() {
         return values.length;
     }
 
-    /** The id at a place in the order. */
+    /** The ID at this position. */
     public long idAt(int place) {
         return ids.at(place);
     }
 
-    /** The progress at a place in the order. */
+    /** The progress at this position. */
     public Progress at(int place) {
         return values[place];
     }
@@ -40,12 +40,12 @@ public final class ProgressMap {
         return place < 0 ? null : values[place];
     }
 
-    /** The progress of somebody who must be a member. */
+    /** The progress of a member that must exist. */
     public Progress of(long id) {
         return Objects.requireNonNull(get(id), "no member of that id");
     }
 
-    /** The map with one more member. */
+    /** Returns a map with this member added. */
     public ProgressMap plus(long id, Progress progress) {
         ProgressMap without = minus(id);
         int at = -without.ids.place(id) - 1;
@@ -55,7 +55,7 @@ public final class ProgressMap {
         return new ProgressMap(without.ids.plus(id), more);
     }
 
-    /** The map without a member. */
+    /** Returns a map with this member removed. */
     public ProgressMap minus(long id) {
         int place = ids.place(id);
         if (place < 0) return this;
@@ -64,14 +64,14 @@ public final class ProgressMap {
         return new ProgressMap(ids.minus(id), fewer);
     }
 
-    /** A map whose values can be changed without those of this one being. */
+    /** Returns a copy whose values can be modified independently. */
     public ProgressMap copy() {
         Progress[] copies = new Progress[values.length];
         for (int at = 0; at < copies.length; at++) copies[at] = values[at].copy();
         return new ProgressMap(ids, copies);
     }
 
-    /** One line a member. */
+    /** One line per member. */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder();

@@ -1,12 +1,12 @@
 package io.binnacle.raft.tracker;
 
-/** How a leader feeds a member. */
+/** How a leader replicates to a member. */
 public enum ProgressState {
-    /** Where the logs agree is not known: one append per heartbeat interval, to find out. */
+    /** The match point is unknown; one append is sent per heartbeat interval to find it. */
     PROBE("StateProbe"),
-    /** The logs agree: appends follow each other without waiting, up to the in-flight limits. */
+    /** The logs match; appends are pipelined up to the in-flight limits. */
     REPLICATE("StateReplicate"),
-    /** The member needs entries that are gone: nothing is sent until a snapshot has arrived. */
+    /** The member needs compacted entries; replication is paused until it has received a snapshot. */
     SNAPSHOT("StateSnapshot");
 
     private final String label;

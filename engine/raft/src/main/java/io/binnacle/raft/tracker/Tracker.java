@@ -6,35 +6,35 @@ import io.binnacle.raft.quorum.VoteResult;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** The membership in force, the progress of its members, and their votes in the election that is going on. */
+/** Tracks the active configuration, the progress of its members, and their votes in the current election. */
 public final class Tracker {
 
     private final int inflightMessagesMax;
     private final long inflightBytesMax;
     private Configuration configuration = Configuration.EMPTY;
     private ProgressMap progress = ProgressMap.EMPTY;
-    // The votes of this election, in order of arrival; somebody who is no longer a member may be among them.
+    // This election's votes, in arrival order. May include votes from removed members.
     private long[] votersHeard = new long[8];
     private boolean[] granted = new boolean[8];
     private int votes;
 
-    // Made once: what the quorums ask, without an object per question.
+    // Quorum callbacks, created once to avoid an allocation per query.
     private final AckedIndexes matches = this::matchOf;
     private final Ballot ballot = this::voteOf;
     private final Ballot activity = this::activityOf;
 
-    /** A tracker of nobody, with the in-flight limits of each member it will track. */
+    /** Creates an empty tracker with the given per-member in-flight limits. */
     public Tracker(int inflightMessagesMax, long inflightBytesMax) {
         this.inflightMessagesMax = inflightMessagesMax;
         this.inflightBytesMax = inflightBytesMax;
     }
 
-    /** The membership in force. */
+    /** The active configuration. */
     public Configuration configuration() {
         return configuration;
     }
 
-    /** The progress of its members, learners and both halves of a joint membership included. */
+    /** The progress of all members, including learners and both halves of a joint configuration. */
     public ProgressMap progress() {
         return progress;
     }
@@ -44,33 +44,33 @@ public final class Tracker {
         return progress.get(id);
     }
 
-    /** Puts another membership in force. */
+    /** Activates a new configuration. */
     public void switchTo(Configuration newConfiguration, ProgressMap newProgress) {
         configuration = newConfiguration;
         progress = newProgress;
     }
 
-    /** A window for one more member. */
+    /** Creates the in-flight window for a new member. */
     public Inflights newInflights() {
         return new Inflights(inflightMessagesMax, inflightBytesMax);
     }
 
-    /** The highest index in the logs of a quorum. */
+    /** The highest index replicated on a quorum. */
     public long committed() {
         return configuration.voters().committedIndex(matches);
     }
 
-    /** Whether a quorum was heard of since the last check. */
+    /** Whether a quorum has responded since the last check. */
     public boolean isQuorumActive() {
         return configuration.voters().result(activity) == VoteResult.WON;
     }
 
-    /** Begins an election. */
+    /** Clears the votes for a new election. */
     public void resetVotes() {
         votes = 0;
     }
 
-    /** Counts a vote; a member's first one stands. */
+    /** Records a vote; only a member's first vote counts. */
     public void recordVote(long id, boolean yes) {
         for (int at = 0; at < votes; at++) {
             if (votersHeard[at] == id) return;
@@ -84,7 +84,7 @@ public final class Tracker {
         votes++;
     }
 
-    /** How many members with a vote have granted ({@code yes}) or refused it. */
+    /** The number of voters that granted (if {@code yes}) or rejected the vote. */
     public int votes(boolean yes) {
         int counted = 0;
         for (int at = 0; at < votes; at++) {
@@ -94,7 +94,7 @@ public final class Tracker {
         return counted;
     }
 
-    /** How the election stands. */
+    /** The current result of the election. */
     public VoteResult result() {
         return configuration.voters().result(ballot);
     }

@@ -1,8 +1,7 @@
 /**
- * What a leader knows of each member: how far its log matches, what is on its way to it, whether it answers; and the
- * votes of an election.
+ * The leader's view of each member (match index, in-flight messages and liveness), and the votes in an election.
  *
- * <p>Entry point {@link io.binnacle.raft.tracker.Tracker}. Owned by the consensus thread. Sends nothing.
+ * <p>Entry point: {@link io.binnacle.raft.tracker.Tracker}. Owned by the consensus thread. Sends no messages.
  */
 @NullMarked
 package io.binnacle.raft.tracker;

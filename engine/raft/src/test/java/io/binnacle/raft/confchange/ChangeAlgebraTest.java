@@ -15,13 +15,13 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Membership changes beside a second implementation on plain sets, and the laws they must keep. */
+/** Compares membership changes with a reference implementation on plain sets, and checks their invariants. */
 final class ChangeAlgebraTest {
 
     private static final long SEED = Long.getLong("test.seed", System.nanoTime());
     private static final int CASES = Integer.getInteger("test.count", 2_000);
 
-    /** Voters and learners as plain sets: what a change means once a joint membership is left. */
+    /** Voters and learners as plain sets: the effect of a change after leaving any joint configuration. */
     private record Naive(TreeSet<Long> voters, TreeSet<Long> learners) {
         void apply(List<ConfChangeSingle> changes) {
             for (ConfChangeSingle change : changes) {

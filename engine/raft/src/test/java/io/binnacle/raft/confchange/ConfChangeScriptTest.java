@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Changes of memberships recorded from etcd's raft. */
+/** Replays membership changes recorded from etcd's raft. */
 final class ConfChangeScriptTest {
 
     @Test

@@ -24,7 +24,7 @@ import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** What a batch of proposals costs in memory, from propose to applied, in asynchronous mode as in production. */
+/** Measures allocation for a batch of proposals, from propose to apply, in asynchronous mode as in production. */
 final class AllocationTest {
 
     private static final int BATCHES = 1_000;
@@ -65,7 +65,7 @@ final class AllocationTest {
         return bytes / BATCHES / BATCH;
     }
 
-    /** Stores and applies at once; the followers acknowledge at once. */
+    /** Persists and applies immediately; followers also acknowledge immediately. */
     private static void drive(RaftNode node, MemoryStorage log) {
         while (node.hasReady()) {
             List<Message> messages = node.ready().messages();

@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Carries out the commands of an interaction script on a group of members without a network. */
+/** Runs an interaction script's commands on a group of members, without a network. */
 final class InteractionScript {
 
     private static final int ELECTION_TICKS = 3;
@@ -37,7 +37,7 @@ final class InteractionScript {
     private final List<ScriptMember> members = new ArrayList<>();
     private List<Message> inFlight = new ArrayList<>();
 
-    /** Carries out one command and gives what it printed. */
+    /** Runs one command and returns its output. */
     String run(Step step) {
         switch (step.command()) {
             case "log-level" -> output.level(ScriptOutput.levelOf(step.words().get(0)));

@@ -38,7 +38,7 @@ final class InteractionScriptTest {
             String printed;
             try {
                 printed = run.run(step);
-            } catch (RuntimeException broken) { // named with its place; the test fails with it
+            } catch (RuntimeException broken) { // reported with its location; fails the test
                 printed = broken + " at " + List.of(broken.getStackTrace()).subList(0, 8);
             }
             if (!printed.equals(step.expected())) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Groups under random faults keep every promise, and go on when the faults end. */
+/** Groups stay safe under random faults, and make progress once the faults stop. */
 final class RandomClusterTest {
 
     private static final long SEED = Long.getLong("test.seed", System.nanoTime());

@@ -17,7 +17,7 @@ import java.util.ArrayDeque;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/** A member in a script: a node, its storage, and what its two agents have yet to do. */
+/** A member in a script: a node, its storage, and the pending work of its two agents. */
 final class ScriptMember implements Storage {
 
     final RaftConfig config;

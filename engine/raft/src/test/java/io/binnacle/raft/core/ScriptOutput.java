@@ -2,11 +2,14 @@ package io.binnacle.raft.core;
 
 import io.binnacle.raft.RaftLogger;
 
-/** What one command of a script has printed: texts always unless silenced, log lines by level, indented on demand. */
+/**
+ * Collects a script command's output, optionally indented. Text is included unless silenced; log lines are filtered by
+ * level.
+ */
 final class ScriptOutput implements RaftLogger {
 
     private final StringBuilder text = new StringBuilder();
-    private int level; // ordinal of the lowest level shown; past the last one: nothing at all is printed
+    private int level; // ordinal of the lowest level shown; past the last level, all output is off
     private int indent;
 
     static final int NOTHING = 4;

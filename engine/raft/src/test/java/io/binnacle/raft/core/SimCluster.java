@@ -19,7 +19,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * A group on one thread, with a network that loses, doubles and reorders, and members that crash; all from one seed.
+ * Simulates a group on one thread, with crashing members and a network that drops, duplicates and reorders messages,
+ * all driven by one seed.
  */
 final class SimCluster {
 
@@ -30,7 +31,7 @@ final class SimCluster {
     private final List<SimMember> members = new ArrayList<>();
     private final List<Message> network = new ArrayList<>();
     private final boolean changesMembership;
-    private long cutOff; // a member that nobody hears
+    private long cutOff; // the isolated member
     private int commands;
 
     SimCluster(long seed) {
@@ -53,7 +54,7 @@ final class SimCluster {
         for (long id = 1; id <= size; id++) {
             SimMember member = new SimMember(id, options, random.split(), laws);
             member.node.bootstrap(peers);
-            turnReady(member); // founding is durable before a member takes part
+            turnReady(member); // bootstrap is durable before a member participates
             while (!member.appendWork.isEmpty()) storeOne(member);
             members.add(member);
         }
@@ -63,7 +64,7 @@ final class SimCluster {
         return laws;
     }
 
-    /** One random event, then all laws are checked. */
+    /** Runs one random event, then checks all invariants. */
     void step() {
         SimMember member = members.get(random.nextInt(members.size()));
         int dice = random.nextInt(1000);
@@ -114,7 +115,8 @@ final class SimCluster {
                 case 1 -> ConfChangeType.ADD_LEARNER_NODE;
                 default -> ConfChangeType.ADD_NODE;
             };
-            long id = 2L + random.nextInt(members.size() - 1); // the first one stays, so that there is always a voter
+            // the first member is excluded, so there is always a voter
+            long id = 2L + random.nextInt(members.size() - 1);
             changes.add(new ConfChangeSingle(type, id));
         }
         Transition transition = switch (random.nextInt(3)) {
@@ -183,7 +185,7 @@ final class SimCluster {
         int at = random.nextInt(4) == 0 ? random.nextInt(network.size()) : 0;
         Message message = network.get(at);
         int fate = random.nextInt(20);
-        if (fate > 0) network.remove(at); // else it will arrive again
+        if (fate > 0) network.remove(at); // otherwise it is duplicated
         if (fate > 1 && message.to() != cutOff && message.from() != cutOff) deliver(message);
     }
 
@@ -193,10 +195,10 @@ final class SimCluster {
         }
     }
 
-    /** All is well from now on: whether a command is committed soon. */
+    /** Stops injecting faults and returns whether a command then commits promptly. */
     boolean comesToRest(int rounds) {
         cutOff = NodeId.NONE;
-        for (SimMember member : members) { // a transport tells of each snapshot that got lost
+        for (SimMember member : members) { // a real transport reports every lost snapshot
             for (SimMember other : members) member.node.reportSnapshot(other.id, false);
         }
         long wanted = Long.MAX_VALUE;

@@ -14,7 +14,8 @@ import java.util.TreeMap;
 final class SimLaws {
 
     private final Map<Long, Long> leaderOfTerm = new HashMap<>();
-    private final Map<String, String> storedByName = new HashMap<>(); // index/term -> what is there and before it
+    // index/term -> the entry's data and the preceding term
+    private final Map<String, String> storedByName = new HashMap<>();
     private final TreeMap<Long, Entry> appliedByIndex = new TreeMap<>();
     private final Map<Long, Bytes> digestByIndex = new HashMap<>();
     private final Map<Bytes, Long> readsWantAtLeast = new HashMap<>();
@@ -37,7 +38,7 @@ final class SimLaws {
         }
     }
 
-    /** Log matching: same index and term, same entry, and the same before it. */
+    /** Log matching: the same index and term imply the same entry and the same predecessor. */
     void stored(SimMember member, Entry entry, long termBefore) {
         String name = entry.index() + "/" + entry.term();
         String there = entry.data() + " after term " + termBefore;
@@ -64,7 +65,7 @@ final class SimLaws {
                 member.id + " installed another state at " + snapshot.index());
     }
 
-    /** A read must see all that was committed anywhere when it was asked for. */
+    /** A read must see everything that any member had committed when it was requested. */
     void asked(Bytes context) {
         readsWantAtLeast.put(context, committedMax);
     }

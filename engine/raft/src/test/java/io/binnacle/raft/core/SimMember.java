@@ -22,10 +22,10 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A member of a simulated group: what survives a crash, what does not, and the node. */
+/** A member of a simulated group: its durable state, its volatile state, and the node. */
 final class SimMember implements Storage {
 
-    private static final int IN_MEMORY_ENTRIES = 6; // so that reading back happens all the time
+    private static final int IN_MEMORY_ENTRIES = 6; // small, so that entries are fetched constantly
 
     final long id;
     private final RaftOptions options;
@@ -35,10 +35,10 @@ final class SimMember implements Storage {
     // Survives a crash.
     private final TreeMap<Long, Entry> disk = new TreeMap<>();
     private HardState hard = HardState.EMPTY;
-    private Snapshot base = Snapshot.EMPTY; // what the log on disk begins after
+    private Snapshot base = Snapshot.EMPTY; // the on-disk log starts after this
     private Snapshot state = Snapshot.EMPTY; // the state machine: membership, and a digest as data
 
-    // Does not.
+    // Lost in a crash.
     final ArrayDeque<Message> appendWork = new ArrayDeque<>();
     final ArrayDeque<Message> applyWork = new ArrayDeque<>();
     final ArrayDeque<long[]> fetches = new ArrayDeque<>();
@@ -53,7 +53,7 @@ final class SimMember implements Storage {
         this.node = start();
     }
 
-    /** Comes up again with what is durable. */
+    /** Restarts from the durable state. */
     void restart() {
         appendWork.clear();
         applyWork.clear();
@@ -101,7 +101,7 @@ final class SimMember implements Storage {
 
     void apply(EntrySlice entries) {
         for (Entry entry : entries) {
-            if (entry.index() <= state.index()) continue; // a snapshot was faster
+            if (entry.index() <= state.index()) continue; // already covered by a snapshot
             ConfState members = state.meta().confState();
             if (entry.changesMembership()) {
                 members = node.applyConfChange(MembershipChange.of(entry.type(), entry.data()));

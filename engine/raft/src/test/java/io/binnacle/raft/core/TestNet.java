@@ -18,9 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/**
- * A vocabulary for stories about a group in synchronous mode, which begins with an empty log behind index 2 of term 1.
- */
+/** Helpers for scenario tests on a group in synchronous mode. The log starts empty, after index 2 of term 1. */
 final class TestNet {
 
     final List<ScriptMember> members = new ArrayList<>();
@@ -49,7 +47,7 @@ final class TestNet {
         return settle();
     }
 
-    /** Nobody hears this member, nor it anybody; 0: all are together. */
+    /** Cuts this member off in both directions; 0 heals the partition. */
     TestNet isolate(long id) {
         isolated = id;
         return this;
@@ -59,7 +57,7 @@ final class TestNet {
         node(id).propose(List.of(Bytes.utf8(command)));
     }
 
-    /** Turns and deliveries until nothing happens. */
+    /** Runs the members and delivers messages until the group is idle. */
     TestNet settle() {
         for (int round = 0; round < 200; round++) {
             boolean busy = false;

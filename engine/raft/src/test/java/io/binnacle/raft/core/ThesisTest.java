@@ -171,7 +171,7 @@ final class ThesisTest {
     @Test // §3.10
     void leadershipMovesToAFollowerThatWasAskedFor() {
         TestNet net = new TestNet(3, true, true).elect(1);
-        net.node(2).transferLeader(3); // a follower passes it on
+        net.node(2).transferLeader(3); // a follower forwards it
         net.settle();
         assertThat(net.node(3).role()).isEqualTo(Role.LEADER);
         assertThat(net.node(1).leader()).isEqualTo(3);

@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Quorums beside a second implementation that only follows the definition. */
+/** Compares quorums with a naive implementation of the definition. */
 final class NaiveQuorumTest {
 
     private static final long SEED = Long.getLong("test.seed", System.nanoTime());

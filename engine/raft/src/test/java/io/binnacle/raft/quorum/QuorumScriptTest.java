@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Decisions of quorums recorded from etcd's raft, drawn as bars. */
+/** Replays quorum decisions recorded from etcd's raft, rendered as bar charts. */
 final class QuorumScriptTest {
 
     @Test

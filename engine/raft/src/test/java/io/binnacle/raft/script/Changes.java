@@ -5,12 +5,12 @@ import io.binnacle.raft.confchange.ConfChangeType;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Membership changes as scripts write them: {@code v1 l2 r3 u4}. */
+/** Membership changes in script notation: {@code v1 l2 r3 u4}. */
 public final class Changes {
 
     private Changes() {}
 
-    /** Reads all of some lines. */
+    /** Parses all changes in the given lines. */
     public static List<ConfChangeSingle> parse(List<String> lines) {
         List<ConfChangeSingle> changes = new ArrayList<>();
         for (String line : lines) {

@@ -16,12 +16,12 @@ import java.util.List;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
-/** Texts of messages and readies as the recorded scripts show them. */
+/** Formats messages and Ready values as in the recorded scripts. */
 public final class Describe {
 
     private Describe() {}
 
-    /** A ready, in lines. */
+    /** Formats a Ready on multiple lines. */
     public static String ready(Ready ready) {
         StringBuilder text = new StringBuilder();
         SoftState soft = ready.softState();
@@ -57,14 +57,14 @@ public final class Describe {
         return text.isEmpty() ? "<empty Ready>\n" : "Ready MustSync=" + ready.mustSync() + ":\n" + text;
     }
 
-    /** Entries, a line each. */
+    /** Formats entries, one per line. */
     public static String entries(List<Entry> entries) {
         StringBuilder text = new StringBuilder();
         for (Entry entry : entries) text.append(entry(entry)).append('\n');
         return text.toString();
     }
 
-    /** A message, without its end of line. */
+    /** Formats a message, without a trailing newline. */
     public static String message(Message m) {
         StringBuilder text = new StringBuilder();
         text.append(node(m.from()))

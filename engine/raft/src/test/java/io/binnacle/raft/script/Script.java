@@ -10,21 +10,21 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A script with golden output: comments, a command line, input lines, {@code ----}, the expected output up to an empty
- * line.
+ * A script with golden output: comments, a command line, input lines, {@code ----}, then the expected output up to a
+ * blank line.
  *
- * @param file where it is from
- * @param steps what it does
+ * @param file the source file
+ * @param steps the commands to run
  */
 public record Script(Path file, List<Step> steps) {
 
     /**
      * One command.
      *
-     * @param line where it stands, from 1
+     * @param line its line number, starting at 1
      * @param command its name
      * @param words its arguments without a value, in order
-     * @param values its arguments {@code name=value} or {@code name=(value,value)}
+     * @param values its arguments of the form {@code name=value} or {@code name=(value,value)}
      * @param input the lines below the command
      * @param expected the golden output
      */
@@ -36,7 +36,7 @@ public record Script(Path file, List<Step> steps) {
             List<String> input,
             String expected) {
 
-        /** An argument that is a number. */
+        /** Parses an argument as a number. */
         public long number(int word) {
             return Long.parseLong(words.get(word));
         }
@@ -47,7 +47,7 @@ public record Script(Path file, List<Step> steps) {
             return all == null ? otherwise : all.get(0);
         }
 
-        /** Whether an argument is there and true. */
+        /** Whether an argument is present and true. */
         public boolean flag(String name) {
             return value(name, "false").equals("true");
         }
@@ -98,7 +98,7 @@ public record Script(Path file, List<Step> steps) {
         return Arrays.stream(inner.split(",", -1)).map(String::strip).toList();
     }
 
-    /** Words apart by spaces, but not inside parentheses. */
+    /** Splits on spaces, except inside parentheses. */
     private static List<String> tokens(String line) {
         List<String> tokens = new ArrayList<>();
         StringBuilder token = new StringBuilder();

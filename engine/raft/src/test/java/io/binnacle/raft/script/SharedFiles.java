@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
-/** Finds the folder of recorded behaviour beside the repository. */
+/** Locates the directory of recorded behaviour next to the repository. */
 public final class SharedFiles {
 
     private SharedFiles() {}
 
-    /** The scripts of a folder in the order of their names; skips the test where the recordings are absent. */
+    /** The scripts in a directory, sorted by name. Skips the test if the recordings are missing. */
     public static List<Path> scripts(String folder) throws IOException {
         Path directory = root().resolve("golden/raft").resolve(folder);
         if (!Files.isDirectory(directory)) {

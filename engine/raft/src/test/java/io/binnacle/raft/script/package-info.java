@@ -1,4 +1,4 @@
-/** Reader of scripts with golden output, and the describing of messages as those scripts show them. Test code. */
+/** Test code that parses scripts with golden output and formats messages as they appear in those scripts. */
 @NullMarked
 package io.binnacle.raft.script;
 

@@ -9,14 +9,14 @@ import io.binnacle.base.Bytes;
  * etcd's CompactionRequest.
  *
  * @param revision the revision to compact at
- * @param physical whether to answer only once the space is freed
+ * @param physical whether to respond only after the space is freed
  */
 public record Compaction(long revision, boolean physical) {
 
     private static final int REVISION = 1 << 3 | Wire.VARINT;
     private static final int PHYSICAL = 2 << 3 | Wire.VARINT;
 
-    /** Reads the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is not one. */
+    /** Decodes the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is malformed. */
     public static Compaction decode(Bytes message) {
         long revision = 0;
         boolean physical = false;
@@ -36,7 +36,7 @@ public record Compaction(long revision, boolean physical) {
         return Wire.sizeUnlessZero(1, revision) + Wire.sizeUnlessFalse(2, physical);
     }
 
-    /** Writes the fields in ascending order, zero values left out. */
+    /** Writes the fields in ascending order, omitting zero values. */
     public void encode(ProtoWriter to) {
         to.unlessZero(1, revision);
         to.unlessFalse(2, physical);

@@ -6,17 +6,17 @@ import io.binnacle.api.wire.Wire;
 import io.binnacle.base.Bytes;
 
 /**
- * A guard of a transaction: etcd's Compare. {@code target} says what to compare, the operand what with; a client may
- * send an operand that does not fit the target, so both are kept.
+ * A transaction guard: etcd's Compare. {@code target} selects the attribute to compare with the operand. A client may
+ * send an operand that does not match the target, so both are kept.
  *
- * @param result 0 equal, 1 greater, 2 less, 3 not equal; any other number may arrive
- * @param target 0 version, 1 create revision, 2 mod revision, 3 value, 4 lease; any other number may arrive
- * @param key the key, or the first of a range
- * @param operandField the field of the operand that came: 4 version, 5 create_revision, 6 mod_revision, 7 value, 8
- *     lease; 0 if none came
- * @param number the operand unless it is a value, else 0
- * @param value the operand if it is a value, else empty
- * @param rangeEnd the end of the range, exclusive, empty for the one key
+ * @param result 0 equal, 1 greater, 2 less, 3 not equal; clients may send other values
+ * @param target 0 version, 1 create revision, 2 mod revision, 3 value, 4 lease; clients may send other values
+ * @param key the key, or the start of a range
+ * @param operandField the operand's field number: 4 version, 5 create_revision, 6 mod_revision, 7 value, 8 lease; 0 if
+ *     absent
+ * @param number the operand if it is numeric, otherwise 0
+ * @param value the operand if it is a value, otherwise empty
+ * @param rangeEnd the exclusive end of the range; empty for a single key
  */
 public record Compare(int result, int target, Bytes key, int operandField, long number, Bytes value, Bytes rangeEnd) {
 
@@ -30,7 +30,7 @@ public record Compare(int result, int target, Bytes key, int operandField, long 
     private static final int LEASE = 8 << 3 | Wire.VARINT;
     private static final int RANGE_END = 64 << 3 | Wire.BYTES;
 
-    /** Reads the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is not one. */
+    /** Decodes the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is malformed. */
     public static Compare decode(Bytes message) {
         int result = 0;
         int target = 0;
@@ -76,7 +76,7 @@ public record Compare(int result, int target, Bytes key, int operandField, long 
                 + Wire.sizeUnlessEmpty(64, rangeEnd.length());
     }
 
-    /** Writes the fields in ascending order; an operand that came is written even if it is zero. */
+    /** Writes the fields in ascending order. An operand that is present is written even if it is zero. */
     public void encode(ProtoWriter to) {
         to.unlessZero(1, result);
         to.unlessZero(2, target);

@@ -9,8 +9,8 @@ import io.binnacle.base.Bytes;
  * etcd's DeleteRangeRequest.
  *
  * @param key the first key
- * @param rangeEnd the end, exclusive; empty for the one key, a single zero byte for all keys from the first
- * @param prevKv whether the answer shall hold the deleted pairs
+ * @param rangeEnd the exclusive end; empty for a single key, or one zero byte for all keys from the first onward
+ * @param prevKv whether the response includes the deleted pairs
  */
 public record DeleteRange(Bytes key, Bytes rangeEnd, boolean prevKv) implements Op {
 
@@ -18,7 +18,7 @@ public record DeleteRange(Bytes key, Bytes rangeEnd, boolean prevKv) implements 
     private static final int RANGE_END = 2 << 3 | Wire.BYTES;
     private static final int PREV_KV = 3 << 3 | Wire.VARINT;
 
-    /** Reads the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is not one. */
+    /** Decodes the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is malformed. */
     public static DeleteRange decode(Bytes message) {
         Bytes key = Bytes.EMPTY;
         Bytes rangeEnd = Bytes.EMPTY;

@@ -6,11 +6,11 @@ import io.binnacle.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change to a key as watchers see it: mvccpb.Event over encoded pairs.
+ * A change to a key as watchers see it: mvccpb.Event, holding encoded pairs.
  *
- * @param delete whether the key was deleted; otherwise it was put
- * @param keyValue the encoded {@link KeyValue}; of a deletion, the key and its modification revision
- * @param previous the encoded pair as it was before, null if there was none or none was asked for
+ * @param delete true for a delete, false for a put
+ * @param keyValue the encoded {@link KeyValue}; for a delete, only the key and its modification revision
+ * @param previous the encoded previous pair; null if there was none or it was not requested
  */
 public record Event(
         boolean delete, Bytes keyValue, @Nullable Bytes previous) {
@@ -29,7 +29,10 @@ public record Event(
         if (previous != null) to.bytesField(3, previous);
     }
 
-    /** The event as a field of {@link WatchResponse}, tag and length before it: made once, written to every watcher. */
+    /**
+     * Encodes the event as a {@link WatchResponse} field, including tag and length, so it can be built once and sent to
+     * every watcher.
+     */
     public Bytes encodedField() {
         int length = encodedLength();
         ProtoWriter writer = new ProtoWriter(Wire.sizeOfBytesField(WatchResponse.EVENTS_FIELD, length));

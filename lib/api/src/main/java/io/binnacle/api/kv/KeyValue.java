@@ -6,13 +6,13 @@ import io.binnacle.api.wire.Wire;
 import io.binnacle.base.Bytes;
 
 /**
- * A key-value pair as stored and answered: mvccpb.KeyValue. The static readers take one field from an encoded pair
- * without decoding the others; a tombstone's record holds the key alone.
+ * A key-value pair as stored and returned: mvccpb.KeyValue. The static accessors extract one field from an encoded pair
+ * without decoding the others. A tombstone record holds only the key.
  *
  * @param key the key
- * @param createRevision the revision that made the key
+ * @param createRevision the revision that created the key
  * @param modRevision the revision that wrote this value
- * @param version 1 for the first write since the key was made
+ * @param version 1 for the first write since the key was created
  * @param value the value
  * @param lease the lease the key is attached to, 0 for none
  */
@@ -25,7 +25,7 @@ public record KeyValue(Bytes key, long createRevision, long modRevision, long ve
     private static final int VALUE = 5 << 3 | Wire.BYTES;
     private static final int LEASE = 6 << 3 | Wire.VARINT;
 
-    /** Reads the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is not one. */
+    /** Decodes the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is malformed. */
     public static KeyValue decode(Bytes message) {
         Bytes key = Bytes.EMPTY;
         long createRevision = 0;
@@ -58,7 +58,7 @@ public record KeyValue(Bytes key, long createRevision, long modRevision, long ve
                 + Wire.sizeUnlessZero(6, lease);
     }
 
-    /** Writes the fields in ascending order, zero values left out. */
+    /** Writes the fields in ascending order, omitting zero values. */
     public void encode(ProtoWriter to) {
         to.unlessEmpty(1, key);
         to.unlessZero(2, createRevision);
@@ -106,7 +106,7 @@ public record KeyValue(Bytes key, long createRevision, long modRevision, long ve
     }
 
     private static long numberOf(Bytes encoded, int wanted) {
-        long found = 0; // the last one wins, so the whole message is passed over; fields are six at most
+        long found = 0; // last occurrence wins, so scan all fields (at most six)
         ProtoReader reader = new ProtoReader(encoded);
         for (int tag; (tag = reader.next()) != 0; ) {
             if (tag == wanted) {

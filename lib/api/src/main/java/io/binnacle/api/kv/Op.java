@@ -7,10 +7,10 @@ import io.binnacle.api.wire.Wire;
 import io.binnacle.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
-/** An operation of a transaction, or the same as a request of its own: what etcd calls RequestOp. */
+/** An operation, either within a transaction or as a standalone request: etcd's RequestOp. */
 public sealed interface Op permits Range, Put, DeleteRange, Txn, Op.None {
 
-    /** A RequestOp in which nothing is set. It can arrive; etcd refuses it. */
+    /** An empty RequestOp. Clients can send one; etcd rejects it. */
     record None() implements Op {
         @Override
         public int encodedLength() {
@@ -24,7 +24,7 @@ public sealed interface Op permits Range, Put, DeleteRange, Txn, Op.None {
     /** The number of bytes {@link #encode} writes. */
     int encodedLength();
 
-    /** Writes the request's own fields in ascending order, zero values left out. */
+    /** Writes the request's own fields in ascending order, omitting zero values. */
     void encode(ProtoWriter to);
 
     /** The encoded request. */
@@ -34,9 +34,7 @@ public sealed interface Op permits Range, Put, DeleteRange, Txn, Op.None {
         return writer.take();
     }
 
-    /**
-     * The field of RequestOp, and of ResponseOp, that holds this kind: 1 range, 2 put, 3 delete_range, 4 txn, 0 none.
-     */
+    /** This operation's field number in RequestOp and ResponseOp: 1 range, 2 put, 3 delete_range, 4 txn, 0 none. */
     default int field() {
         return switch (this) {
             case Range _ -> 1;
@@ -47,7 +45,9 @@ public sealed interface Op permits Range, Put, DeleteRange, Txn, Op.None {
         };
     }
 
-    /** Reads a RequestOp. Of two different operations the last wins; two of one kind merge, as in Go's protobuf. */
+    /**
+     * Decodes a RequestOp. As in Go's protobuf, operations of the same kind are merged; otherwise the last one wins.
+     */
     static Op decode(Bytes requestOp, Txn.Unread within) {
         int chosen = 0;
         MergedField merged = new MergedField();
@@ -72,7 +72,7 @@ public sealed interface Op permits Range, Put, DeleteRange, Txn, Op.None {
         };
     }
 
-    /** The number of bytes of this operation as a RequestOp. */
+    /** The encoded size of this operation as a RequestOp, in bytes. */
     default int wrappedLength() {
         return this instanceof None ? 0 : Wire.sizeOfBytesField(field(), encodedLength());
     }
@@ -80,7 +80,7 @@ public sealed interface Op permits Range, Put, DeleteRange, Txn, Op.None {
     /** Writes this operation as a RequestOp. */
     default void encodeWrapped(ProtoWriter to) {
         if (this instanceof None) return;
-        int begun = to.begin(field()); // not by length: nested transactions would be measured once a level
+        int begun = to.begin(field()); // a precomputed length would re-measure nested transactions at every level
         encode(to);
         to.end(begun);
     }

@@ -11,9 +11,9 @@ import io.binnacle.base.Bytes;
  * @param key the key, empty if not given
  * @param value the value, empty if not given
  * @param lease the lease to attach the key to, 0 for none
- * @param prevKv whether the answer shall hold the pair as it was
- * @param ignoreValue whether to keep the value as it is
- * @param ignoreLease whether to keep the lease as it is
+ * @param prevKv whether the response includes the previous pair
+ * @param ignoreValue whether to keep the current value
+ * @param ignoreLease whether to keep the current lease
  */
 public record Put(Bytes key, Bytes value, long lease, boolean prevKv, boolean ignoreValue, boolean ignoreLease)
         implements Op {
@@ -25,7 +25,7 @@ public record Put(Bytes key, Bytes value, long lease, boolean prevKv, boolean ig
     private static final int IGNORE_VALUE = 5 << 3 | Wire.VARINT;
     private static final int IGNORE_LEASE = 6 << 3 | Wire.VARINT;
 
-    /** Reads the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is not one. */
+    /** Decodes the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is malformed. */
     public static Put decode(Bytes message) {
         Bytes key = Bytes.EMPTY;
         Bytes value = Bytes.EMPTY;

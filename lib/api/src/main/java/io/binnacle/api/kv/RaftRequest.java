@@ -7,13 +7,13 @@ import io.binnacle.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the data of a normal log entry is: etcd's InternalRaftRequest, an envelope around one request. The request
- * stays the bytes that came, and is decoded by whoever applies it.
+ * The payload of a normal log entry: etcd's InternalRaftRequest, an envelope around one request. The request is kept as
+ * the original bytes and decoded when it is applied.
  *
- * @param id field 1, 0 in all that today's members write
- * @param header field 100; null only in entries of a foreign hand
- * @param kind which request is inside
- * @param request the request's bytes, empty for {@link Kind#NONE}
+ * @param id field 1; always 0 in entries written by current members
+ * @param header field 100; null only in entries written by other software
+ * @param kind the type of the enclosed request
+ * @param request the encoded request, empty for {@link Kind#NONE}
  */
 public record RaftRequest(long id, @Nullable RequestHeader header, Kind kind, Bytes request) {
 
@@ -21,13 +21,12 @@ public record RaftRequest(long id, @Nullable RequestHeader header, Kind kind, By
     private static final int ID = 1 << 3 | Wire.VARINT;
     private static final int HEADER = HEADER_FIELD << 3 | Wire.BYTES;
 
-    /** The requests of the envelope, in the order of their field numbers. */
+    /** The request types an envelope can hold, in field number order. */
     public enum Kind {
-        /** No request that we know: such an entry changes nothing. */
+        /** No known request; the entry is a no-op. */
         NONE(0),
         /**
-         * A request of the store before version 3 (legacy.proto's Request), which members up to 3.5 write and 3.6
-         * knows.
+         * A request for the pre-v3 store (legacy.proto's Request), written by members up to 3.5 and understood by 3.6.
          */
         LEGACY(2),
         /** RangeRequest. */
@@ -115,8 +114,8 @@ public record RaftRequest(long id, @Nullable RequestHeader header, Kind kind, By
     }
 
     /**
-     * The envelope around a request whose bytes are kept as they are. Fields stand in ascending order, as Go writes
-     * them: requests 3 to 11, the header, requests from 1000 on.
+     * Wraps a request in an envelope, leaving its bytes unchanged. Fields are written in ascending order, as in Go:
+     * requests 3 to 11, the header, then requests 1000 and above.
      */
     public static Bytes encode(Kind kind, Bytes request, RequestHeader header) {
         byte[] username = header.usernameUtf8();
@@ -132,14 +131,14 @@ public record RaftRequest(long id, @Nullable RequestHeader header, Kind kind, By
     }
 
     /**
-     * Reads an envelope. No member writes two requests into one; if there are two, the one with the lower field number
-     * is taken. A request or header that comes in parts is merged.
+     * Decodes an envelope. No member writes two requests into one, but if there are two, the lower field number wins. A
+     * request or header split across several occurrences is merged.
      *
-     * <p>Members before 3.6 write their legacy requests bare. Those have numbers where an envelope has requests,
-     * always, so they are told apart as etcd does it; the answer is as if the request had come in an envelope with its
-     * id.
+     * <p>Members before 3.6 write legacy requests without an envelope. These always have numeric fields where an
+     * envelope has requests, which is how they are distinguished, as in etcd. Such a request is returned as if it had
+     * been in an envelope with its ID.
      *
-     * @throws io.binnacle.api.wire.ProtoFormatException if this is neither
+     * @throws io.binnacle.api.wire.ProtoFormatException if the data is neither an envelope nor a legacy request
      */
     public static RaftRequest decode(Bytes data) {
         long id = 0;
@@ -171,7 +170,7 @@ public record RaftRequest(long id, @Nullable RequestHeader header, Kind kind, By
         return new RaftRequest(id, header == null ? null : RequestHeader.decode(header), kind, request);
     }
 
-    /** The id by which the proposer waits: field 1 if it is set, else the header's; 0 if neither is. */
+    /** The ID the proposer waits on: field 1 if set, otherwise the header's ID, or 0 if neither is set. */
     public long requestId() {
         if (id != 0) return id;
         return header == null ? 0 : header.id();

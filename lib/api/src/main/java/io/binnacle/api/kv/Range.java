@@ -6,21 +6,21 @@ import io.binnacle.api.wire.Wire;
 import io.binnacle.base.Bytes;
 
 /**
- * etcd's RangeRequest. Revisions are bounds on the pairs to answer; 0 is no bound.
+ * etcd's RangeRequest. The revision bounds filter the returned pairs; 0 means unbounded.
  *
  * @param key the first key
- * @param rangeEnd the end, exclusive; empty for the one key, {@link #OPEN_END} for all keys from the first
- * @param limit the most pairs to answer, 0 for all
- * @param revision the revision to read at; zero or less is now
- * @param sortOrder 0 none, 1 ascending, 2 descending; any other number may arrive
- * @param sortTarget 0 key, 1 version, 2 create, 3 mod, 4 value; any other number may arrive
- * @param serializable whether the local state will do
- * @param keysOnly whether to leave values out
- * @param countOnly whether to answer the count alone
- * @param minModRevision the least modification revision
- * @param maxModRevision the greatest modification revision
- * @param minCreateRevision the least creation revision
- * @param maxCreateRevision the greatest creation revision
+ * @param rangeEnd the exclusive end; empty for a single key, or {@link #OPEN_END} for all keys from the first onward
+ * @param limit the maximum number of pairs to return, 0 for all
+ * @param revision the revision to read at; zero or less means the current one
+ * @param sortOrder 0 none, 1 ascending, 2 descending; clients may send other values
+ * @param sortTarget 0 key, 1 version, 2 create, 3 mod, 4 value; clients may send other values
+ * @param serializable whether the read may be served from local state
+ * @param keysOnly whether to omit values
+ * @param countOnly whether to return only the count
+ * @param minModRevision the minimum modification revision
+ * @param maxModRevision the maximum modification revision
+ * @param minCreateRevision the minimum creation revision
+ * @param maxCreateRevision the maximum creation revision
  */
 public record Range(
         Bytes key,
@@ -38,7 +38,7 @@ public record Range(
         long maxCreateRevision)
         implements Op {
 
-    /** The end of ranges that reach to the last key. */
+    /** The range end that means no upper bound. */
     public static final Bytes OPEN_END = Bytes.of(new byte[1]);
 
     private static final int KEY = 1 << 3 | Wire.BYTES;
@@ -56,8 +56,8 @@ public record Range(
     private static final int MAX_CREATE_REVISION = 13 << 3 | Wire.VARINT;
 
     /**
-     * The end of the range of all keys with a prefix: the first key behind them, or {@link #OPEN_END} where there can
-     * be none.
+     * The range end for a prefix: the first key after all keys with that prefix, or {@link #OPEN_END} if no such key is
+     * possible.
      */
     public static Bytes prefixEnd(Bytes prefix) {
         for (int last = prefix.length() - 1; last >= 0; last--) {
@@ -69,7 +69,7 @@ public record Range(
         return OPEN_END;
     }
 
-    /** Reads the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is not one. */
+    /** Decodes the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is malformed. */
     public static Range decode(Bytes message) {
         Bytes key = Bytes.EMPTY;
         Bytes rangeEnd = Bytes.EMPTY;

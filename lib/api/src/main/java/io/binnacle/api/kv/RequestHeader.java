@@ -7,11 +7,11 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.command.RawText;
 
 /**
- * Who asked for a log entry: etcdserverpb.RequestHeader.
+ * Identifies the request and caller that produced a log entry: etcdserverpb.RequestHeader.
  *
- * @param id the request's id, unsigned, by which the proposing member finds who waits
- * @param username the user as {@link RawText}, empty while authentication is off
- * @param authRevision the revision of the auth store the user was checked against, unsigned, 0 while it is off
+ * @param id the unsigned request ID, which the proposing member uses to find the waiting caller
+ * @param username the user as {@link RawText}; empty when authentication is disabled
+ * @param authRevision the unsigned auth store revision the user was checked against; 0 when authentication is disabled
  */
 public record RequestHeader(long id, String username, long authRevision) {
 
@@ -19,7 +19,7 @@ public record RequestHeader(long id, String username, long authRevision) {
     private static final int USERNAME = 2 << 3 | Wire.BYTES;
     private static final int AUTH_REVISION = 3 << 3 | Wire.VARINT;
 
-    /** Reads the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is not one. */
+    /** Decodes the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is malformed. */
     public static RequestHeader decode(Bytes message) {
         long id = 0;
         String username = "";

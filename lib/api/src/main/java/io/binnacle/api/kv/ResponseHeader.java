@@ -6,11 +6,11 @@ import io.binnacle.api.wire.Wire;
 import io.binnacle.base.Bytes;
 
 /**
- * What every answer begins with. In an answer it is field 1.
+ * The header at the start of every response, in field 1.
  *
- * @param clusterId the cluster, unsigned
- * @param memberId the member that answers, unsigned
- * @param revision the store revision when it answered
+ * @param clusterId the cluster ID, unsigned
+ * @param memberId the responding member's ID, unsigned
+ * @param revision the store revision at the time of the response
  * @param raftTerm the term, unsigned
  */
 public record ResponseHeader(long clusterId, long memberId, long revision, long raftTerm) {
@@ -20,7 +20,7 @@ public record ResponseHeader(long clusterId, long memberId, long revision, long 
     private static final int REVISION = 3 << 3 | Wire.VARINT;
     private static final int RAFT_TERM = 4 << 3 | Wire.VARINT;
 
-    /** Reads the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is not one. */
+    /** Decodes the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is malformed. */
     public static ResponseHeader decode(Bytes message) {
         long clusterId = 0;
         long memberId = 0;
@@ -47,7 +47,7 @@ public record ResponseHeader(long clusterId, long memberId, long revision, long 
                 + Wire.sizeUnlessZero(4, raftTerm);
     }
 
-    /** Writes the fields in ascending order, zero values left out. */
+    /** Writes the fields in ascending order, omitting zero values. */
     public void encode(ProtoWriter to) {
         to.unlessZero(1, clusterId);
         to.unlessZero(2, memberId);

@@ -5,11 +5,11 @@ import io.binnacle.api.wire.Wire;
 import io.binnacle.base.Bytes;
 
 /**
- * The fields of RangeResponse, PutResponse, DeleteRangeResponse and TxnResponse, written around pairs that are encoded
- * already. Call the methods of one answer in the order in which they stand here; the static ones tell lengths.
+ * Writes the fields of RangeResponse, PutResponse, DeleteRangeResponse and TxnResponse around already encoded pairs.
+ * Call the methods for a response in the order they are declared here. The static methods compute lengths.
  *
- * <p>All that comes after {@link #header} is an answer's body: the store writes it, the service puts the header before
- * it. Belongs to one thread.
+ * <p>Everything after {@link #header} is the response body: the store writes it, and the service prepends the header.
+ * Not thread-safe.
  */
 public final class ResponseWriter {
 
@@ -31,7 +31,7 @@ public final class ResponseWriter {
         this.out = out;
     }
 
-    /** The header of any answer. One with no number set is written too, as an empty message. */
+    /** Writes the header of any response. An all-zero header is still written, as an empty message. */
     public void header(ResponseHeader header) {
         out.message(HEADER, header.encodedLength());
         header.encode(out);
@@ -52,14 +52,15 @@ public final class ResponseWriter {
         return Wire.sizeOfBytesField(RANGE_KVS, keyValueLength);
     }
 
-    /** Range: what follows the pairs. */
+    /** Range: the fields after the pairs. */
     public void rangeTotals(boolean more, long count) {
         out.unlessFalse(RANGE_MORE, more);
         out.unlessZero(RANGE_COUNT, count);
     }
 
     /**
-     * Txn: opens the answer of a range, whose header and body of this length are written next. It needs no end.
+     * Txn: opens a range response and writes its header. A body of the given length must follow; no closing call is
+     * needed.
      */
     public void rangeResponse(ResponseHeader header, long bodyBytes) {
         long answer = headerLength(header) + bodyBytes;
@@ -75,17 +76,17 @@ public final class ResponseWriter {
         return Wire.sizeUnlessFalse(RANGE_MORE, more) + Wire.sizeUnlessZero(RANGE_COUNT, count);
     }
 
-    /** Put: the pair as it was. */
+    /** Put: the previous pair. */
     public void putPrevious(Bytes keyValue) {
         out.bytesField(PUT_PREV_KV, keyValue);
     }
 
-    /** DeleteRange: how many keys are gone. */
+    /** DeleteRange: the number of deleted keys. */
     public void deleted(long count) {
         out.unlessZero(DELETED, count);
     }
 
-    /** DeleteRange: one pair as it was. */
+    /** DeleteRange: one previous pair. */
     public void deletedPrevious(Bytes keyValue) {
         out.bytesField(DELETED_PREV_KVS, keyValue);
     }
@@ -96,29 +97,30 @@ public final class ResponseWriter {
     }
 
     /**
-     * Txn: opens the answer of one operation; its header and body are written next, and answers of a nested transaction
-     * may be opened within.
+     * Txn: opens the response to one operation. Write its header and body next; responses of a nested transaction may
+     * be opened inside it.
      *
-     * @return what {@link #endResponse} needs
+     * @return the handle to pass to {@link #endResponse}
      */
     public Open beginResponse(Op op) {
         long response = out.beginLong(TXN_RESPONSES);
         return new Open(response, out.beginLong(op.field()));
     }
 
-    /** Txn: the answer of an operation in which nothing was set. */
+    /** Txn: the response to an empty operation. */
     public void emptyResponse() {
         out.message(TXN_RESPONSES, 0);
     }
 
-    /** Txn: closes the answer of one operation. */
+    /** Txn: closes the response to one operation. */
     public void endResponse(Open open) {
         out.endLong(open.answer);
         out.endLong(open.responseOp);
     }
 
     /**
-     * An operation's answer that is not closed yet: where the lengths of ResponseOp and of the answer in it will stand.
+     * An operation's open response: the positions of the length prefixes of the ResponseOp and of the response inside
+     * it.
      */
     public record Open(long responseOp, long answer) {}
 }

@@ -10,12 +10,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * etcd's TxnRequest. Transactions nest, up to some 5,000 deep, for etcd sets no limit: {@link #decode} copes with any
- * depth, while {@link #encode} goes a call deeper for each, which is for requests of our own making.
+ * etcd's TxnRequest. Since etcd sets no limit of its own, transactions can nest about 5,000 deep. {@link #decode}
+ * handles any depth, whereas {@link #encode} recurses at each level and is meant for requests we build ourselves.
  *
  * @param compares the guards, all of which must hold
- * @param success what to do if they do
- * @param failure what to do if not
+ * @param success the operations to run if they hold
+ * @param failure the operations to run otherwise
  */
 public record Txn(List<Compare> compares, List<Op> success, List<Op> failure) implements Op {
 
@@ -23,15 +23,15 @@ public record Txn(List<Compare> compares, List<Op> success, List<Op> failure) im
     private static final int SUCCESS = 2 << 3 | Wire.BYTES;
     private static final int FAILURE = 3 << 3 | Wire.BYTES;
 
-    /** Reads the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is not one. */
+    /** Decodes the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is malformed. */
     public static Txn decode(Bytes message) {
         Unread first = new Unread(message, new ArrayList<>(1), new ArrayList<>(1), new ArrayList<>(1));
-        // Nested transactions are filled in one after the other, for the call stack could not hold them all.
+        // Decode nested transactions iteratively, since recursion could overflow the stack.
         for (@Nullable Unread unread = first; unread != null; unread = unread.next) unread.read();
         return first.txn();
     }
 
-    /** A transaction whose lists are not filled yet, and the chain of those found in it. */
+    /** A transaction whose lists are not yet filled, linked to the nested transactions found in it. */
     static final class Unread {
         private final Bytes message;
         private final List<Compare> compares;
@@ -53,7 +53,7 @@ public record Txn(List<Compare> compares, List<Op> success, List<Op> failure) im
                     Collections.unmodifiableList(failure));
         }
 
-        /** A transaction within this one, to be read after it. */
+        /** Queues a nested transaction to be decoded after this one. */
         Txn nested(Bytes request) {
             Unread nested = new Unread(request, new ArrayList<>(1), new ArrayList<>(1), new ArrayList<>(1));
             nested.next = next;

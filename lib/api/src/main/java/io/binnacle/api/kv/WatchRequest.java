@@ -6,19 +6,19 @@ import io.binnacle.api.wire.Wire;
 import io.binnacle.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
-/** What a client says on a watch stream: etcd's WatchRequest. */
+/** A client message on a watch stream: etcd's WatchRequest. */
 public sealed interface WatchRequest {
 
-    /** A message in which nothing is set; etcd passes over it. */
+    /** An empty message; etcd ignores it. */
     record None() implements WatchRequest {}
 
-    /** Asks for a progress report on the whole stream. */
+    /** Requests a progress notification for the whole stream. */
     record Progress() implements WatchRequest {}
 
     /**
-     * Ends a watcher.
+     * Cancels a watcher.
      *
-     * @param watchId its id
+     * @param watchId the watcher's ID
      */
     record Cancel(long watchId) implements WatchRequest {
 
@@ -39,17 +39,17 @@ public sealed interface WatchRequest {
     }
 
     /**
-     * Begins a watcher.
+     * Creates a watcher.
      *
      * @param key the first key
-     * @param rangeEnd the end, exclusive; empty for the one key, a single zero byte for all keys from the first
-     * @param startRevision the first revision to report, 0 for what is new
-     * @param progressNotify whether to report progress now and then while nothing happens
-     * @param noPut whether puts are left out
-     * @param noDelete whether deletions are left out
-     * @param prevKv whether events hold the pair as it was
-     * @param watchId the id the client chose, 0 if the server shall choose
-     * @param fragment whether an answer too large may be split
+     * @param rangeEnd the exclusive end; empty for a single key, or one zero byte for all keys from the first onward
+     * @param startRevision the first revision to report, or 0 for new events only
+     * @param progressNotify whether to send periodic progress notifications while idle
+     * @param noPut whether puts are filtered out
+     * @param noDelete whether deletes are filtered out
+     * @param prevKv whether events include the previous pair
+     * @param watchId the client-chosen ID, or 0 to let the server choose
+     * @param fragment whether an oversized response may be split
      */
     record Create(
             Bytes key,
@@ -78,7 +78,7 @@ public sealed interface WatchRequest {
             Bytes rangeEnd = Bytes.EMPTY;
             long startRevision = 0;
             boolean progressNotify = false;
-            int filters = 0; // bit 0: NOPUT, bit 1: NODELETE; other filters mean nothing
+            int filters = 0; // bit 0: NOPUT, bit 1: NODELETE; other filters are ignored
             boolean prevKv = false;
             long watchId = 0;
             boolean fragment = false;
@@ -119,7 +119,7 @@ public sealed interface WatchRequest {
         }
     }
 
-    /** Reads the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is not one. */
+    /** Decodes the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is malformed. */
     static WatchRequest decode(Bytes message) {
         int chosen = 0;
         MergedField merged = new MergedField();

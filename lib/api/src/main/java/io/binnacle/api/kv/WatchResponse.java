@@ -6,14 +6,14 @@ import io.binnacle.base.Bytes;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Everything of etcd's WatchResponse but the events, which come last and are appended as {@link Event#encodedField}.
+ * etcd's WatchResponse without the events, which come last and are appended as {@link Event#encodedField}.
  *
  * @param header the header
- * @param watchId the watcher's id
- * @param created whether this confirms a watcher
- * @param canceled whether the watcher is gone
- * @param compactRevision the compaction revision if the watcher asked for what is compacted, else 0
- * @param cancelReason why the watcher is gone
+ * @param watchId the watcher's ID
+ * @param created whether this confirms a watcher's creation
+ * @param canceled whether the watcher was canceled
+ * @param compactRevision the compaction revision if the watcher requested a compacted revision, otherwise 0
+ * @param cancelReason why the watcher was canceled
  * @param fragment whether more events of the same revision follow
  */
 public record WatchResponse(
@@ -28,7 +28,7 @@ public record WatchResponse(
     /** The number of the repeated field that holds the events. */
     public static final int EVENTS_FIELD = 11;
 
-    /** An answer that carries events. */
+    /** A response that carries events. */
     public static WatchResponse events(ResponseHeader header, long watchId, boolean fragment) {
         return new WatchResponse(header, watchId, false, false, 0, "", fragment);
     }

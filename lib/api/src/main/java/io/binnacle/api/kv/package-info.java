@@ -1,12 +1,14 @@
 /**
- * etcd's hot messages as records over slices of the received bytes, with encoders whose lengths are known beforehand.
+ * etcd's hot-path messages as records over slices of the received bytes, with encoders that know their lengths in
+ * advance.
  *
- * <p>Entry points: {@link RaftRequest} for what a log entry holds, {@link Op} for the requests inside, {@link KeyValue}
- * for what the store holds. Reading follows Go's protobuf: the last of a repeated singular field wins, sub-messages
- * merge, a known field with another wire type is an unknown field. Everything here is immutable and free to share
- * between threads. The package knows no revision, lease or store; what the numbers mean is {@code mvcc}'s business.
+ * <p>Entry points: {@link RaftRequest} for log entry payloads, {@link Op} for the requests inside them,
+ * {@link KeyValue} for stored pairs. Decoding follows Go's protobuf: the last occurrence of a singular field wins,
+ * sub-messages merge, and a known field with the wrong wire type is treated as unknown. Everything here is immutable
+ * and thread-safe. The package knows nothing about revisions, leases or the store; interpreting the numbers is up to
+ * {@code mvcc}.
  *
- * <p>Field numbers and types: etcd's public API, as in {@code src/main/proto}.
+ * <p>Field numbers and types follow etcd's public API, as in {@code src/main/proto}.
  */
 @NullMarked
 package io.binnacle.api.kv;

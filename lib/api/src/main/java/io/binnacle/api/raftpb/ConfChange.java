@@ -7,12 +7,13 @@ import io.binnacle.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change of one member: raftpb.ConfChange. Type and member are always written, the id unless it is 0.
+ * A single-member configuration change: raftpb.ConfChange. The type and member are always written; the ID is omitted if
+ * 0.
  *
- * @param id by which the proposer waits, unsigned; 0 in changes that nobody waits for
+ * @param id the unsigned ID the proposer waits on; 0 if no caller is waiting
  * @param type 0 add voter, 1 remove, 2 update, 3 add learner
- * @param nodeId the member, unsigned; 0 makes it a change of nothing
- * @param context etcd's description of the member in JSON; null if there is none
+ * @param nodeId the member ID, unsigned; 0 makes the change a no-op
+ * @param context etcd's JSON description of the member; null if absent
  */
 public record ConfChange(
         long id, int type, long nodeId, @Nullable Bytes context) {
@@ -22,7 +23,7 @@ public record ConfChange(
     private static final int NODE_ID = 3 << 3 | Wire.VARINT;
     private static final int CONTEXT = 4 << 3 | Wire.BYTES;
 
-    /** Reads the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is not one. */
+    /** Decodes the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is malformed. */
     public static ConfChange decode(Bytes message) {
         long id = 0;
         int type = 0;

@@ -9,11 +9,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change of several members at once: raftpb.ConfChangeV2. etcd never proposes one.
+ * A multi-member configuration change: raftpb.ConfChangeV2. etcd never proposes one.
  *
- * @param transition 0 automatic, 1 joint and left by the leader, 2 joint and left on request; written unless it is 0
- * @param changes what changes, in order
- * @param context what the proposer attached; null if nothing
+ * @param transition 0 automatic, 1 joint and exited by the leader, 2 joint and exited on request; omitted if 0
+ * @param changes the changes, in order
+ * @param context data attached by the proposer; null if absent
  */
 public record ConfChangeV2(
         int transition, List<Single> changes, @Nullable Bytes context) {
@@ -57,7 +57,7 @@ public record ConfChangeV2(
         }
     }
 
-    /** Reads the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is not one. */
+    /** Decodes the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is malformed. */
     public static ConfChangeV2 decode(Bytes message) {
         int transition = 0;
         List<Single> changes = new ArrayList<>();

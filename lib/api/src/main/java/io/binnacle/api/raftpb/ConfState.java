@@ -8,14 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Who belongs to the cluster: raftpb.ConfState. Ids are unsigned and written one field each, never packed.
+ * The cluster membership: raftpb.ConfState. IDs are unsigned and written one per field, never packed.
  *
  * @param voters the voters
  * @param learners the learners
- * @param votersOutgoing the voters of the configuration that is being left
- * @param learnersNext the voters that become learners when it is left
- * @param autoLeave whether the leader leaves a joint configuration by itself
- * @param autoLeaveSet whether that is written though it is false
+ * @param votersOutgoing the voters of the outgoing configuration
+ * @param learnersNext the voters that become learners on leaving that configuration
+ * @param autoLeave whether the leader leaves a joint configuration automatically
+ * @param autoLeaveSet whether that field is written even when false
  */
 public record ConfState(
         List<Long> voters,
@@ -35,7 +35,7 @@ public record ConfState(
         learnersNext = List.copyOf(learnersNext);
     }
 
-    /** Reads the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is not one. */
+    /** Decodes the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is malformed. */
     public static ConfState decode(Bytes message) {
         List<List<Long>> ids = List.of(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         boolean autoLeave = false;
@@ -45,7 +45,7 @@ public record ConfState(
             int field = ProtoReader.field(tag);
             if (field <= 4 && (tag & 7) == Wire.VARINT) {
                 ids.get(field - 1).add(reader.varint());
-            } else if (field <= 4 && (tag & 7) == Wire.BYTES) { // packed: nobody writes it, every reader accepts it
+            } else if (field <= 4 && (tag & 7) == Wire.BYTES) { // packed: never written, but all decoders accept it
                 int outer = reader.enter();
                 while (!reader.atEnd()) ids.get(field - 1).add(reader.varint());
                 reader.leave(outer);

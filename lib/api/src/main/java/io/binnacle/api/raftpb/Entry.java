@@ -7,13 +7,13 @@ import io.binnacle.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An entry of the replicated log: raftpb.Entry.
+ * An entry in the replicated log: raftpb.Entry.
  *
  * @param type 0 normal, 1 configuration change, 2 configuration change version 2
- * @param typeSet whether the type is written though it is 0, which tells plain proposals of 3.7 from those of 3.6
- * @param term the term that made it, unsigned; 0, and not written, in a proposal on its way to the leader
- * @param index its place in the log, unsigned; 0, and not written, in a proposal on its way to the leader
- * @param data what to apply; null if there is none
+ * @param typeSet whether the type is written even when 0, which distinguishes normal proposals of 3.7 from those of 3.6
+ * @param term the term it was created in, unsigned; 0 and omitted in a proposal being forwarded to the leader
+ * @param index the log index, unsigned; 0 and omitted in a proposal being forwarded to the leader
+ * @param data the payload to apply; null if absent
  */
 public record Entry(
         int type,
@@ -27,7 +27,7 @@ public record Entry(
     private static final int INDEX = 3 << 3 | Wire.VARINT;
     private static final int DATA = 4 << 3 | Wire.BYTES;
 
-    /** Reads the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is not one. */
+    /** Decodes the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is malformed. */
     public static Entry decode(Bytes message) {
         int type = 0;
         boolean typeSet = false;

@@ -6,10 +6,10 @@ import io.binnacle.api.wire.Wire;
 import io.binnacle.base.Bytes;
 
 /**
- * What a member must not forget: raftpb.HardState. All three are always written.
+ * The Raft state a member must persist: raftpb.HardState. All three fields are always written.
  *
  * @param term the term, unsigned
- * @param vote whom it voted for in this term, unsigned, 0 for nobody
+ * @param vote the member voted for in this term, unsigned; 0 for none
  * @param commit the last index known to be committed, unsigned
  */
 public record HardState(long term, long vote, long commit) {
@@ -18,7 +18,7 @@ public record HardState(long term, long vote, long commit) {
     private static final int VOTE = 2 << 3 | Wire.VARINT;
     private static final int COMMIT = 3 << 3 | Wire.VARINT;
 
-    /** Reads the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is not one. */
+    /** Decodes the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is malformed. */
     public static HardState decode(Bytes message) {
         long term = 0;
         long vote = 0;

@@ -10,26 +10,27 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one member says to another: raftpb.Message. The fields for local use alone, {@code vote} apart, are left out:
- * {@code responses} never leaves a member, so it is not read.
+ * A message between members: raftpb.Message. Local-only fields other than {@code vote} are omitted: {@code responses}
+ * never leaves a member, so it is not decoded.
  *
- * <p>Which zeros are written depends on the type, as a 3.7 member does it: append requests always hold logTerm, index
- * and commit; accepting answers to them index, refusing ones logTerm, index, reject and rejectHint; heartbeats commit;
- * vote requests logTerm and index; read-index answers index. All else is written unless it is zero.
+ * <p>As in 3.7, the type determines which fields are written even when zero: logTerm, index and commit in append
+ * requests; index in successful append responses; logTerm, index, reject and rejectHint in append rejections; commit in
+ * heartbeats; logTerm and index in vote requests; index in read-index responses. All other fields are omitted when
+ * zero.
  *
  * @param type the message type, 0 to 23
  * @param to the receiver, unsigned
  * @param from the sender, unsigned
- * @param term the sender's term, unsigned; 0 in proposals and read-index requests, which must carry none
+ * @param term the sender's term, unsigned; 0 in proposals and read-index requests, which must not carry one
  * @param logTerm the term of the entry at {@code index}, unsigned
  * @param index depends on the type, unsigned
  * @param entries the entries
  * @param commit the commit index, unsigned
- * @param snapshot the snapshot; null if there is none
- * @param reject whether this refuses
- * @param rejectHint where the refuser thinks the logs may still agree, unsigned
- * @param context to be echoed unchanged; null if there is none
- * @param vote the vote to store, unsigned; between a core and its own log writer only
+ * @param snapshot the snapshot; null if absent
+ * @param reject whether this is a rejection
+ * @param rejectHint the index at which the rejecting member thinks the logs may still match, unsigned
+ * @param context data to echo back unchanged; null if absent
+ * @param vote the vote to persist, unsigned; used only between a Raft core and its own log writer
  */
 public record Message(
         int type,
@@ -46,7 +47,7 @@ public record Message(
         @Nullable Bytes context,
         long vote) {
 
-    /** Types with their numbers, as far as the rules of presence name them. */
+    /** The message types that the field presence rules refer to. */
     private static final int APPEND = 3;
 
     private static final int APPEND_RESPONSE = 4;
@@ -69,7 +70,7 @@ public record Message(
     private static final int CONTEXT = 12 << 3 | Wire.BYTES;
     private static final int VOTE = 13 << 3 | Wire.VARINT;
 
-    /** The link heartbeat of a message stream: a heartbeat from nobody to nobody, not meant for raft. */
+    /** The link heartbeat of a message stream. It has no sender or receiver and is not meant for Raft. */
     public static final Bytes LINK_HEARTBEAT = Bytes.of(new byte[] {8, HEARTBEAT});
 
     /** Whether this is a link heartbeat, in either version's form. */
@@ -77,7 +78,7 @@ public record Message(
         return type == HEARTBEAT && to == 0 && from == 0;
     }
 
-    /** Reads the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is not one. */
+    /** Decodes the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is malformed. */
     public static Message decode(Bytes message) {
         int type = 0;
         long to = 0;

@@ -7,17 +7,17 @@ import io.binnacle.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The whole content of a {@code .snap} file: snappb.snapshot. Both fields are always written by us.
+ * The contents of a {@code .snap} file: snappb.snapshot. We always write both fields.
  *
- * @param crc the CRC-32C of the data; 0, which readers refuse, if none was there
- * @param data an encoded {@link Snapshot}; null if none was there
+ * @param crc the CRC-32C of the data; 0 if absent, which readers reject
+ * @param data an encoded {@link Snapshot}; null if absent
  */
 public record SnapFile(int crc, @Nullable Bytes data) {
 
     private static final int CRC = 1 << 3 | Wire.VARINT;
     private static final int DATA = 2 << 3 | Wire.BYTES;
 
-    /** Reads the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is not one. */
+    /** Decodes the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is malformed. */
     public static SnapFile decode(Bytes message) {
         int crc = 0;
         @Nullable Bytes data = null;

@@ -7,17 +7,18 @@ import io.binnacle.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A snapshot as raft and {@code .snap} files hold it: raftpb.Snapshot. The database itself travels and lies beside it.
+ * A snapshot as held by Raft and in {@code .snap} files: raftpb.Snapshot. The database itself is transferred and stored
+ * alongside it.
  *
- * @param data the membership document that 3.6 reads; null if there is none
- * @param metadata where in the log it stands; always written
+ * @param data the membership document that 3.6 reads; null if absent
+ * @param metadata the snapshot's position in the log; always written
  */
 public record Snapshot(@Nullable Bytes data, SnapshotMetadata metadata) {
 
     private static final int DATA = 1 << 3 | Wire.BYTES;
     private static final int METADATA = 2 << 3 | Wire.BYTES;
 
-    /** Reads the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is not one. */
+    /** Decodes the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is malformed. */
     public static Snapshot decode(Bytes message) {
         @Nullable Bytes data = null;
         Bytes metadata = Bytes.EMPTY;

@@ -7,9 +7,9 @@ import io.binnacle.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where in the log a snapshot stands: raftpb.SnapshotMetadata. Index and term are always written.
+ * A snapshot's position in the log: raftpb.SnapshotMetadata. Index and term are always written.
  *
- * @param confState the members as of the snapshot; null in a message that carries no snapshot
+ * @param confState the membership as of the snapshot; null in a message that carries no snapshot
  * @param index the last index it covers, unsigned
  * @param term that entry's term, unsigned
  */
@@ -19,7 +19,7 @@ public record SnapshotMetadata(@Nullable ConfState confState, long index, long t
     private static final int INDEX = 2 << 3 | Wire.VARINT;
     private static final int TERM = 3 << 3 | Wire.VARINT;
 
-    /** Reads the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is not one. */
+    /** Decodes the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is malformed. */
     public static SnapshotMetadata decode(Bytes message) {
         @Nullable Bytes confState = null;
         long index = 0;

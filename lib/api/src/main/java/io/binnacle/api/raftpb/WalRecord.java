@@ -19,7 +19,7 @@ public record WalRecord(long type, int crc, @Nullable Bytes data) {
     private static final int CRC = 2 << 3 | Wire.VARINT;
     private static final int DATA = 3 << 3 | Wire.BYTES;
 
-    /** Reads the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is not one. */
+    /** Decodes the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is malformed. */
     public static WalRecord decode(Bytes message) {
         long type = 0;
         int crc = 0;

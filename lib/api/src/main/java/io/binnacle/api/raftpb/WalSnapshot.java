@@ -7,11 +7,11 @@ import io.binnacle.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log's note that a snapshot exists: walpb.Snapshot. Index and term are always written.
+ * The WAL record that marks a snapshot: walpb.Snapshot. Index and term are always written.
  *
  * @param index the last index it covers, unsigned; 0 in the first record of a log
  * @param term that entry's term, unsigned
- * @param confState the members as of then; null only if the index is 0
+ * @param confState the membership at that index; null only if the index is 0
  */
 public record WalSnapshot(long index, long term, @Nullable ConfState confState) {
 
@@ -19,7 +19,7 @@ public record WalSnapshot(long index, long term, @Nullable ConfState confState) 
     private static final int TERM = 2 << 3 | Wire.VARINT;
     private static final int CONF_STATE = 3 << 3 | Wire.BYTES;
 
-    /** Reads the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is not one. */
+    /** Decodes the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is malformed. */
     public static WalSnapshot decode(Bytes message) {
         long index = 0;
         long term = 0;

@@ -1,12 +1,12 @@
 /**
- * The messages of consensus, of the log and of {@code .snap} files as records: raftpb, walpb, snappb.
+ * Records for the messages used by Raft, the WAL and {@code .snap} files: raftpb, walpb, snappb.
  *
- * <p>They are written as etcd 3.7 writes them: ascending field order, and of each message the fields that a 3.7 member
- * sets, zero or not; so whoever decodes a zero cannot tell whether it was written, except where a record says so.
- * Reading accepts what 3.6 writes too. {@code null} bytes are an absent field, empty bytes a field of length zero.
+ * <p>Encoding matches etcd 3.7: fields are in ascending order, and every field that a 3.7 member sets is written, even
+ * if zero. A decoded zero does not reveal whether the field was present, unless the record tracks that. Decoding also
+ * accepts 3.6's output. {@code null} bytes mean an absent field; empty bytes mean a zero-length field.
  *
- * <p>Entry points: {@link Message} between members, {@link WalRecord} in the log. The records are immutable and free to
- * share between threads. The package knows no rule of consensus.
+ * <p>Entry points: {@link Message} between members, {@link WalRecord} in the log. The records are immutable and
+ * thread-safe. The package contains no consensus logic.
  */
 @NullMarked
 package io.binnacle.api.raftpb;

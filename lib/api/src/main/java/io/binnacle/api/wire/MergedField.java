@@ -4,15 +4,15 @@ import io.binnacle.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of a sub-message's field that may come any number of times: the parts merge, and reading one after the
- * other does that. Takes as long as the parts are long, however many there are. For one thread.
+ * Accumulates a sub-message field that may occur any number of times. The parts are concatenated, which merges them on
+ * decoding. Takes time linear in their total length, however many there are. Not thread-safe.
  */
 public final class MergedField {
 
     private @Nullable Bytes first;
     private @Nullable ProtoWriter all;
 
-    /** Adds what came next. */
+    /** Appends the next occurrence. */
     public void add(Bytes part) {
         Bytes before = first;
         if (before == null) {
@@ -28,13 +28,13 @@ public final class MergedField {
         joined.raw(part);
     }
 
-    /** Forgets what came, for another field takes its place. */
+    /** Discards the accumulated content, when another field replaces this one. */
     public void clear() {
         first = null;
         all = null;
     }
 
-    /** Everything so far; null if nothing came. */
+    /** The accumulated content, or null if nothing was added. */
     public @Nullable Bytes content() {
         return all == null ? first : all.toBytes();
     }

@@ -4,14 +4,14 @@ import io.binnacle.base.Bytes;
 import java.util.function.Consumer;
 
 /**
- * Looks for single fields of an encoded message without decoding the others. What comes with another wire type is
- * passed over. Pure functions, which throw {@link ProtoFormatException} if the bytes are not a message.
+ * Extracts individual fields from an encoded message without decoding the others. Occurrences with the wrong wire type
+ * are skipped. Pure functions that throw {@link ProtoFormatException} if the message is malformed.
  */
 public final class ProtoFields {
 
     private ProtoFields() {}
 
-    /** A number; of several the last counts, and 0 stands for none. */
+    /** The last value of a numeric field, or 0 if absent. */
     public static long number(Bytes message, int field) {
         long value = 0;
         ProtoReader reader = new ProtoReader(message);
@@ -25,7 +25,7 @@ public final class ProtoFields {
         return value;
     }
 
-    /** The content of a field of bytes, text or a message; of several the last counts, and nothing stands for none. */
+    /** The last value of a bytes, string or message field, or empty if absent. */
     public static Bytes bytes(Bytes message, int field) {
         Bytes content = Bytes.EMPTY;
         ProtoReader reader = new ProtoReader(message);
@@ -39,7 +39,7 @@ public final class ProtoFields {
         return content;
     }
 
-    /** Hears of each occurrence of a field of bytes, text or a message, in order. */
+    /** Passes each occurrence of a bytes, string or message field to the callback, in order. */
     public static void each(Bytes message, int field, Consumer<Bytes> contents) {
         ProtoReader reader = new ProtoReader(message);
         for (int tag; (tag = reader.next()) != 0; ) {
@@ -51,7 +51,7 @@ public final class ProtoFields {
         }
     }
 
-    /** How often a field of bytes, text or messages occurs. */
+    /** Counts the occurrences of a bytes, string or message field. */
     public static int count(Bytes message, int field) {
         int count = 0;
         ProtoReader reader = new ProtoReader(message);

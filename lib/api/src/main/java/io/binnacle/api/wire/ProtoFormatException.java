@@ -1,13 +1,13 @@
 package io.binnacle.api.wire;
 
 /**
- * Bytes that are not a protocol-buffer message of the wanted type. Carries no stack trace: it speaks of input, not of
- * code.
+ * Thrown when bytes are not a valid protobuf message of the expected type. Has no stack trace, since it indicates bad
+ * input rather than a bug.
  */
 public final class ProtoFormatException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** Creates the error with what was found. */
+    /** Creates the exception with a description of the problem. */
     public ProtoFormatException(String message) {
         super(message, null, false, false);
     }

@@ -6,14 +6,14 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one encoded message front to back, without copying.
+ * Reads one encoded message sequentially, without copying.
  *
- * <p>Use: {@code for (int tag; (tag = reader.next()) != 0;) switch (tag) { case KEY -> ...; default ->
- * reader.skip(tag); }}. Cases name whole tags, so that a known field with another wire type falls to {@code default}
- * and is taken as an unknown field, as Go's protobuf does. What ends early, overflows or has an impossible tag is a
+ * <p>Usage: {@code for (int tag; (tag = reader.next()) != 0;) switch (tag) { case KEY -> ...; default ->
+ * reader.skip(tag); }}. Cases match whole tags, so a known field with the wrong wire type reaches {@code default} and
+ * is treated as unknown, as in Go's protobuf. Truncated input, overflow and invalid tags raise
  * {@link ProtoFormatException}.
  *
- * <p>Belongs to one thread. Slices it returns share the message's memory.
+ * <p>Not thread-safe. Returned slices share the message's memory.
  */
 public final class ProtoReader {
 
@@ -21,14 +21,14 @@ public final class ProtoReader {
     private int at;
     private int end;
 
-    /** Stands at the beginning of the message. */
+    /** Creates a reader positioned at the start of the message. */
     public ProtoReader(Bytes message) {
         array = message.array();
         at = message.offset();
         end = at + message.length();
     }
 
-    /** Turns to another message, so that a loop needs one reader only. */
+    /** Switches to another message, so that a loop can reuse one reader. */
     public void reset(Bytes message) {
         array = message.array();
         at = message.offset();
@@ -36,8 +36,8 @@ public final class ProtoReader {
     }
 
     /**
-     * The next field's tag (number and wire type), or 0 at the end of the message. As unsigned int: numbers go up to
-     * 2^29 - 1.
+     * The next field's tag (number and wire type), or 0 at the end of the message. The tag is unsigned, since field
+     * numbers go up to 2^29 - 1.
      */
     public int next() {
         if (at == end) return 0;
@@ -58,12 +58,12 @@ public final class ProtoReader {
         return tag >>> 3;
     }
 
-    /** Whether there is nothing left to read in the message, or in the one last entered. */
+    /** Whether the message, or the most recently entered sub-message, has been fully read. */
     public boolean atEnd() {
         return at == end;
     }
 
-    /** The index in the backing array of the byte read next. */
+    /** The index of the next byte in the backing array. */
     public int position() {
         return at;
     }
@@ -97,7 +97,7 @@ public final class ProtoReader {
         return slice;
     }
 
-    /** Reads a string field; malformed UTF-8 is replaced, as the log of a 3.6 member may hold it. */
+    /** Reads a string field. Malformed UTF-8 is replaced, since a 3.6 member's log may contain it. */
     public String utf8() {
         int length = length();
         String text = new String(array, at, length, StandardCharsets.UTF_8);
@@ -105,7 +105,7 @@ public final class ProtoReader {
         return text;
     }
 
-    /** Reads a sub-message's length and makes its end the end; give the result back to {@link #leave}. */
+    /** Reads a sub-message's length and limits reading to that sub-message. Pass the result to {@link #leave}. */
     public int enter() {
         int length = length();
         int outer = end;
@@ -113,15 +113,13 @@ public final class ProtoReader {
         return outer;
     }
 
-    /** Goes on after the sub-message, whose rest is skipped. */
+    /** Skips the rest of the sub-message and resumes the enclosing one. */
     public void leave(int outer) {
         at = end;
         end = outer;
     }
 
-    /**
-     * The content of a field that came twice: sub-messages merge, and that is what reading one after the other does.
-     */
+    /** Concatenates two occurrences of a sub-message field, which merges them on decoding. */
     public static Bytes merged(@Nullable Bytes earlier, Bytes later) {
         if (earlier == null || earlier.isEmpty()) return later;
         byte[] both = new byte[earlier.length() + later.length()];
@@ -143,8 +141,8 @@ public final class ProtoReader {
     }
 
     /**
-     * Skips to behind the end tag; groups may nest, so the open ones' numbers are kept on a stack of our own. Inside a
-     * group Go lets field numbers go up to 2^31 - 1, so tags are read as long here.
+     * Skips past the end tag. Groups may nest, so the field numbers of open groups are kept on an explicit stack.
+     * Inside a group Go allows field numbers up to 2^31 - 1, so tags are read as longs here.
      */
     private void skipGroup(int field) {
         int[] open = new int[8];

@@ -6,14 +6,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Writes messages front to back into a growing array.
+ * Writes messages sequentially into a growable array.
  *
- * <p>A sub-message whose length is known is opened with {@link #message}; one whose length is not, with {@link #begin}
- * and {@link #end}, which moves its content by the few bytes that its length takes beyond one; where long content is
- * nested, {@link #beginLong} and {@link #endLong} move it once instead of once a level. Lengths come from the
+ * <p>Open a sub-message of known length with {@link #message}. If the length is unknown, use {@link #begin} and
+ * {@link #end}, which shifts the content when the length prefix needs more than one byte. For large nested content,
+ * {@link #beginLong} and {@link #endLong} shift it once in total rather than once per level. Compute lengths with the
  * {@code sizeOf} methods of {@link Wire}.
  *
- * <p>Belongs to one thread and may be used again after {@link #reset}.
+ * <p>Not thread-safe. Reusable after {@link #reset}.
  */
 public final class ProtoWriter {
 
@@ -22,44 +22,47 @@ public final class ProtoWriter {
     private byte[] array;
     private int length;
     /**
-     * Where lengths of more than a byte are still to be inserted, and which: position, then length, in halves of a
-     * long.
+     * Multi-byte length prefixes still to be inserted. Each long holds the position in its upper half and the length in
+     * its lower half.
      */
     private long[] gaps = NO_GAPS;
 
     private int gapCount;
-    /** Bytes that they will take beyond one each. */
+    /** The total bytes those prefixes need beyond the one reserved for each. */
     private int gapBytes;
 
-    /** Starts empty, with room for this many bytes before the first growth. */
+    /** Creates an empty writer with the given initial capacity. */
     public ProtoWriter(int capacityBytes) {
         array = new byte[capacityBytes];
     }
 
-    /** Forgets what was written. Slices from {@link #toBytes} stay valid. */
+    /** Discards the output. Slices from {@link #toBytes} stay valid. */
     public void reset() {
         length = 0;
         gapCount = 0;
         gapBytes = 0;
     }
 
-    /** The number of bytes written, as yet without some bytes of the lengths of {@link #endLong}. */
+    /** The number of bytes written, excluding length prefix bytes still deferred by {@link #endLong}. */
     public int length() {
         return length;
     }
 
-    /** The array written into, valid up to {@link #length()} and only until the next write. */
+    /** The backing array, valid up to {@link #length()} and only until the next write. */
     public byte[] array() {
         return array;
     }
 
-    /** A copy of what was written. */
+    /** Returns a copy of the output. */
     public Bytes toBytes() {
         fillGaps();
         return Bytes.of(Arrays.copyOf(array, length));
     }
 
-    /** What was written, without a copy: the array is given away, and the writer starts again with an empty one. */
+    /**
+     * Returns the output without copying. The caller takes ownership of the array, and the writer restarts with an
+     * empty one.
+     */
     public Bytes take() {
         fillGaps();
         Bytes taken = Bytes.of(array, 0, length);
@@ -87,7 +90,7 @@ public final class ProtoWriter {
         length = to;
     }
 
-    /** Writes a varint field, a zero too. */
+    /** Writes a varint field, even if it is zero. */
     public void varintField(int field, long value) {
         tag(field, Wire.VARINT);
         varint(value);
@@ -103,7 +106,7 @@ public final class ProtoWriter {
         if (value) varintField(field, 1);
     }
 
-    /** Writes a bytes field or an encoded sub-message, an empty one too. */
+    /** Writes a bytes field or an encoded sub-message, even if it is empty. */
     public void bytesField(int field, Bytes value) {
         message(field, value.length());
         raw(value);
@@ -125,11 +128,11 @@ public final class ProtoWriter {
         varint(lengthBytes);
     }
 
-    /** Opens a sub-message of unknown length; give the result to {@link #end}. They may nest. */
+    /** Opens a sub-message of unknown length; pass the result to {@link #end}. Calls may nest. */
     public int begin(int field) {
         tag(field, Wire.BYTES);
         reserve(1);
-        return length++; // where the length will stand, in one byte as a first guess
+        return length++; // reserves the length prefix, assuming one byte
     }
 
     /** Closes the sub-message opened with {@link #begin} and writes its length. */
@@ -147,8 +150,8 @@ public final class ProtoWriter {
     }
 
     /**
-     * As {@link #begin}, for {@link #endLong}. Until {@link #toBytes} or {@link #take} the bytes in {@link #array} are
-     * not complete.
+     * Like {@link #begin}, but paired with {@link #endLong}. The bytes in {@link #array} are incomplete until
+     * {@link #toBytes} or {@link #take} is called.
      */
     public long beginLong(int field) {
         return (long) gapBytes << 32 | begin(field);
@@ -168,7 +171,7 @@ public final class ProtoWriter {
         gapBytes += Wire.sizeOfVarint(content) - 1;
     }
 
-    /** Inserts the lengths that are missing, from the last one back: each byte moves once. */
+    /** Inserts the deferred length prefixes from back to front, so that each byte moves only once. */
     private void fillGaps() {
         if (gapCount == 0) return;
         reserve(gapBytes);
@@ -190,14 +193,14 @@ public final class ProtoWriter {
         length = whole;
     }
 
-    /** Writes bytes as they are. */
+    /** Writes raw bytes. */
     public void raw(Bytes bytes) {
         reserve(bytes.length());
         bytes.copyTo(array, length);
         length += bytes.length();
     }
 
-    /** Writes eight bytes, the most significant first: how frames around messages give lengths. */
+    /** Writes a big-endian long, as used for lengths in message frames. */
     public void bigEndian(long value) {
         reserve(Long.BYTES);
         for (int at = 0; at < Long.BYTES; at++) array[length++] = (byte) (value >>> (56 - 8 * at));

@@ -12,41 +12,41 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges the structure of a request before its bytes go verbatim into a log entry, without decoding it.
+ * Validates a request's structure, without decoding it, before its bytes are copied verbatim into a log entry.
  *
- * <p>An entry that one member cannot decode stops that member at every replay, and one that two members decode
- * differently makes their stores differ. So the walk knows both decoders: google.golang.org/protobuf as etcd 3.7 uses
- * it, and the generated code of gogo/protobuf in etcd 3.6. What 3.7 refuses is {@link Malformed}; what 3.7 accepts but
- * 3.6 refuses or reads differently is {@link Reencode}: a known field with another wire type, and a sub-message of a
- * oneof given twice, which 3.7 merges and 3.6 replaces. Both may be answered as a gRPC server of 3.7 answers them, but
- * only the request decoded and encoded anew may be logged.
+ * <p>An entry that a member cannot decode stops that member on every replay, and one that two members decode
+ * differently makes their stores diverge. The walk therefore models both decoders: google.golang.org/protobuf as used
+ * by etcd 3.7, and the generated gogo/protobuf code in etcd 3.6. Input that 3.7 rejects is {@link Malformed}. Input
+ * that 3.7 accepts but 3.6 rejects or decodes differently is {@link Reencode}: a known field with the wrong wire type,
+ * or a oneof sub-message given twice, which 3.7 merges and 3.6 replaces. Both cases may get the response a 3.7 gRPC
+ * server would give, but the request must be decoded and re-encoded before it enters the log.
  *
- * <p>Immutable; one per message type serves all threads. The walk needs no call stack for nested messages.
+ * <p>Immutable; one instance per message type serves all threads. The walk does not recurse for nested messages.
  */
 public final class StrictWalk {
 
-    /** Levels of messages; one less than Go's limit, since the envelope of the log entry is a level too. */
+    /** The maximum message depth: one less than Go's limit, since the log entry's envelope adds a level. */
     static final int NESTING_MAX = Wire.NESTING_MAX - 1;
-    /** How deeply a request may be nested that must be encoded anew; encoding goes a call deeper for each level. */
+    /** The maximum depth of a request that needs re-encoding, since encoding recurses at each level. */
     static final int REENCODE_NESTING_MAX = 200;
 
-    /** What the walk found. */
+    /** The result of the walk. */
     public sealed interface Verdict {}
 
-    /** Every member decodes these bytes, and to the same request. */
+    /** Every member decodes these bytes to the same request. */
     public record Ok() implements Verdict {}
 
     /**
-     * A valid request, but its bytes must not be logged as they are.
+     * A valid request whose bytes must not enter the log verbatim.
      *
-     * @param reason what in them members of 3.6 refuse or read differently
+     * @param reason the construct that 3.6 members reject or decode differently
      */
     public record Reencode(String reason) implements Verdict {}
 
     /**
-     * Not a message of this type.
+     * Not a valid message of this type.
      *
-     * @param reason what is wrong, in our words: etcd's own wording here is its decoder's and no part of the API
+     * @param reason our own description of the error; etcd's wording comes from its decoder and is not part of the API
      */
     public record Malformed(String reason) implements Verdict {}
 
@@ -58,12 +58,12 @@ public final class StrictWalk {
         this.root = root;
     }
 
-    /** The walk for a message type. Build it once and keep it. */
+    /** Creates the walk for a message type. Build it once and reuse it. */
     public static StrictWalk of(Descriptor type) {
         return new StrictWalk(Shape.of(type, new HashMap<>()));
     }
 
-    /** Judges a request. */
+    /** Validates a request. */
     public Verdict judge(Bytes request) {
         try {
             return new Walk(root, request).run();
@@ -72,7 +72,7 @@ public final class StrictWalk {
         }
     }
 
-    /** The fields of a message type, found by number. */
+    /** The fields of a message type, indexed by number. */
     private static final class Shape {
         private final @Nullable Field[] fields;
 
@@ -82,7 +82,7 @@ public final class StrictWalk {
 
         static Shape of(Descriptor type, Map<String, Shape> known) {
             Shape existing = known.get(type.getFullName());
-            if (existing != null) return existing; // a transaction holds transactions
+            if (existing != null) return existing; // transactions are recursive
             int maxNumber = 0;
             for (FieldDescriptor field : type.getFields()) maxNumber = Math.max(maxNumber, field.getNumber());
             Shape shape = new Shape(maxNumber);
@@ -112,12 +112,12 @@ public final class StrictWalk {
             boolean inOneof,
             @Nullable Shape message) {}
 
-    /** One walk: the messages that are open, innermost last, on a stack of its own. */
+    /** The state of one walk: an explicit stack of open messages, innermost last. */
     private static final class Walk {
         private final ProtoReader reader;
         private Shape[] shapes = new Shape[8];
         private int[] outerEnds = new int[8];
-        private int[] chosen = new int[8]; // the field of the oneof set last; no message here has two oneofs
+        private int[] chosen = new int[8]; // the last oneof field set; no message here has two oneofs
         private int depth;
         private int deepest;
         private @Nullable String oddity;
@@ -200,7 +200,7 @@ public final class StrictWalk {
         private static void requireUtf8(Bytes text) {
             ByteBuffer bytes = text.asByteBuffer();
             try {
-                // reports what is malformed, unlike String's constructor
+                // reports malformed input, unlike String's constructor
                 StandardCharsets.UTF_8.newDecoder().decode(bytes);
             } catch (CharacterCodingException notUtf8) {
                 throw new ProtoFormatException("a string that is not UTF-8");

@@ -1,9 +1,9 @@
 /**
- * Protocol-buffer bytes, read and written by hand: {@link ProtoReader}, {@link ProtoWriter}, and the structural
- * judgement of a client's request before its bytes go into a log entry.
+ * Hand-written protobuf decoding and encoding ({@link ProtoReader}, {@link ProtoWriter}), and structural validation of
+ * client requests before their bytes go into a log entry.
  *
- * <p>Objects here belong to one thread at a time and do no I/O. The package knows the encoding, not etcd's messages;
- * those are in the packages beside it.
+ * <p>Objects here are used by one thread at a time and do no I/O. The package covers only the wire format; etcd's
+ * messages are in the sibling packages.
  */
 @NullMarked
 package io.binnacle.api.wire;

@@ -33,10 +33,10 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The hand-made codecs against protobuf-java. */
+/** Checks the hand-written codecs against protobuf-java. */
 class KvCodecTest {
 
-    /** The kinds of requests that 3.7 knows. */
+    /** The request kinds that 3.7 supports. */
     private static final List<RaftRequest.Kind> KINDS =
             List.copyOf(EnumSet.complementOf(EnumSet.of(RaftRequest.Kind.NONE, RaftRequest.Kind.LEGACY)));
 
@@ -123,7 +123,7 @@ class KvCodecTest {
                     io.binnacle.api.etcdserverpb.WatchResponse.getDefaultInstance(),
                     encodings.of(io.binnacle.api.etcdserverpb.WatchResponse.getDescriptor()))
                     .toBuilder();
-            wanted.getHeaderBuilder(); // always there
+            wanted.getHeaderBuilder(); // always present
             wanted.getEventsBuilderList()
                     .forEach(event ->
                             event.setTypeValue(event.getTypeValue() & 1).setKv(event.getKv()));
@@ -197,7 +197,7 @@ class KvCodecTest {
         }
     }
 
-    /** The same with every header there, as answers always have one. */
+    /** Returns a copy with every header present, since responses always have one. */
     private static TxnResponse withHeaders(TxnResponse txn) {
         TxnResponse.Builder builder = txn.toBuilder().setHeader(txn.getHeader());
         for (ResponseOp.Builder response : builder.getResponsesBuilderList()) {
@@ -273,7 +273,7 @@ class KvCodecTest {
             }
         }
         assertThat(KINDS)
-                .hasSize(InternalRaftRequest.getDescriptor().getFields().size() - 2); // without ID and header
+                .hasSize(InternalRaftRequest.getDescriptor().getFields().size() - 2); // excluding ID and header
     }
 
     @Test
@@ -355,7 +355,7 @@ class KvCodecTest {
     }
 
     @Test
-    @Timeout(20) // copying for each part all that came before would take minutes
+    @Timeout(20) // re-copying all earlier parts each time would take minutes
     void anOperationInVeryManyPartsIsReadInOneGo() {
         ProtoWriter operation = new ProtoWriter(2 << 20);
         for (int part = 0; part < 400_000; part++) operation.bytesField(4, Bytes.of(new byte[] {0x12, 0}));
@@ -383,7 +383,7 @@ class KvCodecTest {
         assertThat(RequestOp.getDescriptor().getFields()).hasSize(4);
     }
 
-    /** What protobuf-java reads, without unknown fields. */
+    /** Parses with protobuf-java, discarding unknown fields. */
     @SuppressWarnings("unchecked") // a message's parser yields its own type
     private static <M extends Message> M parse(M type, Bytes bytes) throws InvalidProtocolBufferException {
         return (M) DiscardUnknownFieldsParser.wrap(type.getParserForType()).parseFrom(string(bytes));

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/** The records against protobuf-java, and the rules of presence. */
+/** Checks the records against protobuf-java, and the field presence rules. */
 class RaftpbCodecTest {
 
     private final Seed seed = Seed.of("RaftpbCodecTest");
@@ -47,12 +47,12 @@ class RaftpbCodecTest {
             assertThat(withoutZeros(found))
                     .as("%s of %s", name, HexFormat.of().formatHex(bytes.toByteArray()))
                     .isEqualTo(withoutZeros(wanted));
-            // Ascending order and the shortest varints: what protobuf-java makes of it is the same.
+            // With ascending field order and minimal varints, protobuf-java re-encodes to identical bytes.
             assertThat(Bytes.of(found.toByteArray())).isEqualTo(written);
         }
     }
 
-    /** Without zero numbers and empty messages, whose presence is a matter of rules, and without unknown fields. */
+    /** Strips unknown fields, as well as zeros and empty messages, which are subject to the presence rules. */
     private static DynamicMessage withoutZeros(DynamicMessage message) {
         DynamicMessage.Builder builder = message.toBuilder().setUnknownFields(UnknownFieldSet.getDefaultInstance());
         for (FieldDescriptor field : message.getAllFields().keySet()) {

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 
-/** What real members wrote, read and written again. */
+/** Round-trips bytes recorded from real members. */
 class RecordedBytesTest {
 
     private static final Pattern RECORD = Pattern.compile(
@@ -37,7 +37,7 @@ class RecordedBytesTest {
             for (Path directory : directories.sorted().toList()) {
                 String name = directory.getFileName().toString();
                 Path wal = directory.resolve("wal.json");
-                // Only where no 3.6 member wrote: it fills in zeros.
+                // Skip data written by 3.6 members, which encode zero fields explicitly.
                 if (!Files.exists(wal)
                         || !name.matches("(alarm|cluster|empty|history|pages|purged|segments|snaps)-3\\.7\\.1.*")) {
                     continue;
@@ -92,7 +92,7 @@ class RecordedBytesTest {
             Matcher frame = FRAME.matcher(gunzip(SharedFolder.file("golden/etcd/peer/" + name + "/exchanges.json.gz")));
             while (frame.find()) {
                 Bytes bytes = bytes(frame.group(1));
-                int lengthAt = bytes.at(0) == 2 ? 1 : 0; // on the append stream a full message has a type byte before
+                int lengthAt = bytes.at(0) == 2 ? 1 : 0; // on the append stream, a type byte precedes a full message
                 if (bytes.length() < lengthAt + 8 || length(bytes, lengthAt) != bytes.length() - lengthAt - 8) continue;
                 Bytes data = bytes.slice(lengthAt + 8, bytes.length());
                 Message message = Message.decode(data);

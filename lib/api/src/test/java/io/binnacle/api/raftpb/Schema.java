@@ -8,7 +8,10 @@ import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import java.util.Locale;
 
-/** The proto2 messages of the format reference 2.3, 3 and 4.1 as descriptors; enums are plain numbers on the wire. */
+/**
+ * Descriptors for the proto2 messages in sections 2.3, 3 and 4.1 of the format reference; enums are plain numbers on
+ * the wire.
+ */
 final class Schema {
 
     private static final FileDescriptor FILE = file(
@@ -51,7 +54,7 @@ final class Schema {
         return FILE.findMessageTypeByName(message);
     }
 
-    /** Fields are numbered from one; {@code *} is repeated. */
+    /** Fields are numbered from one; {@code *} marks a repeated field. */
     private static DescriptorProto message(String name, String... fields) {
         DescriptorProto.Builder message = DescriptorProto.newBuilder().setName(name);
         for (String field : fields) {

@@ -2,7 +2,7 @@ package io.binnacle.api.wire;
 
 import io.binnacle.base.Bytes;
 
-/** Messages that are nested as deeply as Go's library, and so etcd, takes them. */
+/** Builds messages nested as deeply as Go's library, and therefore etcd, accepts. */
 public final class DeepMessages {
 
     private static final int UNKNOWN_FIELD = 99;
@@ -11,7 +11,7 @@ public final class DeepMessages {
 
     private DeepMessages() {}
 
-    /** A message with unknown groups behind its fields, one in the other. */
+    /** Appends nested unknown groups after the message's fields. */
     public static Bytes withGroups(Bytes message, int depth) {
         ProtoWriter out = new ProtoWriter(message.length() + 4 * depth);
         out.raw(message);
@@ -22,7 +22,7 @@ public final class DeepMessages {
 
     /** A transaction whose only operation is a transaction, and so on down to {@code innermost}. */
     public static Bytes transactions(int depth, Bytes innermost) {
-        // written from its end, since a length stands before what it measures
+        // filled back to front, since a length precedes its content
         byte[] all = new byte[innermost.length() + 12 * depth];
         int from = all.length - innermost.length();
         innermost.copyTo(all, from);

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A real etcd's decoder: the program {@code unmarshal} of a module under {@code interop}. */
+/** Runs etcd's real decoder through the {@code unmarshal} program of a module under {@code interop}. */
 final class GoDecoder {
 
     private final Path program;
@@ -23,7 +23,7 @@ final class GoDecoder {
         this.program = program;
     }
 
-    /** Builds the program; where Go is absent the test is skipped with a line, or fails in CI. */
+    /** Builds the program. If Go is missing, the test is skipped with a message, or fails in CI. */
     static GoDecoder build(String module) throws IOException, InterruptedException {
         Path target = Path.of("target", "go").toAbsolutePath();
         Files.createDirectories(target);
@@ -48,10 +48,10 @@ final class GoDecoder {
         return new GoDecoder(program);
     }
 
-    /** A message and the letter the program knows its type by. */
+    /** A message and the letter that identifies its type to the program. */
     record Question(char type, Bytes message) {}
 
-    /** For each question the message encoded anew without unknown fields, null if it cannot be decoded. */
+    /** Returns each message re-encoded without unknown fields, or null if it cannot be decoded. */
     List<@Nullable Bytes> ask(List<Question> questions) throws IOException, InterruptedException {
         Path input = Files.createTempFile("questions", ".bin");
         try {

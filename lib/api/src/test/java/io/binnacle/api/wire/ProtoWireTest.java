@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
-/** The reader and the writer by themselves. */
+/** Tests the reader and writer in isolation. */
 class ProtoWireTest {
 
     @Test

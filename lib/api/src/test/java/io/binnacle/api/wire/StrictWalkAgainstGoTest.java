@@ -34,10 +34,10 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The walk's verdicts against the decoders of etcd 3.7.3 and 3.6.16. */
+/** Checks the walk's verdicts against the decoders of etcd 3.7.3 and 3.6.16. */
 class StrictWalkAgainstGoTest {
 
-    /** A request type: what it is called by the programs, how our codec writes it anew, as what it is logged. */
+    /** A request type: its letter in the Go programs, our codec for re-encoding it, and its kind in the log. */
     private record Type(
             char letter,
             Descriptor descriptor,
@@ -109,7 +109,8 @@ class StrictWalkAgainstGoTest {
                     verdicts[0]++;
                     if (by37 == null || entry37.get(index) == null) yield "3.7 refuses it";
                     if (by36 == null || entry36.get(index) == null) yield "3.6 refuses it";
-                    // What is never logged is not compared: 3.6 writes packed negative enums so that nobody reads them.
+                    // Skip types that never enter the log: 3.6 writes packed negative enums in a form no decoder can
+                    // read.
                     if (one.type.kind == null) yield "";
                     if (!same(one.type.descriptor, by37, by36)) yield "the versions read it differently";
                     if (!same(InternalRaftRequest.getDescriptor(), entry37.get(index), entry36.get(index))) {
@@ -161,7 +162,7 @@ class StrictWalkAgainstGoTest {
         }
     }
 
-    /** Whether two encodings hold the same: 3.7 writes members of a oneof last, the others write by number. */
+    /** Whether two encodings are equivalent. 3.7 writes oneof members last; the others write in field number order. */
     private static boolean same(Descriptor type, @Nullable Bytes one, @Nullable Bytes other) {
         if (one == null || other == null) return false;
         if (one.equals(other)) return true;
@@ -178,7 +179,7 @@ class StrictWalkAgainstGoTest {
         RandomEncoding odd = new RandomEncoding(random, false, 12);
         List<Case> cases = new ArrayList<>();
         for (int turn = 0; turn < count; turn++) {
-            // Half of them those that are logged as they came.
+            // Half the time, pick a type that enters the log verbatim.
             Type type = TYPES.get(random.nextInt(random.nextBoolean() ? 4 : TYPES.size()));
             Bytes request = (random.nextInt(3) == 0 ? odd : valid).of(type.descriptor);
             if (random.nextInt(3) == 0) request = mutated(request, random);
@@ -187,7 +188,7 @@ class StrictWalkAgainstGoTest {
         return cases;
     }
 
-    /** A few bytes changed, left out or put in, the likeliest being those that mean something to a decoder. */
+    /** Changes, deletes or inserts a few bytes, favouring values that are significant to a decoder. */
     private static Bytes mutated(Bytes request, RandomGenerator random) {
         byte[] telling = {
             0, 1, 2, 3, 4, 5, 6, 7, 8, 0x0a, 0x0b, 0x0c, 0x0d, 0x12, 0x13, 0x14, 0x7f, (byte) 0x80, (byte) 0xff

@@ -10,7 +10,7 @@ import io.binnacle.base.Bytes;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
-/** One case of each rule; the great number of them is tried on the real decoders in {@link StrictWalkAgainstGoTest}. */
+/** One case per rule. {@link StrictWalkAgainstGoTest} runs many more against the real decoders. */
 class StrictWalkTest {
 
     private static final StrictWalk PUT = StrictWalk.of(PutRequest.getDescriptor());
@@ -24,7 +24,7 @@ class StrictWalkTest {
         ok(PUT, "0a016b120176");
         ok(PUT, "120176" + "0a016b" + "0a016c"); // order and repetition do not matter
         ok(PUT, "2005"); // a bool of 5 is true
-        ok(PUT, "7a0161" + "fb0708" + "01" + "fc07"); // unknown fields, a group too
+        ok(PUT, "7a0161" + "fb0708" + "01" + "fc07"); // unknown fields, including a group
         ok(TXN, "0a0410001a00" + "1207" + "12050a016b12" + "00");
     }
 
@@ -34,7 +34,7 @@ class StrictWalkTest {
         reencode(PUT, "1a0101"); // the lease as bytes
         // a put twice in one operation: merged or replaced
         reencode(TXN, "120c" + "12040a026b31" + "1204" + "12026b32");
-        ok(TXN, "120a" + "0a030a0161" + "12030a0162"); // two kinds: the last one, says either
+        ok(TXN, "120a" + "0a030a0161" + "12030a0162"); // two kinds: the last wins in both versions
     }
 
     @Test
@@ -43,7 +43,7 @@ class StrictWalkTest {
             assertThat(PUT.judge(bytes(hex))).as(hex).isInstanceOf(StrictWalk.Malformed.class);
         }
         assertThat(TXN.judge(bytes("12030a0508"))).isInstanceOf(StrictWalk.Malformed.class);
-        // odd and broken is broken
+        // malformed takes precedence over re-encode
         assertThat(PUT.judge(bytes("0801" + "0a"))).isInstanceOf(StrictWalk.Malformed.class);
     }
 
@@ -67,7 +67,7 @@ class StrictWalkTest {
 
     @Test
     void nestingIsAllowedAsFarAsTheEnvelopeLeavesRoomFor() {
-        // A transaction within an operation within a transaction: levels count both.
+        // Each nested transaction is wrapped in an operation, and both count as a level.
         assertThat(TXN.judge(nested(5_000))).isInstanceOf(StrictWalk.Ok.class);
         assertThat(TXN.judge(nested(5_001))).isInstanceOf(StrictWalk.Malformed.class);
     }

@@ -7,14 +7,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One command word with its flags, its help and its children. Built once when the program starts and not changed after;
- * the order in which children are added is the order of suggestions.
+ * A command with its flags, help text and subcommands. Built once at startup and not modified afterwards. Subcommands
+ * are suggested in the order they were added.
  */
 public final class Command {
-    /** What a command does. */
+    /** The implementation of a command. */
     @FunctionalInterface
     public interface Action {
-        /** Runs to the end, or throws how it failed. */
+        /** Runs the command to completion, or throws on failure. */
         void run(Invocation invocation) throws CommandFailure, InterruptedException;
     }
 
@@ -36,10 +36,10 @@ public final class Command {
     private @Nullable Action action;
 
     /**
-     * A command.
+     * Creates a command.
      *
-     * @param use its word, then what follows it on a usage line
-     * @param summary what it does, in one line
+     * @param use the command name followed by the rest of its usage line
+     * @param summary a one-line description
      */
     public Command(String use, String summary) {
         int blank = use.indexOf(' ');
@@ -48,7 +48,7 @@ public final class Command {
         this.summary = summary;
     }
 
-    /** Sets what it does. */
+    /** Sets the action to run. */
     public Command runs(Action what) {
         action = what;
         return this;
@@ -60,19 +60,19 @@ public final class Command {
         return this;
     }
 
-    /** Sets the examples of the help text. */
+    /** Sets the examples shown in the help text. */
     public Command example(String text) {
         example = text;
         return this;
     }
 
-    /** Puts it under a heading of its parent's help. */
+    /** Lists this command under the given heading in its parent's help. */
     public Command group(String heading) {
         group = heading;
         return this;
     }
 
-    /** Demands exactly one argument, out of these words. */
+    /** Requires exactly one argument, which must be one of these words. */
     public Command word(List<String> valid) {
         words = List.copyOf(valid);
         return this;
@@ -84,25 +84,25 @@ public final class Command {
         return this;
     }
 
-    /** Leaves it out of help and suggestions. */
+    /** Hides this command from help and suggestions. */
     public Command hide() {
         hidden = true;
         return this;
     }
 
-    /** Adds flags of its own. */
+    /** Adds local flags. */
     public Command flags(Flag... flags) {
         local.addAll(List.of(flags));
         return this;
     }
 
-    /** Adds flags that its children have too. */
+    /** Adds flags that subcommands inherit. */
     public Command persistentFlags(Flag... flags) {
         persistent.addAll(List.of(flags));
         return this;
     }
 
-    /** Names flags that must be given. */
+    /** Marks flags as required. */
     public Command requires(String... flags) {
         required = List.of(flags);
         return this;
@@ -117,7 +117,7 @@ public final class Command {
         return this;
     }
 
-    /** Adds children. */
+    /** Adds subcommands. */
     public Command children(Command... commands) {
         for (Command command : commands) {
             command.parent = this;
@@ -126,12 +126,12 @@ public final class Command {
         return this;
     }
 
-    /** Its word. */
+    /** The command name. */
     public String name() {
         return name;
     }
 
-    /** The words that lead to it, the program's name first. */
+    /** The full command path, starting with the program name. */
     public String path() {
         return parent == null ? name : parent.path() + " " + name;
     }
@@ -164,7 +164,7 @@ public final class Command {
         return words;
     }
 
-    /** How many arguments it must have, or -1. */
+    /** The required number of arguments, or -1. */
     int exactly() {
         return words.isEmpty() ? exactly : 1;
     }
@@ -195,7 +195,7 @@ public final class Command {
         return children;
     }
 
-    /** The children that help shows, by name. */
+    /** The subcommands shown in help, sorted by name. */
     List<Command> listed() {
         return children.stream()
                 .filter(c -> !c.hidden)
@@ -203,7 +203,7 @@ public final class Command {
                 .toList();
     }
 
-    /** Its own flags by name, the help flag with them. */
+    /** This command's own flags, including the help flag, sorted by name. */
     List<Flag> ownFlags() {
         return Stream.concat(Stream.of(helpFlag()), Stream.concat(local.stream(), persistent.stream()))
                 .sorted(Flag.BY_NAME)
@@ -214,7 +214,7 @@ public final class Command {
         return Flag.bool("help", "help for " + name).letter('h');
     }
 
-    /** The flags that it has from those above it, by name. */
+    /** The flags inherited from ancestor commands, sorted by name. */
     public List<Flag> inheritedFlags() {
         List<Flag> flags = new ArrayList<>();
         for (Command above = parent; above != null; above = above.parent) flags.addAll(above.persistent);
@@ -226,7 +226,7 @@ public final class Command {
         return persistent;
     }
 
-    /** Every flag that may be given to it. */
+    /** All flags this command accepts. */
     List<Flag> allFlags() {
         return Stream.concat(ownFlags().stream(), inheritedFlags().stream()).toList();
     }
@@ -247,13 +247,13 @@ public final class Command {
                 .orElse(null);
     }
 
-    /** The child of this word, as on a command line, if it is one of those named. */
+    /** Resolves a subcommand as on the command line, but returns it only if it is one of the given names. */
     public @Nullable Command find(String word, List<String> names) {
         Command found = child(word);
         return found != null && names.contains(found.name) ? found : null;
     }
 
-    /** The child of this word: an exact name first, else the only one that the word begins. */
+    /** Resolves a subcommand by exact name, or else by unique prefix. */
     @Nullable
     Command child(String word) {
         Command found = null;

@@ -2,10 +2,7 @@ package io.binnacle.base.command;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * A command that ends with an exit code other than 0; the program prints {@code Error: } and the message, where there
- * is one.
- */
+/** Ends a command with a non-zero exit code. If there is a message, the program prints it after {@code Error: }. */
 public final class CommandFailure extends Exception {
     private static final long serialVersionUID = 1;
     private final int exit;
@@ -17,17 +14,17 @@ public final class CommandFailure extends Exception {
         this.usage = usage;
     }
 
-    /** Ends with a code and an error line. */
+    /** A failure with an exit code and an error message. */
     public static CommandFailure of(int exit, String message) {
         return new CommandFailure(exit, message, false);
     }
 
-    /** Ends with an exit code and no further message. */
+    /** A failure with an exit code and no further message. */
     public static CommandFailure silent(int exit) {
         return new CommandFailure(exit, null, false);
     }
 
-    /** A command line that the grammar does not allow: exit code 1, the error line and the usage of the command. */
+    /** A command-line syntax error: prints the error and the command's usage, and exits with code 1. */
     public static CommandFailure grammar(String message) {
         return new CommandFailure(1, message, true);
     }

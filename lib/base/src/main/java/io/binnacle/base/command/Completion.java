@@ -8,12 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Answers the questions that completion scripts ask through the hidden command {@code __complete}, and gives those
- * scripts.
- */
+/** Provides the shell completion scripts and serves their queries through the hidden {@code __complete} command. */
 public final class Completion {
-    /** The shells that there is a script for. */
+    /** The shells that have a completion script. */
     public static final List<String> SHELLS = List.of("bash", "zsh", "fish", "powershell");
 
     private enum Directive {
@@ -38,7 +35,7 @@ public final class Completion {
         this.style = style;
     }
 
-    /** The script of a shell for a program of this name. */
+    /** The completion script for the given shell and program name. */
     public static String script(String shell, String program) {
         try (InputStream in = Completion.class.getResourceAsStream("completion." + shell)) {
             if (in == null) throw new IllegalArgumentException("no script for " + shell);
@@ -48,7 +45,7 @@ public final class Completion {
         }
     }
 
-    /** Prints what could stand in place of the last word, then a directive for the script. */
+    /** Prints the completions for the last word, then a directive for the script. */
     void complete(List<String> words, boolean descriptions, Console console) {
         String last = words.isEmpty() ? "" : words.getLast();
         List<String> before = new ArrayList<>(words.isEmpty() ? words : words.subList(0, words.size() - 1));
@@ -99,7 +96,7 @@ public final class Completion {
         return Directive.NO_FILES;
     }
 
-    /** The flag that waits for its value at the end of these words. */
+    /** The trailing flag that still needs a value, if any. */
     private static @Nullable Flag open(Command command, List<String> before) {
         String word = before.isEmpty() ? "" : before.getLast();
         Flag flag = null;

@@ -7,10 +7,10 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * What surrounds a run of a program.
+ * The environment a program runs in.
  *
- * @param environment variables; never changed
- * @param directory what relative file names start from
+ * @param environment the environment variables; never modified
+ * @param directory the base directory for relative file names
  * @param in standard input
  * @param out standard output
  * @param err standard error
@@ -24,8 +24,8 @@ public record Console(
     }
 
     /**
-     * Whether standard input (0), output (1) or error (2) is a terminal, as far as the system tells; asked of it
-     * directly, since the JDK's console takes long to load.
+     * Whether standard input (0), output (1) or error (2) is known to be a terminal. Queries the OS directly, since the
+     * JDK's console is slow to load.
      */
     public static boolean onTerminal(int descriptor) {
         try {
@@ -37,7 +37,7 @@ public record Console(
         }
     }
 
-    /** The file of a name that was given on the command line. */
+    /** Resolves a file name given on the command line. */
     public Path file(String name) {
         return directory.resolve(name);
     }

@@ -4,16 +4,16 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * One flag of a command.
+ * A command-line flag.
  *
- * @param name long name, without dashes
- * @param shorthand its letter, or 0
- * @param type what values it takes
- * @param initial the value that holds when it is not given, in the form that is parsed
- * @param usage one line for the help text
- * @param candidates values that completion offers
+ * @param name the long name, without dashes
+ * @param shorthand the shorthand letter, or 0
+ * @param type the value type
+ * @param initial the default value, in unparsed form
+ * @param usage a one-line description for the help text
+ * @param candidates the values offered by completion
  * @param directories whether completion offers directories
- * @param hidden whether help leaves it out
+ * @param hidden whether the flag is omitted from help
  */
 public record Flag(
         String name,
@@ -25,8 +25,8 @@ public record Flag(
         boolean directories,
         boolean hidden) {
     /**
-     * A lambda of its own: that of {@link Comparator#comparing} can be serialized, so the cache of classes does not
-     * hold it.
+     * An explicit lambda, because the one from {@link Comparator#comparing} is serializable and so is left out of the
+     * class cache.
      */
     static final Comparator<Flag> BY_NAME = (one, other) -> one.name.compareTo(other.name);
 
@@ -35,7 +35,7 @@ public record Flag(
         candidates = List.copyOf(candidates);
     }
 
-    /** A switch that is off. */
+    /** A boolean flag that defaults to false. */
     public static Flag bool(String name, String usage) {
         return of(FlagType.BOOL, name, "false", usage);
     }
@@ -45,27 +45,27 @@ public record Flag(
         return new Flag(name, (char) 0, type, initial, usage, List.of(), false, false);
     }
 
-    /** The same with a shorthand letter. */
+    /** Returns a copy with a shorthand letter. */
     public Flag letter(char letter) {
         return new Flag(name, letter, type, initial, usage, candidates, directories, hidden);
     }
 
-    /** The same with values for completion. */
+    /** Returns a copy with these completion candidates. */
     public Flag offering(String... values) {
         return new Flag(name, shorthand, type, initial, usage, List.of(values), directories, hidden);
     }
 
-    /** The same, completed with directories. */
+    /** Returns a copy that completes directory names. */
     public Flag offeringDirectories() {
         return new Flag(name, shorthand, type, initial, usage, candidates, true, hidden);
     }
 
-    /** The same, left out of help and completion. */
+    /** Returns a copy that is hidden from help and completion. */
     public Flag hide() {
         return new Flag(name, shorthand, type, initial, usage, candidates, directories, true);
     }
 
-    /** How messages name it: {@code -w, --write-out}. */
+    /** The name used in messages, such as {@code -w, --write-out}. */
     String shown() {
         return (shorthand == 0 ? "" : "-" + shorthand + ", ") + "--" + name;
     }

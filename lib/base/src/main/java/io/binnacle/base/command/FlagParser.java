@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the flags out of the words behind a command, by pflag's rules: anywhere, long, short, clustered, until
- * {@code --}.
+ * Parses the flags in a command's arguments by pflag's rules: they may be long, short or clustered, and appear anywhere
+ * before {@code --}.
  */
 public final class FlagParser {
     private final Command command;
@@ -29,7 +29,7 @@ public final class FlagParser {
         return positionals;
     }
 
-    /** Stops at the first word that is wrong. */
+    /** Stops at the first invalid argument. */
     void parse() throws CommandFailure {
         while (at < words.size()) {
             String word = words.get(at++);
@@ -100,7 +100,7 @@ public final class FlagParser {
         }
     }
 
-    /** The words that are not flags, as far as that is known before the command is found. */
+    /** The non-flag arguments, as far as they can be identified before the command is resolved. */
     public static List<String> withoutFlags(Command command, List<String> words) {
         List<String> plain = new ArrayList<>();
         int at = 0;
@@ -117,7 +117,7 @@ public final class FlagParser {
         return plain;
     }
 
-    /** The words without the first one that is this command word. */
+    /** The arguments with the first occurrence of this command name removed. */
     static List<String> without(Command command, List<String> words, String name) {
         List<String> rest = new ArrayList<>(words);
         for (int at = 0; at < rest.size(); at++) {
@@ -140,8 +140,8 @@ public final class FlagParser {
     }
 
     /**
-     * Cobra adds a help flag once the command is found; until then it is unknown, and such a flag takes the word behind
-     * it.
+     * Cobra adds the help flag only after resolving the command. Until then it is an unknown flag, which consumes the
+     * next argument.
      */
     private static boolean isSwitch(Command command, @Nullable Flag flag) {
         return flag != null

@@ -3,15 +3,15 @@ package io.binnacle.base.command;
 import java.util.List;
 
 /**
- * What values a flag takes. A parsed value is a Boolean, a String, a list of strings, or a Long (integers; durations in
- * nanoseconds).
+ * The type of a flag's value. A parsed value is a Boolean, a String, a list of strings, or a Long (integers, and
+ * durations in nanoseconds).
  */
 public enum FlagType {
-    /** A truth value; given without a value it is true. */
+    /** A boolean; true if given without a value. */
     BOOL(""),
-    /** Any text. */
+    /** Any string. */
     STRING("string"),
-    /** Texts separated by commas; repetitions add to each other. */
+    /** Comma-separated strings; repeating the flag appends to the list. */
     STRINGS("strings"),
     /** A signed 64-bit number. */
     INT("int"),
@@ -19,7 +19,7 @@ public enum FlagType {
     UINT("uint"),
     /** An unsigned 32-bit number. */
     UINT32("uint32"),
-    /** A duration in Go's form. */
+    /** A duration in Go syntax. */
     DURATION("duration");
 
     private final String shown;
@@ -28,7 +28,7 @@ public enum FlagType {
         this.shown = shown;
     }
 
-    /** The word in the help text. */
+    /** The type name shown in the help text. */
     String shown() {
         return shown;
     }

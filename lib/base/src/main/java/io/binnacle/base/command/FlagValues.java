@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The values of a command's flags: the given ones, otherwise the defaults. For one thread. */
+/** The values of a command's flags, with defaults for those not given. Not thread-safe. */
 public final class FlagValues {
     private final Map<String, Flag> flags = new LinkedHashMap<>();
     private final Map<String, Object> values = new LinkedHashMap<>();
@@ -33,7 +33,7 @@ public final class FlagValues {
         };
     }
 
-    /** Sets a flag from a text, as a given one; a list adds to what was given before. */
+    /** Parses and sets a flag's value and marks it as given. A list flag appends to previously given values. */
     public void set(String name, String text) throws GoNumbers.Malformed {
         Flag flag = known(name);
         Object value = flag.type().parse(text);
@@ -69,12 +69,12 @@ public final class FlagValues {
         return given.contains(known(name).name());
     }
 
-    /** The value of a switch. */
+    /** The value of a boolean flag. */
     public boolean bool(String name) {
         return (Boolean) value(name);
     }
 
-    /** The value of a text flag. */
+    /** The value of a string flag. */
     public String string(String name) {
         return (String) value(name);
     }
@@ -84,12 +84,12 @@ public final class FlagValues {
         return FlagType.strings(value(name));
     }
 
-    /** The value of a number; an unsigned one as its 64 bits. */
+    /** The value of a numeric flag; unsigned values are returned as their raw 64 bits. */
     public long number(String name) {
         return (Long) value(name);
     }
 
-    /** The value of a duration. */
+    /** The value of a duration flag. */
     public long nanos(String name) {
         return (Long) value(name);
     }

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Map;
 
-/** Go's text form of durations; the value is in nanoseconds. */
+/** Parses and formats Go duration strings. Values are in nanoseconds. */
 public final class GoDuration {
     private static final Map<String, Long> UNITS = Map.of(
             "ns",
@@ -27,7 +27,7 @@ public final class GoDuration {
 
     private GoDuration() {}
 
-    /** Reads {@code 1h2m3.5s}, {@code 300ms}, {@code -1s} or {@code 0}. */
+    /** Parses a duration such as {@code 1h2m3.5s}, {@code 300ms}, {@code -1s} or {@code 0}. */
     public static long parse(String text) throws GoNumbers.Malformed {
         boolean negative = text.startsWith("-");
         String rest = negative || text.startsWith("+") ? text.substring(1) : text;
@@ -58,10 +58,7 @@ public final class GoDuration {
         return negative ? -nanos : nanos;
     }
 
-    /**
-     * Whole numbers do without {@link BigDecimal}, whose first use costs each start of a program ten milliseconds or
-     * more.
-     */
+    /** Avoids {@link BigDecimal} for integers, since its first use adds ten milliseconds or more to program startup. */
     private static long times(String digits, long factor) {
         if (digits.indexOf('.') < 0) return Math.multiplyExact(Long.parseLong(digits), factor);
         return new BigDecimal(digits.startsWith(".") ? "0" + digits : digits)
@@ -84,7 +81,7 @@ public final class GoDuration {
         return new GoNumbers.Malformed("time: " + what + " " + quoted(text));
     }
 
-    /** As Go's package time quotes, which knows no characters beyond ASCII. */
+    /** Quotes like Go's time package, which escapes all non-ASCII bytes. */
     private static String quoted(String text) {
         StringBuilder quoted = new StringBuilder("\"");
         for (byte each : text.getBytes(StandardCharsets.UTF_8)) {
@@ -99,7 +96,7 @@ public final class GoDuration {
         return quoted.append('"').toString();
     }
 
-    /** Writes {@code 1m0.5s}, {@code 1.366466ms}, {@code 0s}. */
+    /** Formats a duration, for example as {@code 1m0.5s}, {@code 1.366466ms} or {@code 0s}. */
     public static String format(long nanos) {
         if (nanos == 0) return "0s";
         if (nanos < 0) return "-" + format(-nanos);
@@ -112,11 +109,11 @@ public final class GoDuration {
         return (minutes < 60 ? "" : minutes / 60 + "h") + minutes % 60 + "m" + seconds;
     }
 
-    /** Without zeros at the end; also without {@link BigDecimal}. */
+    /** Omits trailing zeros. Also avoids {@link BigDecimal}. */
     private static String decimal(long value, long unit) {
         long rest = value % unit;
         if (rest == 0) return Long.toString(value / unit);
-        String digits = Long.toString(unit + rest); // a one, then the decimals with their leading zeros
+        String digits = Long.toString(unit + rest); // a leading 1, then the zero-padded fraction
         int end = digits.length();
         while (digits.charAt(end - 1) == '0') end--;
         return value / unit + "." + digits.substring(1, end);

@@ -1,10 +1,10 @@
 package io.binnacle.base.command;
 
-/** Numbers and truth values as Go reads them, with Go's error messages. */
+/** Parses numbers and booleans as Go does, with Go's error messages. */
 public final class GoNumbers {
     private GoNumbers() {}
 
-    /** The text is not such a number; the message is Go's. */
+    /** Thrown when the text is not a valid number. The message matches Go's. */
     public static final class Malformed extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -13,18 +13,18 @@ public final class GoNumbers {
         }
     }
 
-    /** {@code strconv.ParseInt} with 64 bits; base 0 takes prefixes and underscores as Go source does. */
+    /** {@code strconv.ParseInt} with 64 bits; base 0 accepts prefixes and underscores as in Go source. */
     public static long parseInt(String text, int base) throws Malformed {
         boolean negative = text.startsWith("-");
         String digits = negative || text.startsWith("+") ? text.substring(1) : text;
         long magnitude = magnitude("ParseInt", text, digits, base);
-        // As an unsigned number the magnitude may be 2^63 for the smallest value only.
+        // The unsigned magnitude may be 2^63 only for the minimum value.
         boolean fits = negative ? Long.compareUnsigned(magnitude, Long.MIN_VALUE) <= 0 : magnitude >= 0;
         if (!fits) throw outOfRange("ParseInt", text);
         return negative ? -magnitude : magnitude;
     }
 
-    /** {@code strconv.ParseUint} with 64 bits; the answer is unsigned. */
+    /** {@code strconv.ParseUint} with 64 bits; the result is unsigned. */
     public static long parseUint(String text, int base) throws Malformed {
         return magnitude("ParseUint", text, text, base);
     }
@@ -65,12 +65,12 @@ public final class GoNumbers {
         }
         try {
             return Long.parseUnsignedLong(plain, radix);
-        } catch (NumberFormatException e) { // only digits are left, so it is too large
+        } catch (NumberFormatException e) { // only digits remain, so this is an overflow
             throw outOfRange(function, whole);
         }
     }
 
-    /** Underscores may stand between digits, or between a prefix and a digit, and only in numbers with a prefix. */
+    /** Underscores are allowed only in prefixed numbers, between digits or between the prefix and a digit. */
     private static boolean underscoresMisplaced(String digits) {
         return digits.indexOf('_') >= 0 && (digits.contains("__") || digits.endsWith("_") || digits.charAt(0) != '0');
     }

@@ -3,17 +3,17 @@ package io.binnacle.base.command;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
-/** Go's quoted form of strings ({@code %q}), which outputs and messages use. */
+/** Go's string quoting ({@code %q}), used in output and messages. */
 public final class GoQuote {
     private GoQuote() {}
 
-    /** A text in double quotes, escaped as Go does. */
+    /** Double-quotes a string, escaping it as Go does. */
     public static String quote(String text) {
         return quote(RawText.bytes(text));
     }
 
     /**
-     * Bytes in double quotes: printable characters as they are, the rest escaped; a byte that is not UTF-8 as
+     * Double-quotes bytes, escaping everything except printable characters. Invalid UTF-8 bytes are written in the form
      * {@code \xff}.
      */
     public static String quote(byte[] bytes) {
@@ -21,7 +21,7 @@ public final class GoQuote {
         int at = 0;
         while (at < bytes.length) {
             byte first = bytes[at];
-            if (first >= ' ' && first <= '~' && first != '"' && first != '\\') { // the most of nearly every value
+            if (first >= ' ' && first <= '~' && first != '"' && first != '\\') { // the common case
                 out.append((char) first);
                 at++;
                 continue;
@@ -60,7 +60,7 @@ public final class GoQuote {
         }
     }
 
-    /** Go's idea of printable: letters, marks, numbers, punctuation, symbols and the ASCII blank. */
+    /** Go's definition of printable: letters, marks, numbers, punctuation, symbols and the ASCII space. */
     private static boolean printable(int rune) {
         return switch (Character.getType(rune)) {
             case Character.CONTROL,

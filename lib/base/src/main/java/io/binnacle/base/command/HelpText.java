@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Help and usage texts, laid out as cobra does. */
+/** Formats help and usage text in cobra's layout. */
 final class HelpText {
     private static final int NAME_WIDTH_MIN = 11;
 
@@ -14,7 +14,7 @@ final class HelpText {
         this.style = style;
     }
 
-    /** What {@code --help} prints. */
+    /** The output of {@code --help}. */
     String help(Command command) {
         StringBuilder text = new StringBuilder();
         if (style.descriptions()) {
@@ -24,7 +24,7 @@ final class HelpText {
         return text.append(style.hint()).toString();
     }
 
-    /** What follows an error; the help flag is unknown as long as the command has not been reached. */
+    /** The usage text printed after an error. The help flag is unknown until the command has been resolved. */
     String usage(Command command, boolean helpFlag) {
         StringBuilder text = new StringBuilder("Usage:\n");
         List<Command> listed = command.listed();

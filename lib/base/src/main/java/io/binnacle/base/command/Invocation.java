@@ -3,13 +3,13 @@ package io.binnacle.base.command;
 import java.util.List;
 
 /**
- * One command as it was called.
+ * One invocation of a command.
  *
- * @param command which
- * @param flags its flags
- * @param arguments the words that are no flags
- * @param line the whole command line behind the program's name
- * @param console what surrounds it
+ * @param command the invoked command
+ * @param flags its flag values
+ * @param arguments the positional arguments
+ * @param line the whole command line after the program name
+ * @param console the environment it runs in
  */
 public record Invocation(
         Command command, FlagValues flags, List<String> arguments, List<String> line, Console console) {

@@ -8,30 +8,30 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The words of this process's command line as bytes. The JVM decodes them by the locale and loses bytes that are not
- * valid in it; Linux still has the originals. On other systems the JVM's version is used.
+ * This process's command-line arguments as raw bytes. The JVM decodes arguments using the locale and loses any invalid
+ * bytes, but Linux keeps the originals. Other systems fall back to the JVM's version.
  */
 public final class NativeLine {
     private static final Path LINE = Path.of("/proc/self/cmdline");
 
     private NativeLine() {}
 
-    /** The words behind the main class; {@code decoded} are those that the JVM gave. */
+    /** The arguments after the main class; {@code decoded} is the JVM's version of them. */
     public static List<String> of(String[] decoded) {
         if (plain(decoded)) return List.of(decoded);
         byte[] line;
         try {
             line = Files.readAllBytes(LINE);
         } catch (IOException e) {
-            return List.of(decoded); // another system: there is nothing better
+            return List.of(decoded); // not Linux: nothing better is available
         }
         List<String> words = split(line, decoded.length);
         return words.size() < decoded.length ? List.of(decoded) : words;
     }
 
     /**
-     * The words of such a line or the variables of a process, each of which ends with a zero byte; no more than the
-     * last {@code count}.
+     * Splits a process's command line or environment into its NUL-terminated strings and returns at most the last
+     * {@code count}.
      */
     public static List<String> split(byte[] line, int count) {
         List<String> words = new ArrayList<>();
@@ -45,7 +45,7 @@ public final class NativeLine {
         return words.subList(Math.max(0, words.size() - count), words.size());
     }
 
-    /** A loop, because a JVM's first use of streams adds some 20 ms to the start of a tool. */
+    /** Uses a loop because the first use of streams adds about 20 ms to a tool's startup. */
     private static boolean plain(String[] words) {
         for (String word : words) {
             for (int at = 0; at < word.length(); at++) {

@@ -4,9 +4,9 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/** Standard output or error of a program. What is written stays in a buffer until {@link #flush}. Any thread. */
+/** A program's standard output or error, buffered until {@link #flush}. Thread-safe. */
 public final class Output {
-    /** The reader has closed the pipe; the program ends silently, as if killed by SIGPIPE. */
+    /** Thrown when the reader has closed the pipe. The program exits silently, as if killed by SIGPIPE. */
     public static final class Closed extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -22,17 +22,17 @@ public final class Output {
         this.stream = new BufferedOutputStream(stream, 1 << 14);
     }
 
-    /** Writes a text. */
+    /** Writes a string. */
     public Output print(String text) {
         return write(RawText.bytes(text));
     }
 
-    /** Writes a text and the end of the line. */
+    /** Writes a string followed by a newline. */
     public Output line(String text) {
         return print(text + "\n");
     }
 
-    /** Writes bytes as they are. */
+    /** Writes raw bytes. */
     public synchronized Output write(byte[] bytes) {
         try {
             stream.write(bytes);
@@ -42,7 +42,7 @@ public final class Output {
         }
     }
 
-    /** Hands everything to the system. */
+    /** Flushes buffered output to the OS. */
     public synchronized void flush() {
         try {
             stream.flush();

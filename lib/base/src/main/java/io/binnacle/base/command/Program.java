@@ -5,18 +5,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command line program: finds the command, parses its flags, prints help or runs it, and says how it ended. The order
- * of these steps is cobra's, since scripts see it. One thread.
+ * A command-line program: resolves the command, parses its flags, prints help or runs it, and reports the outcome. The
+ * steps follow cobra's order, since scripts can observe it. Not thread-safe.
  */
 public final class Program {
-    /** The exit code of a run whose reader went away: that of a process killed by SIGPIPE. */
+    /** The exit code after a broken pipe, the same as for a process killed by SIGPIPE. */
     private static final int PIPE_EXIT = 141;
 
     private final Command root;
     private final ProgramStyle style;
     private final HelpText help;
 
-    /** A program of this tree; {@code help} and the hidden completion commands are added to it. */
+    /** Creates a program for this command tree, adding {@code help} and the hidden completion commands. */
     public Program(Command root, ProgramStyle style, String helpGroup) {
         this.root = root;
         this.style = style;
@@ -28,7 +28,7 @@ public final class Program {
                 .runs(this::help));
     }
 
-    /** Runs a command line and gives the exit code. Everything written has been flushed, unless its reader is gone. */
+    /** Runs a command line and returns the exit code. All output is flushed on return, unless the pipe is broken. */
     public int run(List<String> line, Console console) {
         int exit;
         try {
@@ -102,7 +102,7 @@ public final class Program {
         String message = failure.getMessage();
         if (message != null) {
             String error = "Error: " + message + "\n";
-            console.out().flush(); // so that both come in order where they go to the same place
+            console.out().flush(); // preserves order if both streams share a destination
             console.err().print(error);
             if (failure.showsUsage()) {
                 console.err().print(help.usage(command, true) + "\n" + (style.errorsTwice() ? error : ""));
@@ -125,7 +125,7 @@ public final class Program {
         return 1;
     }
 
-    /** The commands within two edits of a word, or that it begins, in the order in which they were added. */
+    /** The commands that are within two edits of the word or start with it, in the order they were added. */
     private List<String> suggestions(String word) {
         List<String> near = new ArrayList<>();
         for (Command child : root.children()) {
@@ -159,7 +159,7 @@ public final class Program {
         return row[b.length()];
     }
 
-    /** {@code help [command...]}: unknown words under a known command are forgiven. */
+    /** {@code help [command...]}: unknown words after a known command are ignored. */
     private void help(Invocation call) {
         Command command = root;
         for (String word : call.arguments()) {
@@ -181,16 +181,16 @@ public final class Program {
         call.out().print(help.help(command));
     }
 
-    /** The flags that every command has, as a table; those that {@code shown} accepts. */
+    /** Formats the flags common to all commands as a table. */
     public static String globalFlags(Command root) {
         return HelpText.flags(
                 root.ownFlags().stream().filter(f -> !f.name().equals("help")).toList());
     }
 
     /**
-     * Parses the words behind a command without running it: for small languages on standard input.
+     * Parses a command's arguments without running it. Used for mini-languages read from standard input.
      *
-     * @throws CommandFailure if a flag is wrong
+     * @throws CommandFailure if a flag is invalid
      */
     public static Invocation parse(Command command, List<String> words, Console console) throws CommandFailure {
         FlagParser parser = new FlagParser(command, words);

@@ -3,13 +3,13 @@ package io.binnacle.base.command;
 import java.util.List;
 
 /**
- * How the two tools differ.
+ * The presentation differences between the two tools.
  *
  * @param descriptions whether help begins with the description
- * @param globalsHidden whether help leaves out the flags of the root
- * @param hint what every help text ends with; may be empty
- * @param groups headings of the root's children, in the order of help
- * @param errorsTwice whether a command line error is printed a second time at the end
+ * @param globalsHidden whether help omits the root command's flags
+ * @param hint the footer of every help text; may be empty
+ * @param groups the headings for top-level commands, in help order
+ * @param errorsTwice whether a command-line error is printed again at the end
  */
 public record ProgramStyle(
         boolean descriptions, boolean globalsHidden, String hint, List<String> groups, boolean errorsTwice) {

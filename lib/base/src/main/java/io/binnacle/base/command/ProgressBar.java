@@ -3,7 +3,7 @@ package io.binnacle.base.command;
 import java.util.Locale;
 import java.util.function.LongSupplier;
 
-/** A progress bar on one line of a terminal; draws nothing where there is no terminal. One thread. */
+/** A single-line terminal progress bar. Draws nothing without a terminal. Not thread-safe. */
 public final class ProgressBar {
     private static final long REDRAW_NANOS = 100_000_000;
     private static final int WIDTH = 30;
@@ -18,10 +18,10 @@ public final class ProgressBar {
     private long done;
 
     /**
-     * A bar that has not begun.
+     * Creates a bar at zero progress.
      *
      * @param mode {@code auto} (on a terminal), {@code always} or {@code never}
-     * @param total units of the whole work, 0 where nobody knows
+     * @param total the total units of work, or 0 if unknown
      */
     public ProgressBar(Console console, String mode, String what, long total, LongSupplier clockNanos) {
         this.out = console.err();
@@ -33,12 +33,12 @@ public final class ProgressBar {
         this.lastDrawn = began;
     }
 
-    /** Whether anything is drawn, so that what only serves the drawing can be left out. */
+    /** Whether the bar is displayed, so callers can skip work needed only for display. */
     public boolean drawn() {
         return drawn;
     }
 
-    /** Adds units that are done. */
+    /** Records completed units of work. */
     public void add(long units) {
         done += units;
         long now = clockNanos.getAsLong();
@@ -48,12 +48,12 @@ public final class ProgressBar {
         }
     }
 
-    /** Draws at once, since the next step reports no progress until it is done. */
+    /** Draws immediately, since the next step reports no progress until it finishes. */
     public void show() {
         if (drawn) draw(clockNanos.getAsLong());
     }
 
-    /** Draws the last state and ends the line. */
+    /** Draws the final state and ends the line. */
     public void end() {
         if (drawn) {
             draw(clockNanos.getAsLong());

@@ -5,9 +5,9 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Text that may hold bytes that are not valid UTF-8: keys and values on a command line are bytes, and members of etcd
- * before 3.7 take any from their clients for names. Such a byte {@code b} stands in a string as the lone surrogate
- * {@code U+DC00 + b}, so every sequence of bytes has exactly one string and comes back from it unchanged.
+ * Strings that may carry invalid UTF-8. Keys and values on a command line are arbitrary bytes, and etcd members before
+ * 3.7 accept arbitrary bytes from clients as names. An invalid byte {@code b} is represented by the lone surrogate
+ * {@code U+DC00 + b}, so every byte sequence maps to exactly one string and round-trips unchanged.
  */
 public final class RawText {
     private static final int ESCAPE = 0xdc00;
@@ -15,13 +15,13 @@ public final class RawText {
 
     private RawText() {}
 
-    /** The string of these bytes. */
+    /** Decodes the bytes losslessly. */
     public static String of(Bytes bytes) {
         String text = bytes.toUtf8();
         return text.indexOf(REPLACEMENT) < 0 ? text : of(bytes.toByteArray());
     }
 
-    /** The string of these bytes. */
+    /** Decodes the bytes losslessly. */
     public static String of(byte[] bytes) {
         StringBuilder text = new StringBuilder(bytes.length);
         int at = 0;
@@ -37,7 +37,7 @@ public final class RawText {
         return text.toString();
     }
 
-    /** The bytes of this string. */
+    /** Encodes the string back to its bytes. */
     public static byte[] bytes(String text) {
         boolean plain = true;
         for (int i = 0; i < text.length() && plain; i++) plain = !Character.isSurrogate(text.charAt(i));
@@ -56,12 +56,12 @@ public final class RawText {
         return bytes.toByteArray();
     }
 
-    /** Whether the string's bytes are UTF-8. */
+    /** Whether the string represents valid UTF-8. */
     public static boolean isUtf8(String text) {
         return text.codePoints().noneMatch(RawText::isEscape);
     }
 
-    /** The string with U+FFFD in place of each byte that is not UTF-8, for readers that accept nothing else. */
+    /** Replaces each invalid byte with U+FFFD, for consumers that accept only valid UTF-8. */
     public static String shown(String text) {
         if (isUtf8(text)) return text;
         StringBuilder shown = new StringBuilder(text.length());
@@ -74,8 +74,8 @@ public final class RawText {
     }
 
     /**
-     * How many bytes the UTF-8 character at this place has; 0 where there is none. Overlong forms and surrogates are
-     * none.
+     * The byte length of the UTF-8 character at this offset, or 0 if it is invalid. Overlong forms and surrogates are
+     * invalid.
      */
     static int runeBytes(byte[] bytes, int at) {
         int first = bytes[at] & 0xff;

@@ -6,20 +6,21 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * Command lines and variables in a form that others may read: every word in its place, with asterisks for passwords.
+ * Redacts command lines and environment variables for display. Every argument keeps its position, and passwords become
+ * asterisks.
  */
 public final class ShownLine {
     private static final String HIDDEN = "***";
     private static final Pattern SECRET = Pattern.compile("passw|secret|credential");
-    /** The password in front of a URL's host. */
+    /** Matches the password before a URL's host. */
     private static final Pattern OF_URL = Pattern.compile("(?<=://)([^/?#@,:]*):[^/?#,]*@");
 
     private ShownLine() {}
 
-    /** The words of a command line. */
+    /** Redacts the arguments of a command line. */
     public static List<String> of(List<String> words) {
         List<String> shown = new ArrayList<>(words.size());
-        String flag = ""; // whose value may be the next word
+        String flag = ""; // the flag whose value may come next
         for (String word : words) {
             int equals = word.indexOf('=');
             if (!word.startsWith("-") || isSecret(flag)) {
@@ -36,7 +37,7 @@ public final class ShownLine {
         return shown;
     }
 
-    /** The value of a flag or variable of that name. */
+    /** Redacts the value of the named flag or variable. */
     public static String value(String name, String value) {
         if (isSecret(name)) return value.isEmpty() ? "" : HIDDEN;
         int colon = value.indexOf(':');

@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** A framed table of text: the header centred, cells to the right, columns as wide as their widest cell. */
+/** A bordered text table with a centred header and right-aligned cells. Each column is as wide as its widest cell. */
 public final class TextTable {
     private final List<List<String>> rows = new ArrayList<>();
     private final int columns;
 
-    /** A table with this header; it is printed in capitals, with blanks for underscores. */
+    /** Creates a table. The header is printed in upper case, with underscores replaced by spaces. */
     public TextTable(String... header) {
         columns = header.length;
         rows.add(List.of(header).stream()
@@ -17,13 +17,13 @@ public final class TextTable {
                 .toList());
     }
 
-    /** Adds a line. */
+    /** Adds a row. */
     public TextTable row(String... cells) {
         rows.add(List.of(cells).stream().map(String::strip).toList());
         return this;
     }
 
-    /** The text, with line ends. */
+    /** Renders the table, including newlines. */
     public String text() {
         int[] widths = new int[columns];
         for (List<String> row : rows) {

@@ -2,17 +2,20 @@ package io.binnacle.base.json;
 
 import java.io.IOException;
 
-/** A text is not JSON, or not what was wanted; the message is in the words that etcd's clients know. */
+/**
+ * The input is not valid JSON or does not have the expected structure. The message matches the one etcd's clients
+ * expect.
+ */
 public final class BadJson extends IOException {
 
     private static final long serialVersionUID = 1L;
 
-    /** With what is told of it. */
+    /** Takes the error message. */
     public BadJson(String message) {
         super(message);
     }
 
-    /** What the client is told. */
+    /** The client-facing error message. */
     public String text() {
         return String.valueOf(getMessage());
     }

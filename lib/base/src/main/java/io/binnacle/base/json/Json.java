@@ -9,22 +9,22 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A JSON document as a tree, for the small ones that members store and send each other. What is asked of a value that
- * is not there, or is of another kind, is absent, empty, false or null as well. Immutable.
+ * A JSON tree for the small documents that members store and exchange. On a missing value or one of another kind,
+ * accessors return absent, empty, false or null. Immutable.
  */
 public final class Json {
 
-    /** What a value is. */
+    /** The type of a value. */
     public enum Kind {
-        /** There is none. */
+        /** A missing value. */
         ABSENT,
-        /** The word {@code null}. */
+        /** The literal {@code null}. */
         NULL,
         /** {@code true} or {@code false}. */
         BOOLEAN,
         /** A number of any form. */
         NUMBER,
-        /** Text. */
+        /** A string. */
         STRING,
         /** Elements in order. */
         ARRAY,
@@ -32,10 +32,7 @@ public final class Json {
         OBJECT
     }
 
-    /**
-     * None of our documents nests deeper than three times; so the sender of a text does not choose how much stack it
-     * takes.
-     */
+    /** Bounds the stack depth that a sender can force. Our own documents nest at most three levels. */
     private static final int DEPTH_MAX = 64;
 
     private static final Json ABSENT = new Json(Kind.ABSENT, "", List.of(), Map.of());
@@ -53,9 +50,9 @@ public final class Json {
     }
 
     /**
-     * Reads one document.
+     * Parses one document.
      *
-     * @throws BadJson if the text is none, in the words of Go's {@code json.Unmarshal}, or nests too deep
+     * @throws BadJson if the JSON is invalid, with the message of Go's {@code json.Unmarshal}, or is nested too deeply
      */
     public static Json parse(Bytes text) throws BadJson {
         JsonValues values = new JsonValues(Integer.MAX_VALUE);
@@ -71,7 +68,7 @@ public final class Json {
         return value(new JsonText(document), 0);
     }
 
-    /** Nothing but blanks may stand around the document. */
+    /** Only whitespace may surround the document. */
     private static void checkEnd(Bytes text, int documentBytes) throws BadJson {
         int at = 0;
         while (JsonValues.isBlank(text.at(at))) at++;
@@ -99,7 +96,7 @@ public final class Json {
     private static Json object(JsonText text, int depth) throws BadJson {
         Map<String, Json> fields = new LinkedHashMap<>();
         text.take();
-        // of equal names the last counts, as in Go
+        // the last duplicate wins, as in Go
         while (text.peek() != '}') fields.put(text.string(), value(text, depth + 1));
         text.take();
         return new Json(Kind.OBJECT, "", List.of(), Collections.unmodifiableMap(fields));
@@ -113,7 +110,7 @@ public final class Json {
         return new Json(Kind.ARRAY, "", List.copyOf(elements), Map.of());
     }
 
-    /** What it is. */
+    /** This value's type. */
     public Kind kind() {
         return kind;
     }
@@ -123,7 +120,7 @@ public final class Json {
         return fields.getOrDefault(name, ABSENT);
     }
 
-    /** The fields in their order. */
+    /** The fields, in document order. */
     public Map<String, Json> fields() {
         return fields;
     }
@@ -133,23 +130,23 @@ public final class Json {
         return elements;
     }
 
-    /** A string's characters; a number or word as it is written. */
+    /** A string's contents, or the source text of a number or literal. */
     public String text() {
         return text;
     }
 
-    /** The texts of all elements. */
+    /** The text of each element. */
     public List<String> texts() {
         return elements.stream().map(Json::text).toList();
     }
 
-    /** Whether it is the word {@code true}. */
+    /** Whether this is the literal {@code true}. */
     public boolean isTrue() {
         return kind == Kind.BOOLEAN && text.equals("true");
     }
 
     /**
-     * A number that is written without fraction and exponent and fits into 64 bits with sign; null if it is not one.
+     * The value as a signed 64-bit integer; null if it is not a number, has a fraction or exponent, or is out of range.
      */
     public @Nullable Long whole() {
         if (kind != Kind.NUMBER) return null;

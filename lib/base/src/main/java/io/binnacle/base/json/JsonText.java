@@ -6,9 +6,8 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Reads the tokens of a JSON value whose grammar is known to be right. What may still be wrong is in strings: bytes
- * that are not UTF-8, and halves of surrogate pairs. Places are told in lines and characters, from 1. Owned by one
- * thread.
+ * Tokenizes a JSON value whose syntax is already validated. Only strings can still be invalid, through malformed UTF-8
+ * or unpaired surrogates. Errors give 1-based line and character positions. Confined to one thread.
  */
 public final class JsonText {
 
@@ -17,7 +16,7 @@ public final class JsonText {
     private final int end;
     private int at;
 
-    /** Reads such a value from its beginning. */
+    /** Starts at the beginning of a validated value. */
     public JsonText(Bytes json) {
         array = json.array();
         start = json.offset();
@@ -25,33 +24,33 @@ public final class JsonText {
         at = start;
     }
 
-    /** Where the next token is, once {@link #peek} has been asked. */
+    /** The position of the next token, after a call to {@link #peek}. */
     public int position() {
         return at;
     }
 
-    /** Goes back to a place that {@link #position} told. */
+    /** Rewinds to an offset returned by {@link #position}. */
     public void seek(int position) {
         at = position;
     }
 
-    /** The first byte of the next token: blanks, commas and colons are passed over. */
+    /** The first byte of the next token, skipping whitespace, commas and colons. */
     public int peek() {
         while (at < end && " \t\r\n,:".indexOf(array[at]) >= 0) at++;
         return at < end ? array[at] & 0xff : -1;
     }
 
-    /** Takes a token of one byte. */
+    /** Consumes a one-byte token. */
     public void take() {
         at++;
     }
 
-    /** The bytes from a place on up to here. */
+    /** The text from the given position to the current one. */
     public String since(int from) {
         return new String(array, from, at - from, StandardCharsets.UTF_8);
     }
 
-    /** Takes the next token and gives it as it stands. */
+    /** Consumes the next token and returns its source text. */
     public String token() throws BadJson {
         int first = peek();
         int from = at;
@@ -65,7 +64,7 @@ public final class JsonText {
         return since(from);
     }
 
-    /** Takes a whole value, to throw it away; its strings must be right all the same. */
+    /** Skips a whole value, still validating its strings. */
     public void skipValue() throws BadJson {
         int open = 0;
         do {
@@ -79,7 +78,7 @@ public final class JsonText {
         } while (open > 0);
     }
 
-    /** Takes a string. */
+    /** Reads a string. */
     public String string() throws BadJson {
         peek();
         int from = at;
@@ -125,7 +124,7 @@ public final class JsonText {
             case 'r' -> text.append('\r');
             case 't' -> text.append('\t');
             case 'u' -> unicode(token, text);
-            default -> text.append((char) kind); // itself
+            default -> text.append((char) kind); // the character itself
         }
     }
 
@@ -144,7 +143,7 @@ public final class JsonText {
         text.append(second);
     }
 
-    /** Bytes as Go shows them between quotes. */
+    /** Escapes bytes as Go does in a quoted string. */
     private String quoted(int from, int to) {
         StringBuilder text = new StringBuilder();
         for (int each = from; each < to; each++) {
@@ -165,12 +164,12 @@ public final class JsonText {
         return (char) value;
     }
 
-    /** What a client is told about an error of grammar. */
+    /** Creates the client-facing syntax error. */
     public BadJson syntax(int position, String what) {
         return new BadJson("proto: syntax error " + place(position) + ": " + what);
     }
 
-    /** What a client is told about a value that does not fit the message. */
+    /** Creates the client-facing error for a value that does not match the message type. */
     public BadJson error(int position, String what) {
         return new BadJson("proto: " + place(position) + ": " + what);
     }
@@ -182,7 +181,7 @@ public final class JsonText {
             if (array[each] == '\n') {
                 line++;
                 column = 1;
-            } else if ((array[each] & 0xc0) != 0x80) { // not within a character
+            } else if ((array[each] & 0xc0) != 0x80) { // not a UTF-8 continuation byte
                 column++;
             }
         }

@@ -4,38 +4,38 @@ import io.binnacle.base.Bytes;
 import java.util.Arrays;
 
 /**
- * Cuts JSON values out of bytes that come in pieces, each byte looked at once. What is not JSON is told in the words of
- * Go's decoder, which clients see. Owned by one loop.
+ * Splits chunked input into JSON values in a single pass. Errors are visible to clients and use the messages of Go's
+ * decoder. Confined to one event loop.
  */
 public final class JsonValues {
 
-    /** As deep as Go's decoder goes. */
+    /** The nesting limit of Go's decoder. */
     static final int DEPTH_MAX = 10_000;
-    /** Why a value is broken that the end of all bytes cuts short. */
+    /** The error for a value truncated by the end of input. */
     static final String CUT_SHORT = "unexpected EOF";
 
-    /** What comes next. */
+    /** The result of scanning for the next value. */
     public sealed interface Next {}
 
-    /** A whole value, without the blanks around it. */
+    /** A complete value, without surrounding whitespace. */
     public record Value(Bytes json) implements Next {}
 
     /** More bytes are needed. */
     public record Unfinished() implements Next {}
 
-    /** The bytes have ended between two values. */
+    /** The input ended between values. */
     public record End() implements Next {}
 
-    /** No JSON; nothing comes after it. */
+    /** Invalid JSON. No further values follow. */
     public record Broken(String reason) implements Next {}
 
-    /** A value longer than allowed; nothing comes after it. */
+    /** A value exceeded the size limit. No further values follow. */
     public record TooLong(int bytes) implements Next {}
 
     private static final Next UNFINISHED = new Unfinished();
     private static final Next END = new End();
 
-    /** What the next byte may be. */
+    /** The scanner state, which determines the bytes allowed next. */
     private enum State {
         VALUE,
         VALUE_OR_CLOSE,
@@ -56,7 +56,7 @@ public final class JsonValues {
         LITERAL
     }
 
-    /** What became of a byte. */
+    /** The result of scanning one byte. */
     private enum Step {
         TAKEN,
         ENDS_VALUE,
@@ -64,7 +64,7 @@ public final class JsonValues {
         WRONG
     }
 
-    /** What is open: its parts in turn. */
+    /** The states of an open object or array. */
     private static final byte OBJECT_KEY = 1;
 
     private static final byte OBJECT_VALUE = 2;
@@ -72,24 +72,24 @@ public final class JsonValues {
 
     private final int bytesMax;
     private byte[] buffer = new byte[512];
-    private int start; // of the value
-    private int at; // the next byte to look at
+    private int start; // start of the current value
+    private int at; // next byte to scan
     private int end;
     private boolean ended;
-    private Next last = UNFINISHED; // once Broken or TooLong, for ever
+    private Next last = UNFINISHED; // Broken and TooLong are permanent
     private State state = State.VALUE;
     private byte[] open = new byte[16];
     private int depth;
     private String literal = "";
-    private int matched; // of the literal, or hexadecimal digits
-    private String context = ""; // where the wrong byte stands
+    private int matched; // literal characters or hex digits matched
+    private String context = ""; // error context of the invalid byte
 
-    /** With the longest value that is accepted. */
+    /** Takes the maximum size of a value. */
     public JsonValues(int bytesMax) {
         this.bytesMax = bytesMax;
     }
 
-    /** Takes the next piece. */
+    /** Appends the next chunk of input. */
     public void feed(Bytes piece) {
         if (end + piece.length() > buffer.length) {
             int kept = end - start;
@@ -106,7 +106,7 @@ public final class JsonValues {
         end += piece.length();
     }
 
-    /** There are no more pieces. */
+    /** Signals the end of input. */
     public void ended() {
         ended = true;
     }
@@ -276,7 +276,7 @@ public final class JsonValues {
         return isDigit(c) ? to(State.EXPONENT_DIGITS) : wrong("in exponent of numeric literal");
     }
 
-    /** Behind a value or a key. */
+    /** Handles a byte after a value or key. */
     private Step after(int c) {
         if (depth == 0) return Step.NEXT_VALUES;
         if (isBlank(c)) return to(State.AFTER);
@@ -298,7 +298,7 @@ public final class JsonValues {
         return depth == 0 ? Step.ENDS_VALUE : Step.TAKEN;
     }
 
-    /** A byte as Go shows it: it takes bytes for characters of Latin-1. */
+    /** Quotes a byte as Go does, treating it as a Latin-1 character. */
     static String quoted(int c) {
         return switch (c) {
             case '\'' -> "'\\''";

@@ -1,8 +1,8 @@
 /**
- * JSON as members store and exchange it, and as clients of the gateway send it.
+ * Parses the JSON that members store and exchange and that gateway clients send.
  *
  * <p>Entry points: {@link io.binnacle.base.json.Json} for a whole document, {@link io.binnacle.base.json.JsonValues}
- * for values that come in pieces. Owning thread: the caller's. Must not know: anything of the server.
+ * for chunked input. Runs on the caller's thread. Must not depend on the rest of the server.
  */
 @NullMarked
 package io.binnacle.base.json;

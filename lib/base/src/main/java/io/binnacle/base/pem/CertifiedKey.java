@@ -16,9 +16,9 @@ import java.security.interfaces.RSAKey;
 import java.util.List;
 
 /**
- * A private key with its certificate chain. Errors in a file are reported in the words of Go's TLS.
+ * A private key with its certificate chain. Invalid files are reported with Go's TLS error messages.
  *
- * @param chain its own certificate first
+ * @param chain the certificate chain, leaf first
  */
 public record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
 
@@ -30,7 +30,7 @@ public record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
         chain = List.copyOf(chain);
     }
 
-    /** A certificate and a key that are both good, but not each other's. */
+    /** Thrown when a certificate and a key are both valid but do not match. */
     public static final class Mismatch extends InvalidKeyException {
         private static final long serialVersionUID = 1L;
 
@@ -40,10 +40,10 @@ public record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
     }
 
     /**
-     * Reads both from PEM.
+     * Parses a certificate and key from PEM.
      *
-     * @throws Mismatch if they do not belong together
-     * @throws GeneralSecurityException if one of them cannot be used
+     * @throws Mismatch if they do not match
+     * @throws GeneralSecurityException if either is unusable
      */
     public static CertifiedKey of(Bytes certificate, Bytes key) throws GeneralSecurityException {
         List<String> labels = PemFile.labels(certificate);
@@ -67,7 +67,8 @@ public record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
     }
 
     /**
-     * Whether they have the same modulus, or where there is none, whether what the one signs the other finds genuine.
+     * Whether the keys form a pair. Compares the moduli of RSA keys; otherwise signs with one key and verifies with the
+     * other.
      */
     private static boolean belongTogether(PrivateKey key, PublicKey shown) throws GeneralSecurityException {
         if (key instanceof RSAKey one && shown instanceof RSAKey other) {
@@ -110,7 +111,7 @@ public record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
         }
     }
 
-    /** All of a small file; an error says what Go's says. */
+    /** Reads a small file in full. Error messages match Go's. */
     public static Bytes read(Path file) throws IOException {
         try {
             return Bytes.of(Files.readAllBytes(file));

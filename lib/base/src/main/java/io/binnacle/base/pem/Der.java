@@ -4,29 +4,29 @@ import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 
-/** The few elements of ASN.1's distinguished encoding that keys and certificates are built from. Pure functions. */
+/** Encodes the subset of ASN.1 DER that keys and certificates need. Pure functions. */
 public final class Der {
 
-    /** Tag of an ordered group. */
+    /** The SEQUENCE tag: an ordered group. */
     public static final int SEQUENCE = 0x30;
-    /** Tag of an unordered group. */
+    /** The SET tag: an unordered group. */
     public static final int SET = 0x31;
-    /** Tag of a truth value. */
+    /** The BOOLEAN tag. */
     public static final int BOOLEAN = 1;
-    /** Tag of bits. */
+    /** The BIT STRING tag. */
     public static final int BIT_STRING = 3;
-    /** Tag of bytes. */
+    /** The OCTET STRING tag. */
     public static final int OCTETS = 4;
-    /** Tag of a text in UTF-8. */
+    /** The UTF8String tag. */
     public static final int UTF8 = 12;
-    /** Tag of a time with two digits of the year. */
+    /** The UTCTime tag: a time with a two-digit year. */
     public static final int UTC_TIME = 23;
-    /** Tag of a time with the whole year. */
+    /** The GeneralizedTime tag: a time with the full year. */
     public static final int GENERALIZED_TIME = 24;
 
     private Der() {}
 
-    /** One element: tag, length, content. */
+    /** Encodes one element: tag, length, content. */
     public static byte[] of(int tag, byte[]... content) {
         byte[] body = concat(content);
         byte[] length;
@@ -40,17 +40,17 @@ public final class Der {
         return concat(new byte[] {(byte) tag}, length, body);
     }
 
-    /** A number. */
+    /** Encodes an integer. */
     public static byte[] integer(BigInteger value) {
         return of(2, value.toByteArray());
     }
 
-    /** A text of ASCII characters. */
+    /** Encodes an ASCII string. */
     public static byte[] text(int tag, String text) {
         return of(tag, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** An object identifier in dotted form. */
+    /** Encodes an object identifier given in dotted form. */
     public static byte[] oid(String dotted) {
         String[] arcs = dotted.split("\\.", -1);
         ByteArrayOutputStream body = new ByteArrayOutputStream();
@@ -65,12 +65,12 @@ public final class Der {
         return of(6, body.toByteArray());
     }
 
-    /** A bit string of whole bytes. */
+    /** Encodes a bit string of whole bytes. */
     public static byte[] bits(byte[] bytes) {
         return of(BIT_STRING, new byte[1], bytes);
     }
 
-    /** Some bytes behind each other. */
+    /** Concatenates byte arrays. */
     public static byte[] concat(byte[]... parts) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         for (byte[] part : parts) all.writeBytes(part);

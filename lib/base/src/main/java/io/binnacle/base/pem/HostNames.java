@@ -23,7 +23,7 @@ public final class HostNames {
 
     private HostNames() {}
 
-    /** The DNS names that the certificate is valid for; not its common name. */
+    /** The DNS names the certificate is valid for, excluding its common name. */
     public static List<String> dnsNames(X509Certificate certificate) {
         return alternatives(certificate, DNS);
     }
@@ -48,16 +48,16 @@ public final class HostNames {
             }
             return names;
         } catch (CertificateParsingException malformed) {
-            return List.of(); // valid for nothing
+            return List.of(); // not valid for any name
         }
     }
 
-    /** Whether the certificate is valid for a host; a leftmost label {@code *} stands for any one label. */
+    /** Whether the certificate is valid for a host; a leftmost {@code *} matches any single label. */
     public static boolean covers(X509Certificate certificate, String host) {
         return mismatch(certificate, host).isEmpty();
     }
 
-    /** Why the certificate is not valid for a host, name or address, in the words of Go's x509; empty if it is. */
+    /** Go's x509 error message for a certificate that does not cover this host name or address; empty if it does. */
     public static String mismatch(X509Certificate certificate, String host) {
         String bare = host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
         InetAddress address = literal(bare);
@@ -95,7 +95,7 @@ public final class HostNames {
         return certificate.getExtensionValue("2.5.29.17") != null;
     }
 
-    /** The address that a text in digits stands for; null for a name. Nothing is looked up. */
+    /** Parses an IP literal, or returns null for a host name. Performs no DNS lookup. */
     public static @Nullable InetAddress literal(String text) {
         if (!LITERAL.matcher(text).matches()) return null;
         try {
@@ -110,7 +110,7 @@ public final class HostNames {
         byte[] bytes = address.getAddress();
         if (bytes.length == 4) return address.getHostAddress();
         int from = -1;
-        int longest = 1; // a single group of zeros is written out
+        int longest = 1; // a single zero group is not compressed
         for (int at = 0; at < 8; at++) {
             int end = at;
             while (end < 8 && bytes[2 * end] == 0 && bytes[2 * end + 1] == 0) end++;
@@ -133,7 +133,7 @@ public final class HostNames {
         return text.toString();
     }
 
-    /** The common name of the subject, the last one if there are several; empty without one. */
+    /** The subject's common name: the last if there are several, or empty if there is none. */
     public static String commonName(X509Certificate certificate) {
         try {
             for (Rdn part : new LdapName(certificate.getSubjectX500Principal().getName())

@@ -8,8 +8,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 
 /**
- * Shows one certificate to every server that asks for one, whichever authorities the server names, as etcd does. The
- * JDK's own managers take keys from a store, which encrypts a key and decrypts it again: a third of a second in a young
+ * Presents the same certificate to every server that requests one, regardless of the CAs the server lists, as in etcd.
+ * The JDK's key managers use a keystore, which encrypts and then decrypts the key, taking a third of a second in a cold
  * JVM. Immutable.
  */
 public final class OwnKey extends X509ExtendedKeyManager {
@@ -18,7 +18,7 @@ public final class OwnKey extends X509ExtendedKeyManager {
 
     private final CertifiedKey own;
 
-    /** Shows that certificate. */
+    /** Creates a key manager that presents the given certificate. */
     public OwnKey(CertifiedKey own) {
         this.own = own;
     }

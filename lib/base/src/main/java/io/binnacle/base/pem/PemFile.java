@@ -22,17 +22,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Keys and certificates of a PEM text (RFC 7468), in the forms that OpenSSL and Go write: PKCS #8, PKCS #1 and SEC 1
- * for private keys, X.509 for public keys and certificates. Pure functions.
+ * Parses keys and certificates from PEM (RFC 7468) in the formats OpenSSL and Go write: PKCS #8, PKCS #1 and SEC 1 for
+ * private keys, X.509 for public keys and certificates. Pure functions.
  */
 public final class PemFile {
 
     private static final Pattern BLOCK = Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----\\r?\\n([^-]*)-----END \\1-----");
     /** INTEGER 0, the version of a PKCS #8 structure. */
     private static final byte[] VERSION = Der.integer(BigInteger.ZERO);
-    /** The algorithm of an RSA key, with NULL for its parameters. */
+    /** The RSA algorithm identifier, with NULL parameters. */
     private static final byte[] RSA = Der.of(Der.SEQUENCE, Der.oid("1.2.840.113549.1.1.1"), new byte[] {5, 0});
-    /** A key on an elliptic curve. */
+    /** The OID for elliptic-curve keys. */
     private static final byte[] EC = Der.oid("1.2.840.10045.2.1");
     /** P-256, P-384 and P-521. */
     private static final List<byte[]> CURVES =
@@ -44,12 +44,12 @@ public final class PemFile {
 
     private record Block(String label, Bytes der) {}
 
-    /** What the blocks of the text say that they are, in their order; empty if there is none. */
+    /** The labels of the PEM blocks, in order; empty if there are no blocks. */
     public static List<String> labels(Bytes text) {
         return blocks(text).stream().map(Block::label).toList();
     }
 
-    /** All certificates of the text in their order; empty if there is none. */
+    /** All certificates in the input, in order; may be empty. */
     public static List<X509Certificate> certificates(Bytes text) throws CertificateException {
         CertificateFactory factory = CertificateFactory.getInstance("X.509");
         List<X509Certificate> all = new ArrayList<>();
@@ -61,9 +61,9 @@ public final class PemFile {
     }
 
     /**
-     * The first private key of the text.
+     * The first private key in the input.
      *
-     * @throws InvalidKeyException if there is none, or none of a known form
+     * @throws InvalidKeyException if there is no key in a supported format
      */
     public static PrivateKey privateKey(Bytes text) throws InvalidKeyException {
         for (Block block : blocks(text)) {
@@ -78,16 +78,16 @@ public final class PemFile {
                     return pkcs8(wrapped(
                             Der.of(Der.SEQUENCE, EC, curveOf(block.der.toByteArray())), block.der.toByteArray()));
                 }
-                default -> {} // parameters of a curve, or certificates, may stand before the key
+                default -> {} // curve parameters or certificates may precede the key
             }
         }
         throw new InvalidKeyException("failed to find a private key in the PEM input");
     }
 
     /**
-     * The first public key of the text, or that of the first certificate.
+     * The first public key in the input, or the key of the first certificate.
      *
-     * @throws InvalidKeyException if there is none, or none of a known form
+     * @throws InvalidKeyException if there is no key in a supported format
      */
     public static PublicKey publicKey(Bytes text) throws InvalidKeyException {
         for (Block block : blocks(text)) {
@@ -105,7 +105,7 @@ public final class PemFile {
                         throw new InvalidKeyException(malformed.getMessage(), malformed);
                     }
                 }
-                default -> {} // looked over, as above
+                default -> {} // skipped, as above
             }
         }
         throw new InvalidKeyException("failed to find a public key in the PEM input");
@@ -119,7 +119,7 @@ public final class PemFile {
                 blocks.add(new Block(
                         matcher.group(1), Bytes.of(Base64.getMimeDecoder().decode(matcher.group(2)))));
             } catch (IllegalArgumentException notBase64) {
-                // No block, as for Go's reader.
+                // Skip the invalid block, as Go's decoder does.
             }
         }
         return blocks;
@@ -130,7 +130,7 @@ public final class PemFile {
             try {
                 return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(der));
             } catch (GeneralSecurityException another) {
-                // A key of one of the other kinds.
+                // Try the next algorithm.
             }
         }
         throw new InvalidKeyException("a private key that is neither RSA nor of a known curve");
@@ -141,7 +141,7 @@ public final class PemFile {
             try {
                 return KeyFactory.getInstance(algorithm).generatePublic(new X509EncodedKeySpec(der));
             } catch (GeneralSecurityException another) {
-                // A key of one of the other kinds.
+                // Try the next algorithm.
             }
         }
         throw new InvalidKeyException("a public key that is neither RSA nor of a known curve");
@@ -151,7 +151,7 @@ public final class PemFile {
         return Der.of(Der.SEQUENCE, VERSION, algorithm, Der.of(Der.OCTETS, key));
     }
 
-    /** The curve's name that an SEC 1 key carries in its field [0]. */
+    /** The named curve in field [0] of an SEC 1 key. */
     private static byte[] curveOf(byte[] sec1) throws InvalidKeyException {
         for (byte[] curve : CURVES) {
             for (int at = 0; at + curve.length <= sec1.length; at++) {

@@ -1,5 +1,5 @@
 /**
- * Keys and certificates as text files hold them, and the names that certificates are valid for.
+ * Keys and certificates in PEM files, and the names that certificates are valid for.
  *
  * <p>Entry point: {@link io.binnacle.base.pem.PemFile}. Owning thread: any; pure functions. Must not know: connections.
  */

@@ -3,14 +3,14 @@ package io.binnacle.base.url;
 import io.binnacle.base.command.GoQuote;
 import io.binnacle.base.url.MemberUrl.Invalid;
 
-/** IPv6 addresses as they stand between brackets, perhaps with a zone. */
+/** IPv6 literals as written between brackets, with an optional zone. */
 final class Ip6Literal {
 
     private static final int GROUPS = 8;
 
     private Ip6Literal() {}
 
-    /** Refuses anything that is not an address. */
+    /** Rejects anything that is not an IPv6 address. */
     static void check(String text) throws Invalid {
         int percent = text.indexOf('%');
         String address = percent < 0 ? text : text.substring(0, percent);
@@ -21,7 +21,7 @@ final class Ip6Literal {
         }
     }
 
-    /** Whether the text is an address of either kind. */
+    /** Whether the text is an IPv4 or IPv6 address. */
     static boolean isAddress(String text) {
         return isIp4(text) || isIp6(text);
     }
@@ -36,10 +36,7 @@ final class Ip6Literal {
         return first >= 0 && last >= 0 && first + last < GROUPS;
     }
 
-    /**
-     * How many groups of 16 bits the text has; -1 if it is not a row of them. An IPv4 address at the end counts for
-     * two.
-     */
+    /** The number of 16-bit groups in the text, or -1 if it is malformed. A trailing IPv4 address counts as two. */
     private static int groups(String text) {
         String[] parts = text.split(":", -1);
         int count = 0;

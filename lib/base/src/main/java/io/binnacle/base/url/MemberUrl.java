@@ -5,20 +5,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The URL of a member, read by the rules of etcd and so of Go: for flags, for requests and for what is dialled. Any
- * text is either read or refused with {@link Invalid}.
+ * A member URL, parsed by etcd's (and thus Go's) rules. Used for flags, requests and dial targets. Every input either
+ * parses or is rejected with {@link Invalid}.
  *
- * @param text as etcd stores and prints it
+ * @param text the URL as etcd stores and prints it
  * @param scheme http, https, unix or unixs
- * @param host name or address, an IPv6 address without brackets; empty for none and for a socket file
- * @param port its digits, which may stand for more than there are ports; empty for none
- * @param file the path of a socket file; else empty
+ * @param host a name or address (IPv6 without brackets); empty if absent or for a Unix socket
+ * @param port the port digits, possibly out of range; empty if absent
+ * @param file the path of a Unix socket, otherwise empty
  */
 public record MemberUrl(String text, String scheme, String host, String port, String file) {
 
     private static final int PORT_MAX = 65_535;
 
-    /** The text is not the URL of a member; the message says why, in etcd's words. */
+    /** Thrown for an invalid member URL. The message matches etcd's. */
     public static final class Invalid extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -27,7 +27,7 @@ public record MemberUrl(String text, String scheme, String host, String port, St
         }
     }
 
-    /** Reads one URL; blanks around it do not count. */
+    /** Parses one URL, ignoring surrounding whitespace. */
     public static MemberUrl of(String given) throws Invalid {
         String text = trimmed(given);
         UrlParts parts = UrlParts.of(text);
@@ -52,7 +52,7 @@ public record MemberUrl(String text, String scheme, String host, String port, St
         }
     }
 
-    /** Reads once more what {@link #text} has given. */
+    /** Re-parses a string returned by {@link #text}. */
     public static MemberUrl again(String text) {
         try {
             return of(text);
@@ -69,34 +69,34 @@ public record MemberUrl(String text, String scheme, String host, String port, St
         return texts;
     }
 
-    /** Whether it asks for TLS. */
+    /** Whether the scheme requires TLS. */
     public boolean secure() {
         return scheme.equals("https") || scheme.equals("unixs");
     }
 
-    /** Whether it names a socket file, and so neither host nor port. */
+    /** Whether the URL names a Unix socket, and so has no host or port. */
     public boolean socketFile() {
         return scheme.startsWith("unix");
     }
 
-    /** The port, that of the scheme where none is given; above 65535 for any number that is not a port. */
+    /** The port, or the scheme's default if absent. An out-of-range port yields a value above 65535. */
     public int portNumber() {
         if (port.isEmpty()) return secure() ? 443 : 80;
         String digits = port.replaceFirst("^0+(?=.)", "");
         return digits.length() > 9 ? Integer.MAX_VALUE : Integer.parseInt(digits);
     }
 
-    /** Whether the host is an address, which needs no look-up; one with a zone is none for etcd. */
+    /** Whether the host is an IP literal, which needs no lookup. As in etcd, an address with a zone does not count. */
     public boolean hasAddress() {
         return Ip6Literal.isAddress(host);
     }
 
-    /** Whether there can be such a port at all. */
+    /** Whether the port is in range. */
     public boolean hasPossiblePort() {
         return portNumber() <= PORT_MAX;
     }
 
-    /** Where the port's colon stands in {@code host:port}; -1 if the text has another form. */
+    /** The index of the separator in {@code host:port}, or -1 if the text is not in that form. */
     private static int portColon(String address) {
         int end = address.startsWith("[") ? address.indexOf(']') + 1 : 0;
         String outside = address.substring(end);
@@ -109,7 +109,7 @@ public record MemberUrl(String text, String scheme, String host, String port, St
         return RawText.of(UrlParts.bytes(bytes));
     }
 
-    /** Without Go's blanks at its ends; Java has another idea of them. */
+    /** Trims whitespace by Go's definition, which differs from Java's. */
     private static String trimmed(String text) {
         int from = 0;
         int to = text.length();

@@ -5,14 +5,14 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** URLs of members with names resolved to addresses, so that two spellings of one place compare as equal. */
+/** Resolves the host names in member URLs, so that two spellings of the same endpoint compare equal. */
 public final class ResolvedUrls {
 
     private ResolvedUrls() {}
 
     /**
-     * The URLs, sorted. Socket files stay as they are, and so does {@code localhost}: for etcd it is another place than
-     * its address.
+     * The resolved URLs, sorted. Unix sockets are left unchanged, as is {@code localhost}, which etcd treats as
+     * distinct from its address.
      */
     public static List<String> of(List<String> urls) throws UnknownHostException {
         List<String> resolved = new ArrayList<>();

@@ -3,12 +3,12 @@ package io.binnacle.base.url;
 import io.binnacle.base.command.CommandFailure;
 import java.util.List;
 
-/** URLs of members on the command lines of the tools. */
+/** Validates member URLs on the tools' command lines. */
 public final class UrlCheck {
 
     private UrlCheck() {}
 
-    /** URLs separated by commas, sorted; the failure's message names the first bad one in etcd's words. */
+    /** Parses and sorts comma-separated URLs. Fails with etcd's message for the first invalid one. */
     public static List<String> list(String text) throws CommandFailure {
         try {
             return MemberUrl.sorted(List.of(text.split(",", -1)));

@@ -4,19 +4,19 @@ import io.binnacle.base.command.GoQuote;
 import io.binnacle.base.url.MemberUrl.Invalid;
 
 /**
- * What may stand in the parts of a URL, as it is or escaped ({@code %41}), by Go's rules. Strings hold one byte in each
- * character.
+ * Go's rules for the characters allowed in each URL component, literally or escaped ({@code %41}). Strings hold one
+ * byte per character.
  */
 enum UrlPart {
-    /** A name or its password. */
+    /** A user name or password. */
     USER("$&+,;=", "$&+,;=!'()*:%@"),
     /** Host and port. */
     HOST("!$&'()*+,;=:[]<>\"", ""),
-    /** What follows a percent sign in an IPv6 address. */
+    /** The zone after the percent sign in an IPv6 address. */
     ZONE("!$&'()*+,;=:[]<>\"", ""),
     /** A path. */
     PATH("$&+,/:;=@", "$&+,/:;=@!'()*[]%"),
-    /** What follows the hash. */
+    /** The fragment after the hash. */
     FRAGMENT("$&+,/:;=?@!()*", "$&+,/:;=?@!()*'[]%");
 
     private static final String EVERYWHERE = "-_.~";
@@ -26,20 +26,20 @@ enum UrlPart {
     private final String admitted;
 
     /**
-     * {@code plain}: printed without escape, besides letters and digits; {@code admitted}: left as they are in a text
-     * that has them.
+     * {@code plain}: characters printed unescaped, besides letters and digits; {@code admitted}: characters left as is
+     * when already in the input.
      */
     UrlPart(String plain, String admitted) {
         this.plain = plain;
         this.admitted = admitted;
     }
 
-    /** Whether the text needs no escape more than it has. */
+    /** Whether the text needs no further escaping. */
     boolean admits(String text) {
         return text.chars().allMatch(c -> isCommon(c) || admitted.indexOf(c) >= 0);
     }
 
-    /** The bytes that a text stands for. */
+    /** Decodes the text to bytes. */
     String decoded(String text) throws Invalid {
         StringBuilder bytes = new StringBuilder(text.length());
         for (int at = 0; at < text.length(); at++) {
@@ -64,7 +64,7 @@ enum UrlPart {
         boolean fits = high >= 0
                 && low >= 0
                 && switch (this) {
-                    case HOST -> value >= 0x80 || value == '%'; // escapes are for other alphabets
+                    case HOST -> value >= 0x80 || value == '%'; // escapes are for non-ASCII characters
                     case ZONE -> value == '%' || value == ' ' || isPlain(value);
                     case USER, PATH, FRAGMENT -> true;
                 };
@@ -72,7 +72,7 @@ enum UrlPart {
         return value;
     }
 
-    /** Escapes what has to be. */
+    /** Escapes the bytes that require it. */
     String encoded(String bytes) {
         StringBuilder text = new StringBuilder(bytes.length());
         for (int at = 0; at < bytes.length(); at++) {
@@ -86,7 +86,7 @@ enum UrlPart {
         return text.toString();
     }
 
-    /** The text as it came where it may stand so, else escaped anew. */
+    /** The original text if it is validly encoded, otherwise a re-escaped version. */
     String printed(String text) throws Invalid {
         String bytes = decoded(text);
         return admits(text) ? text : encoded(bytes);

@@ -7,18 +7,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /**
- * The parts of a URL as Go reads them. All strings here hold one byte in each character, since escapes may stand for
- * any bytes.
+ * The components of a URL as Go parses them. All strings hold one byte per character, since escapes can encode
+ * arbitrary bytes.
  *
- * @param scheme in small letters; empty for none
- * @param opaque what follows the scheme where no slash does
- * @param address host and port, decoded
- * @param path decoded
+ * @param scheme in lower case; empty if absent
+ * @param opaque the text after the scheme, if it does not start with a slash
+ * @param address the decoded host and port
+ * @param path the decoded path
  * @param text the whole URL as Go prints it
  */
 record UrlParts(String scheme, String opaque, String address, String path, String text) {
 
-    /** Reads a URL; one that is none is refused in Go's words. */
+    /** Parses a URL. An invalid one is rejected with Go's error message. */
     static UrlParts of(String url) throws Invalid {
         String whole = new String(RawText.bytes(url), StandardCharsets.ISO_8859_1);
         int hash = whole.indexOf('#');
@@ -35,7 +35,7 @@ record UrlParts(String scheme, String opaque, String address, String path, Strin
         }
     }
 
-    /** The bytes that a string of this class stands for. */
+    /** Converts a one-byte-per-character string to its bytes. */
     static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
@@ -71,7 +71,7 @@ record UrlParts(String scheme, String opaque, String address, String path, Strin
         return new UrlParts(scheme, "", address, UrlPart.PATH.decoded(path), begin + there + query);
     }
 
-    /** Where the colon after the scheme stands; -1 if there is no scheme. */
+    /** The index of the colon after the scheme, or -1 if there is no scheme. */
     private static int schemeEnd(String url) throws Invalid {
         for (int at = 0; at < url.length(); at++) {
             char c = url.charAt(at);
@@ -92,8 +92,8 @@ record UrlParts(String scheme, String opaque, String address, String path, Strin
     }
 
     /**
-     * Host and port, decoded; with {@code strict} a host without brackets has no colon, as Go wants it in URLs of the
-     * web alone.
+     * Decodes the host and port. With {@code strict}, an unbracketed host must not contain a colon, which Go enforces
+     * only for web URLs.
      */
     private static String address(String text, boolean strict) throws Invalid {
         int open = text.lastIndexOf('[');

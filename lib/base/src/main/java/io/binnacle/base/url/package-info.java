@@ -1,8 +1,8 @@
 /**
- * URLs of members: what etcd accepts as one, and how it is read and written. The server, its flags and the tools all
- * use this, so that they agree.
+ * Validates, parses and formats member URLs as etcd does. The server, its flags and the tools all use this package, so
+ * they agree.
  *
- * <p>Entry point: {@link io.binnacle.base.url.MemberUrl}. Nothing here has a thread or looks up a name.
+ * <p>Entry point: {@link io.binnacle.base.url.MemberUrl}. Nothing here owns a thread or resolves names.
  */
 @NullMarked
 package io.binnacle.base.url;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Passwords of a command line are not shown, and everything else is where it was. */
+/** Passwords on a command line are redacted, and everything else stays in place. */
 class ShownLineTest {
 
     @Test

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.base.Bytes;
 import org.junit.jupiter.api.Test;
 
-/** Documents become trees, and what is none is told as Go's {@code json.Unmarshal} tells it. */
+/** Documents are parsed into trees, and invalid input is reported as by Go's {@code json.Unmarshal}. */
 class JsonTest {
 
     @Test

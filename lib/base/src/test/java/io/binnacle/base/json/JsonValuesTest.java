@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Values are found whole wherever the pieces are cut, and what is no JSON is told as Go tells it. */
+/** Complete values are found wherever the input is split, and invalid JSON is reported as in Go. */
 class JsonValuesTest {
 
     @Test

@@ -9,12 +9,12 @@ import java.util.Random;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
-/** What is a URL of a member. */
+/** Tests which strings are valid member URLs. */
 final class MemberUrlTest {
 
     /**
-     * Texts and what etcd 3.7.3 makes of them: {@code =} and the URL that it stores where that is another text, or
-     * {@code !} and its reason.
+     * Inputs and their results in etcd 3.7.3: {@code =} followed by the stored URL if it differs, or {@code !} followed
+     * by the error.
      */
     private static final String ANSWERS = """
         http://a:1  =

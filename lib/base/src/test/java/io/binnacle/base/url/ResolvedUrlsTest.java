@@ -12,7 +12,7 @@ class ResolvedUrlsTest {
 
     @Test
     void aNameIsItsAddressAndLocalhostIsAName() throws Exception {
-        String name = InetAddress.getLocalHost().getHostName(); // stands in the machine's own table
+        String name = InetAddress.getLocalHost().getHostName(); // listed in the local hosts file
         String address = InetAddress.getByName(name).getHostAddress();
 
         assertThat(ResolvedUrls.of(

@@ -7,11 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a name server answered (RFC 1035).
+ * A DNS response (RFC 1035).
  *
- * @param code 0 for success
- * @param lame whether it says nothing: the server neither knows the name nor asks others for it
- * @param records SRV records among the answers
+ * @param code the response code; 0 for success
+ * @param lame whether this is a lame referral: the server neither knows the name nor recurses
+ * @param records the SRV records in the answer section
  */
 record Answer(int code, boolean lame, List<SrvRecord> records) {
     static final int NO_SUCH_NAME = 3;
@@ -25,7 +25,7 @@ record Answer(int code, boolean lame, List<SrvRecord> records) {
     private static final int POINTERS_MAX = 10;
     private static final int NAME_BYTES_MAX = 255;
 
-    /** The bytes are not a message. */
+    /** The bytes are not a valid DNS message. */
     static final class Garbled extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -34,7 +34,7 @@ record Answer(int code, boolean lame, List<SrvRecord> records) {
         }
     }
 
-    /** Whether a message answers this question, and not another one or none. */
+    /** Whether the message is a response to this particular question. */
     static boolean answers(byte[] message, Question question) {
         ByteBuffer in = ByteBuffer.wrap(message);
         try {
@@ -53,7 +53,7 @@ record Answer(int code, boolean lame, List<SrvRecord> records) {
         }
     }
 
-    /** Whether there is more than fits into a datagram. */
+    /** Whether the response was truncated to fit in a datagram. */
     static boolean isTruncated(byte[] message) {
         return (ByteBuffer.wrap(message).getShort(2) & TRUNCATED) != 0;
     }
@@ -79,11 +79,11 @@ record Answer(int code, boolean lame, List<SrvRecord> records) {
         }
     }
 
-    /** Passes one record, and keeps it if it is of the right type. */
+    /** Consumes one record, keeping it if it is an SRV record. */
     private static void record(ByteBuffer in, List<SrvRecord> records) throws Garbled {
         var _ = name(in);
         int type = unsigned(in);
-        in.position(in.position() + 6); // class and lifetime
+        in.position(in.position() + 6); // class and TTL
         int length = unsigned(in);
         int end = in.position() + length;
         if (type == Question.SRV) {
@@ -97,13 +97,13 @@ record Answer(int code, boolean lame, List<SrvRecord> records) {
         return Short.toUnsignedInt(in.getShort());
     }
 
-    /** A name with a dot at its end; the position is behind it then. */
+    /** Reads a name, returning it with a trailing dot and leaving the position just after it. */
     private static String name(ByteBuffer in) throws Garbled {
         StringBuilder name = new StringBuilder();
         ByteBuffer at = in;
         int pointers = 0;
         for (int length = at.get() & 0xff; length != 0; length = at.get() & 0xff) {
-            if ((length & POINTER) == POINTER) { // the rest stands elsewhere
+            if ((length & POINTER) == POINTER) { // compression pointer
                 int place = (length & ~POINTER) << 8 | (at.get() & 0xff);
                 if (++pointers > POINTERS_MAX) throw new Garbled("a name goes in circles");
                 at = in.duplicate().position(place);

@@ -4,21 +4,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A member that takes clients, as its domain names it.
+ * A member's client endpoint, as published in its domain's SRV records.
  *
- * @param scheme {@code https} or {@code http}, by the service that listed it
+ * @param scheme {@code https} or {@code http}, depending on the service that listed it
  */
 public record ClientRecord(String scheme, SrvRecord record) {
 
-    /** The URL, which has the dot at the end of the host's name, as etcd prints it. */
+    /** The URL, including the host name's trailing dot, as etcd prints it. */
     public String url() {
         return scheme + "://" + record.target() + ":" + record.port();
     }
 
     /**
-     * Those of both services of a domain, encrypted ones first.
+     * Looks up the records of a domain's two client services, TLS first.
      *
-     * @param suffix of the services' names; empty for none
+     * @param suffix the service name suffix; empty for none
      * @throws LookupFailure if neither service has records
      */
     public static List<ClientRecord> find(SrvRecords records, String domain, String suffix) throws LookupFailure {

@@ -1,13 +1,13 @@
 package io.binnacle.client.dns;
 
-/** What can be the name of a host or a service (RFC 1035, RFC 3696). */
+/** Validates host and service names (RFC 1035, RFC 3696). */
 final class DomainName {
-    private static final int CHARACTERS_MAX = 254; // with the dot at the end
+    private static final int CHARACTERS_MAX = 254; // including the trailing dot
     private static final int LABEL_MAX = 63;
 
     private DomainName() {}
 
-    /** Whether it is one: letters, digits, underscores, hyphens inside, and not digits alone. */
+    /** Whether the name is valid: only letters, digits, underscores and interior hyphens, and not entirely numeric. */
     static boolean isValid(String name) {
         if (name.equals(".")) return true;
         String labels = name.endsWith(".") ? name.substring(0, name.length() - 1) : name;

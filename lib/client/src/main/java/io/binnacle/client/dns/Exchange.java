@@ -15,20 +15,20 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Asks one name server one question: by datagram, then by stream where the answer is too long for one. Messages of
- * failures are Go's.
+ * Sends one query to one name server over UDP, falling back to TCP if the response is truncated. Error messages match
+ * Go's.
  */
 final class Exchange {
     private final InetSocketAddress server;
     private final int timeoutMillis;
 
-    /** With a server and the time that each of its answers may take. */
+    /** Creates an exchange with the given server and per-response timeout. */
     Exchange(InetSocketAddress server, int timeoutMillis) {
         this.server = server;
         this.timeoutMillis = timeoutMillis;
     }
 
-    /** The message that answers the question. */
+    /** Sends the query and returns the matching response. */
     byte[] ask(Question question, boolean streamOnly) throws IOException {
         if (!streamOnly) {
             byte[] message = byDatagram(question);
@@ -41,7 +41,7 @@ final class Exchange {
         long end = end();
         try (DatagramSocket socket = new DatagramSocket()) {
             try {
-                socket.connect(server); // from then on the kernel takes datagrams of this server alone
+                socket.connect(server); // the kernel then drops datagrams from other sources
             } catch (IOException unreachable) {
                 throw failure("dial udp " + address(), "connect", unreachable);
             }
@@ -50,7 +50,7 @@ final class Exchange {
                 socket.send(new DatagramPacket(asked, asked.length));
                 DatagramPacket packet =
                         new DatagramPacket(new byte[Question.DATAGRAM_BYTES_MAX], Question.DATAGRAM_BYTES_MAX);
-                while (true) { // what answers another question may be forged, and is passed over until the time is up
+                while (true) { // mismatched responses may be forged; skip them until the timeout
                     socket.setSoTimeout(millisLeft(end));
                     packet.setLength(Question.DATAGRAM_BYTES_MAX);
                     socket.receive(packet);
@@ -121,7 +121,7 @@ final class Exchange {
         return address(server.getAddress(), server.getPort());
     }
 
-    /** An address as messages show it. */
+    /** Formats an address for error messages. */
     static String address(InetAddress host, int port) {
         String text = host.getHostAddress().replaceFirst("(^|:)0(:0)+(:|$)", "::");
         return (text.indexOf(':') >= 0 ? "[" + text + "]" : text) + ":" + port;

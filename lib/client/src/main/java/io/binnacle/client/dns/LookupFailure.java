@@ -1,12 +1,12 @@
 package io.binnacle.client.dns;
 
-/** There are no records to go by; the message is that of Go's resolver. */
+/** A lookup produced no usable records. The message matches that of Go's resolver. */
 public final class LookupFailure extends Exception {
     private static final long serialVersionUID = 1L;
 
     private final String message;
 
-    /** With these words. */
+    /** Creates a failure with the given message. */
     public LookupFailure(String message) {
         super(message);
         this.message = message;

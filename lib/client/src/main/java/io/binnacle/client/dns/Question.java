@@ -4,26 +4,26 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What a name server is asked (RFC 1035): the SRV records of one name.
+ * A DNS query (RFC 1035) for the SRV records of one name.
  *
- * @param id by which the answer is known
- * @param name with a dot at its end; a valid one
+ * @param id used to match the response
+ * @param name a valid name with a trailing dot
  */
 record Question(int id, String name) {
-    /** The longest datagram that passes everywhere in one piece. */
+    /** The largest datagram that avoids fragmentation on any network. */
     static final int DATAGRAM_BYTES_MAX = 1_232;
 
     static final int SRV = 33;
     static final int INTERNET = 1;
     private static final int RECURSION_DESIRED = 0x0100;
-    private static final int SETTINGS = 41; // a record that says how long an answer may be (RFC 6891)
+    private static final int SETTINGS = 41; // the OPT record, which sets the response size limit (RFC 6891)
     private static final int BYTES_MAX = 512;
 
     byte[] encoded() {
         ByteBuffer out = ByteBuffer.allocate(BYTES_MAX);
         out.putShort((short) id).putShort((short) RECURSION_DESIRED);
         out.putShort((short) 1).putShort((short) 0).putShort((short) 0).putShort((short) 1);
-        for (String label : name.split("\\.", -1)) { // the last one is empty, and ends the name
+        for (String label : name.split("\\.", -1)) { // the empty last label terminates the name
             out.put((byte) label.length()).put(label.getBytes(StandardCharsets.US_ASCII));
         }
         out.putShort((short) SRV).putShort((short) INTERNET);

@@ -12,15 +12,15 @@ import java.util.Locale;
 import java.util.StringTokenizer;
 
 /**
- * Who is asked for names, and which names (resolv.conf(5)).
+ * Resolver configuration: which servers to query and which names to try (resolv.conf(5)).
  *
- * @param servers name servers, the first one first
- * @param search domains that are put behind a name, each with a dot at its end
- * @param dotsMin a name with so many dots is first asked for as it is
- * @param timeoutMillis how long one answer may take
- * @param attempts how often all servers are asked
- * @param rotate whether each name begins with another server
- * @param streamOnly whether datagrams are not used
+ * @param servers the name servers, in order
+ * @param search the domains to append to a name, each with a trailing dot
+ * @param dotsMin a name with at least this many dots is first tried as is
+ * @param timeoutMillis the timeout for one response
+ * @param attempts the number of passes over the server list
+ * @param rotate whether each name starts with a different server
+ * @param streamOnly whether to use TCP only
  */
 public record ResolverSettings(
         List<InetSocketAddress> servers,
@@ -32,12 +32,12 @@ public record ResolverSettings(
         boolean streamOnly) {
     private static final int PORT = 53;
     private static final int SERVERS_MAX = 3;
-    private static final int SEARCH_MAX = 32; // Kubernetes writes no more
+    private static final int SEARCH_MAX = 32; // the most that Kubernetes writes
     private static final int DOTS_MAX = 15;
     private static final int SECONDS_MAX = 30;
     private static final int ATTEMPTS_MAX = 5;
 
-    /** Those of this machine. */
+    /** This machine's settings. */
     public static ResolverSettings ofSystem() {
         return of(lines(Path.of("/etc/resolv.conf")), String.join("", lines(Path.of("/proc/sys/kernel/hostname"))));
     }
@@ -46,14 +46,14 @@ public record ResolverSettings(
         try {
             return Files.readAllLines(file, StandardCharsets.ISO_8859_1);
         } catch (IOException _) {
-            return List.of(); // then what the C library does without the file
+            return List.of(); // use the C library's defaults
         }
     }
 
     /**
-     * Reads the lines of the file; those that say nothing useful are passed over.
+     * Parses the lines of the file, skipping any that are invalid or irrelevant.
      *
-     * @param hostName whose domain is searched where the lines name none
+     * @param hostName supplies the search domain if the file specifies none
      */
     public static ResolverSettings of(List<String> lines, String hostName) {
         List<InetSocketAddress> servers = new ArrayList<>();
@@ -80,11 +80,11 @@ public record ResolverSettings(
                             case "attempts:" -> attempts = number(option, 1, ATTEMPTS_MAX);
                             case "rotate" -> rotate = true;
                             case "use-vc", "usevc", "tcp" -> streamOnly = true;
-                            default -> {} // nothing that matters here
+                            default -> {} // irrelevant option
                         }
                     }
                 }
-                default -> {} // nor this
+                default -> {} // irrelevant directive
             }
         }
         if (servers.isEmpty()) {
@@ -111,7 +111,7 @@ public record ResolverSettings(
         try {
             servers.add(new InetSocketAddress(InetAddress.ofLiteral(address), PORT));
         } catch (IllegalArgumentException _) {
-            // A name: who should be asked for it?
+            // Ignore a host name: there is no server to resolve it with.
         }
     }
 
@@ -123,7 +123,7 @@ public record ResolverSettings(
                 .toList();
     }
 
-    /** The digits behind the colon, as far as they go. */
+    /** Parses the leading digits after the colon. */
     private static int number(String option, int min, int max) {
         int value = 0;
         for (int at = option.indexOf(':') + 1;
@@ -134,7 +134,7 @@ public record ResolverSettings(
         return Math.clamp(value, min, max);
     }
 
-    /** The names to ask for in turn, each with a dot at its end. */
+    /** The names to try, in order, each with a trailing dot. */
     List<String> candidates(String name) {
         List<String> names = new ArrayList<>();
         if (name.endsWith(".")) {

@@ -1,15 +1,15 @@
 package io.binnacle.client.dns;
 
 /**
- * Where one server of a service is.
+ * The location of one server for a service.
  *
- * @param priority those with the lowest are asked first
- * @param weight its share among those of one priority
- * @param target the host's name, with the dot at its end
+ * @param priority lower values are tried first
+ * @param weight the relative share among records with the same priority
+ * @param target the host name, with a trailing dot
  */
 public record SrvRecord(int priority, int weight, int port, String target) {
 
-    /** The host's name without the dot at its end. */
+    /** The host name without the trailing dot. */
     public String host() {
         return target.endsWith(".") ? target.substring(0, target.length() - 1) : target;
     }

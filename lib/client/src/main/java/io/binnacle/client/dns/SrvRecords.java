@@ -2,15 +2,15 @@ package io.binnacle.client.dns;
 
 import java.util.List;
 
-/** Knows where the servers of services are. */
+/** Looks up the servers for a service. */
 @FunctionalInterface
 public interface SrvRecords {
 
     /**
-     * The servers of a service over TCP, in the order in which they are to be asked; at least one.
+     * Returns the servers for a TCP service in the order they should be tried; never empty.
      *
-     * @param service without the underscore
-     * @param domain with a dot at its end where it is meant as it is, and no search list is to be used
+     * @param service the service name, without the underscore
+     * @param domain the domain; a trailing dot makes it absolute and disables the search list
      */
     List<SrvRecord> lookUp(String service, String domain) throws LookupFailure;
 }

@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /**
- * Finds the servers of a service by SRV records (RFC 2782): which names are asked for, of whom and how often is said by
- * {@link ResolverSettings}. One thread, which waits.
+ * Finds a service's servers through SRV records (RFC 2782). {@link ResolverSettings} determines the names to try, the
+ * servers to query and the number of attempts. Blocking and not thread-safe.
  */
 public final class SrvResolver implements SrvRecords {
     private static final long LOOKUP_NANOS_MAX = TimeUnit.MINUTES.toNanos(2);
@@ -23,16 +23,16 @@ public final class SrvResolver implements SrvRecords {
     private int turn;
 
     /**
-     * Asks as the settings say.
+     * Creates a resolver with the given settings.
      *
-     * @param random for the ids of questions, which nobody should guess, and the order of records
+     * @param random used for query ids, which should be unpredictable, and for ordering records
      */
     public SrvResolver(ResolverSettings settings, RandomGenerator random) {
         this.settings = settings;
         this.random = random;
     }
 
-    /** Asks as this machine's {@code /etc/resolv.conf} says. */
+    /** Creates a resolver configured by this machine's {@code /etc/resolv.conf}. */
     public static SrvResolver ofSystem() {
         return new SrvResolver(ResolverSettings.ofSystem(), new SecureRandom());
     }
@@ -57,13 +57,13 @@ public final class SrvResolver implements SrvRecords {
     }
 
     /**
-     * What came of one name.
+     * The result of looking up one name.
      *
-     * @param trouble empty where there are records
+     * @param trouble the error; empty if records were found
      */
     private record Outcome(List<SrvRecord> records, String trouble) {}
 
-    /** Asks all servers in turn until one knows whether there are records. */
+    /** Queries the servers in turn until one gives a definitive answer. */
     private Outcome ask(String name, long end) {
         List<InetSocketAddress> servers = settings.servers();
         int first = settings.rotate() ? turn++ : 0;
@@ -77,7 +77,7 @@ public final class SrvResolver implements SrvRecords {
                 Answer answer = Answer.of(message);
                 if (answer.code() == Answer.NO_SUCH_NAME
                         || (answer.code() == 0 && answer.records().isEmpty() && !answer.lame())) {
-                    return new Outcome(List.of(), said + "no such host"); // others would say the same
+                    return new Outcome(List.of(), said + "no such host"); // other servers would say the same
                 }
                 if (answer.code() == 0 && !answer.lame()) return new Outcome(answer.records(), "");
                 trouble = said + (answer.lame() && answer.code() == 0 ? "lame referral" : "server misbehaving");
@@ -90,7 +90,7 @@ public final class SrvResolver implements SrvRecords {
         return new Outcome(List.of(), trouble);
     }
 
-    /** By priority; among those of one priority by chance, of which each has its weight's share. */
+    /** Orders records by priority, then by weighted random selection within each priority. */
     private List<SrvRecord> ordered(List<SrvRecord> records) {
         List<SrvRecord> left = new ArrayList<>(records);
         left.sort(Comparator.comparingInt(SrvRecord::priority).thenComparingInt(SrvRecord::weight));

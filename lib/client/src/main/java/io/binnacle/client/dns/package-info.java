@@ -1,10 +1,10 @@
 /**
- * Where a domain's SRV records (RFC 2782) say that a cluster is, asked of the name servers of {@code /etc/resolv.conf}
- * with its search list, as Go's resolver does it.
+ * Cluster discovery through a domain's SRV records (RFC 2782), using the name servers and search list in
+ * {@code /etc/resolv.conf} as Go's resolver does.
  *
- * <p>Entry points: {@link io.binnacle.client.dns.SrvResolver} for one service,
- * {@link io.binnacle.client.dns.ClientRecord} for what clients connect to. The asking thread waits. Must not know:
- * gRPC, logs, flags.
+ * <p>Entry points: {@link io.binnacle.client.dns.SrvResolver} for a single service and
+ * {@link io.binnacle.client.dns.ClientRecord} for client endpoints. Lookups block the calling thread. This package must
+ * not know about gRPC, logging or flags.
  */
 @NullMarked
 package io.binnacle.client.dns;

@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Whatever a name server sends is read, or refused as no message. */
+/** Any name server response is either parsed or rejected as malformed. */
 class AnswerTest {
     private static final long SEED = Long.getLong("test.seed", 1L);
     private static final Question QUESTION = new Question(4_711, "_etcd-client._tcp.example.test.");
@@ -45,7 +45,7 @@ class AnswerTest {
     @Test
     void aNameThatPointsAtItselfIsRefused() {
         byte[] message = ASKED.records(new SrvRecord(1, 2, 3, "m0.example.test."));
-        // behind the question; the last 11 bytes of that are a record of its own
+        // just after the question; the query's last 11 bytes are a separate record
         int name = QUESTION.encoded().length - 11;
         message[name] = (byte) 0xc0;
         message[name + 1] = (byte) name;

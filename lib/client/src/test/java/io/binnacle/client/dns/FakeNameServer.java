@@ -17,24 +17,24 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A name server on loopback, for datagrams and streams, that answers as a test says (RFC 1035, RFC 2782). */
+/** A scripted name server on loopback, for both UDP and TCP (RFC 1035, RFC 2782). */
 final class FakeNameServer implements AutoCloseable {
     static final int FAILURE = 2;
     static final int NO_SUCH_NAME = 3;
 
     private static final int HEADER_BYTES = 12;
     private static final int SRV = 33;
-    private static final int ANSWER = 0x8180; // recursion asked for and available
+    private static final int ANSWER = 0x8180; // recursion desired and available
     private static final int TRUNCATED = 0x0200;
 
-    /** What the server says. */
+    /** Supplies the server's responses. */
     @FunctionalInterface
     interface Script {
-        /** The messages that a question gets; none for silence. */
+        /** The responses to a query; empty to send nothing. */
         List<byte[]> answers(Asked question);
     }
 
-    /** A question as it came. */
+    /** A received query. */
     static final class Asked {
         private final String name;
         private final boolean stream;
@@ -54,7 +54,7 @@ final class FakeNameServer implements AutoCloseable {
             return stream;
         }
 
-        /** The records; their names are written with a pointer to the question's. */
+        /** A response with these records, whose names are encoded as pointers to the question's name. */
         byte[] records(SrvRecord... records) {
             ByteBuffer out = answer(ANSWER, records.length);
             for (SrvRecord record : records) {
@@ -71,12 +71,12 @@ final class FakeNameServer implements AutoCloseable {
             return bytes(out);
         }
 
-        /** No records, for this reason. */
+        /** A response with no records and the given code. */
         byte[] refused(int code) {
             return bytes(answer(ANSWER | code, 0));
         }
 
-        /** That there is more than fits. */
+        /** A truncated response. */
         byte[] truncated() {
             return bytes(answer(ANSWER | TRUNCATED, 0));
         }
@@ -110,7 +110,7 @@ final class FakeNameServer implements AutoCloseable {
         return (InetSocketAddress) datagrams.getLocalSocketAddress();
     }
 
-    /** The names that were asked for, in order. */
+    /** The names queried so far, in order. */
     List<String> asked() {
         return List.copyOf(asked);
     }
@@ -162,9 +162,9 @@ final class FakeNameServer implements AutoCloseable {
         return script.answers(new Asked(name.toString(), stream, message));
     }
 
-    /** A name as it stands in messages. */
+    /** Encodes a name in wire format. */
     static byte[] wire(String name) {
-        ByteBuffer out = ByteBuffer.allocate(name.length() + 1); // the last label is empty, and ends the name
+        ByteBuffer out = ByteBuffer.allocate(name.length() + 1); // the empty last label terminates the name
         for (String label : name.split("\\.", -1)) {
             out.put((byte) label.length()).put(label.getBytes(StandardCharsets.US_ASCII));
         }

@@ -8,7 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The file resolv.conf means what it means to Go's resolver. */
+/** The resolv.conf file is interpreted as Go's resolver interprets it. */
 class ResolverSettingsTest {
 
     private static InetSocketAddress server(String address) {

@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Names are looked up as Go's resolver does it, with its words for what went wrong. */
+/** Lookups behave as in Go's resolver, including its error messages. */
 class SrvResolverTest {
     private static final List<String> KUBERNETES =
             List.of("ns.svc.cluster.local.", "svc.cluster.local.", "cluster.local.");
@@ -31,7 +31,7 @@ class SrvResolverTest {
         return resolver(5, LONG_MILLIS, 2, List.of(server.address()));
     }
 
-    /** Knows the records of one name. */
+    /** A script that has records for just one name. */
     private static Script knowing(String name, SrvRecord... records) {
         return asked -> List.of(
                 asked.name().equals(name) ? asked.records(records) : asked.refused(FakeNameServer.NO_SUCH_NAME));

@@ -2,32 +2,34 @@ package io.binnacle.io.sim;
 
 import org.jspecify.annotations.Nullable;
 
-/** What may befall one operation of a {@link SimDisk}. */
+/** A fault that can be injected into a {@link SimDisk} operation. */
 public sealed interface DiskFault {
 
-    /** Decides the fate of each operation, before it is done. */
+    /** Chooses the fault for each operation before it runs. */
     @FunctionalInterface
     interface Plan {
-        /** The fault of this operation, or null to let it succeed. */
+        /** The fault to inject into this operation, or null to let it succeed. */
         @Nullable
         DiskFault of(DiskOperation operation);
     }
 
     /**
-     * The operation fails with EIO. A failed sync makes a random part of the unsynced data durable and forgets that
-     * the rest was dirty, as Linux does: a later sync succeeds without having written it.
+     * The operation fails with EIO. As on Linux, a failed sync persists a random part of the unsynced data and marks
+     * the rest clean, so a later sync succeeds without writing it.
      */
     record IoError() implements DiskFault {}
 
-    /** The operation fails with ENOSPC; nothing of it is done. */
+    /** The operation fails with ENOSPC and has no effect. */
     record NoSpace() implements DiskFault {}
 
     /** A write stops after a number of bytes and fails with ENOSPC; other operations fail without effect. */
     record ShortWrite(long bytes) implements DiskFault {}
 
-    /** The machine stops at this operation: a write may be among what survives, a sync has not been confirmed. */
+    /**
+     * The machine loses power during this operation. A write may or may not survive, and a sync is not acknowledged.
+     */
     record PowerLoss() implements DiskFault {}
 
-    /** The operation is delayed and succeeds; told to the disk's delay listener. */
+    /** The operation succeeds after a delay, which is reported to the disk's delay listener. */
     record Delay(long nanos) implements DiskFault {}
 }

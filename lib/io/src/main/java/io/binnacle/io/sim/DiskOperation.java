@@ -3,25 +3,25 @@ package io.binnacle.io.sim;
 import java.nio.file.Path;
 
 /**
- * What a program is about to do to a {@link SimDisk}.
+ * An operation about to be performed on a {@link SimDisk}.
  *
- * @param number counts operations of all kinds from 1
- * @param position byte offset for reads and writes, new length for truncations and allocations, else 0
- * @param length bytes to read or write, else 0
+ * @param number the sequence number across all kinds of operation, starting at 1
+ * @param position the byte offset for reads and writes, the new length for truncations and allocations, otherwise 0
+ * @param length the number of bytes to read or write, otherwise 0
  */
 public record DiskOperation(long number, Kind kind, Path path, long position, long length) {
 
-    /** The kinds that faults can be tied to. */
+    /** The kinds of operation that faults can target. */
     public enum Kind {
         /** Opening an existing file. */
         OPEN,
         /** Creating a file or directory. */
         CREATE,
-        /** A read at a position. */
+        /** A positional read. */
         READ,
         /** An access through a page source. */
         PAGE_READ,
-        /** A write at a position. */
+        /** A positional write. */
         WRITE,
         /** A change of length. */
         TRUNCATE,

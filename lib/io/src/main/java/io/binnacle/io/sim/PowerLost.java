@@ -2,11 +2,13 @@ package io.binnacle.io.sim;
 
 import java.io.IOException;
 
-/** The simulated machine is off: what every operation on files opened before a power loss or crash ends in. */
+/**
+ * Indicates that the simulated machine is off. Thrown by every operation on a file opened before a power loss or crash.
+ */
 public final class PowerLost extends IOException {
     private static final long serialVersionUID = 1L;
 
-    /** Ends an operation, or whatever went on. */
+    /** Creates the exception for the interrupted operation or activity. */
     public PowerLost(String operation) {
         super(operation + ": power lost");
     }

@@ -3,22 +3,22 @@ package io.binnacle.io.sim;
 import io.binnacle.io.Clock;
 
 /**
- * One member's clock over the simulation's true time. Its monotonic face may run fast or slow but never back; its wall
- * face may also jump. Belongs to the simulator's thread.
+ * One member's clock, derived from the simulation's true time. Monotonic time may run fast or slow but never backwards;
+ * wall time may also jump. Confined to the simulator's thread.
  */
 public final class SimClock implements Clock {
 
     private final SimTime time;
-    /** The monotonic face showed {@code localBase} when true time was {@code trueBase}. */
+    /** The monotonic clock read {@code localBase} at true time {@code trueBase}. */
     private long trueBase;
 
     private long localBase;
-    /** Local nanoseconds per true one. */
+    /** Local nanoseconds per true nanosecond. */
     private double rate = 1.0;
     /** Wall milliseconds at local zero. */
     private long wallBaseMillis;
 
-    /** A clock that shows {@code wallMillis} now. */
+    /** Creates a clock whose wall time starts at {@code wallMillis}. */
     public SimClock(SimTime time, long wallMillis) {
         this.time = time;
         this.trueBase = time.nanos();
@@ -39,7 +39,7 @@ public final class SimClock implements Clock {
         return localBase + (long) ((time.nanos() - trueBase) * rate);
     }
 
-    /** From now on it gains (above 1) or loses (below 1) against true time. */
+    /** Makes the clock run faster (above 1) or slower (below 1) than true time. */
     public void drift(double localPerTrue) {
         if (!(localPerTrue > 0)) throw new IllegalArgumentException("rate " + localPerTrue);
         localBase = localNanos();
@@ -47,16 +47,16 @@ public final class SimClock implements Clock {
         rate = localPerTrue;
     }
 
-    /** The wall face jumps, forward or back. */
+    /** Steps the wall clock forward or backward. */
     public void jumpWall(long millis) {
         wallBaseMillis += millis;
     }
 
-    /** True time at which the monotonic face shows {@code localNanos} or later; at once if it already does. */
+    /** The true time at which the monotonic clock reaches {@code localNanos}, or the current time if it already has. */
     public long trueNanosOf(long localNanos) {
         if (localNanos == Long.MAX_VALUE) return Long.MAX_VALUE;
         long ahead = localNanos - localNanos();
         if (ahead <= 0) return time.nanos();
-        return time.nanos() + (long) Math.ceil(ahead / rate) + 1; // one more, so that rounding never wakes too early
+        return time.nanos() + (long) Math.ceil(ahead / rate) + 1; // plus one, so rounding never causes an early wake-up
     }
 }

@@ -11,18 +11,18 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bytes of one simulated file, in sectors of 512 bytes: what a reader sees, what is surely on the platter, and
- * every version of every sector written in between, any of which may be the one that a power loss leaves behind.
+ * The contents of a simulated file, in 512-byte sectors. Tracks the data visible to readers, the durable data, and
+ * every sector version written in between, any of which may survive a power loss.
  *
- * <p>Sector arrays are never changed once stored, so copies of a file share them. Owned by {@link SimDisk}'s lock.
+ * <p>Sector arrays are never modified once stored, so copies of a file share them. Guarded by {@link SimDisk}'s lock.
  */
 final class SimContent {
 
     static final int SECTOR = 512;
-    /** What databases read at a time, mostly. */
+    /** The typical size of a database read. */
     private static final int PAGE = 8 * SECTOR;
 
-    /** A sector's content after a write or, for {@code truncation}, after a cut; null means zeros. */
+    /** A sector's content after a write, or after a truncate if {@code truncation} is set; null means zeros. */
     @SuppressWarnings("ArrayRecordComponent") // never compared; the arrays are shared between copies of a file
     private record Version(long sequence, byte @Nullable [] bytes, boolean truncation) {}
 
@@ -30,9 +30,9 @@ final class SimContent {
 
     private final Map<Long, byte[]> visible = new HashMap<>();
     private final Map<Long, byte[]> durable = new HashMap<>();
-    /** Pages that were read and have not changed since, by number: the same few are read again and again. */
+    /** Caches unchanged pages by number, since the same few are read repeatedly. */
     private final Map<Long, MemorySegment> pages = new HashMap<>();
-    /** Versions since the last sync, oldest first. Sorted, so that chance is drawn in the same order each time. */
+    /** Versions since the last sync, oldest first. Sorted so that random numbers are drawn in a deterministic order. */
     private final TreeMap<Long, List<Version>> dirty = new TreeMap<>();
 
     private final List<LengthChange> lengths = new ArrayList<>();
@@ -73,7 +73,7 @@ final class SimContent {
         return total;
     }
 
-    /** A part of the file as it is now, which it stays whatever is written later. */
+    /** A snapshot of a range of the file, unaffected by later writes. */
     MemorySegment block(long position, int wanted) {
         boolean page = wanted == PAGE && position % PAGE == 0;
         MemorySegment known = page ? pages.get(position / PAGE) : null;
@@ -151,21 +151,19 @@ final class SimContent {
         lengths.clear();
     }
 
-    /** A sync that failed: part of the data arrived, and the rest will never be written though readers still see it. */
+    /** Simulates a failed sync: some data is persisted, and the rest is never written although readers still see it. */
     void syncFailed(RandomGenerator random) {
         settle(random);
     }
 
-    /**
-     * What a power loss leaves: for length and each sector one of the versions since the last sync, or the one before.
-     */
+    /** Simulates a power loss: the length and each sector end up at their last synced version or any later one. */
     void powerLoss(RandomGenerator random) {
         settle(random);
         pages.clear();
         visible.clear();
         visible.putAll(durable);
         length = durableLength;
-        // What lies past the chosen end does not come back when the file grows again.
+        // Data past the chosen end must not reappear when the file grows again.
         visible.keySet().removeIf(sector -> sector * SECTOR >= length);
         int kept = (int) (length % SECTOR);
         byte[] edge = kept == 0 ? null : visible.get(length / SECTOR);
@@ -178,19 +176,19 @@ final class SimContent {
         int applied = choose(random, lengths.size() + 1);
         long appliedUpTo = applied == 0 ? -1 : lengths.get(applied - 1).sequence();
         durableLength = applied == 0 ? durableLength : lengths.get(applied - 1).length();
-        // Modes: nothing or everything of the data arrived, or each sector has a fate of its own.
+        // Modes: no data survives, all of it does, or each sector is decided independently.
         int mode = random.nextInt(4);
         for (Map.Entry<Long, List<Version>> entry : dirty.entrySet()) {
             List<Version> versions = entry.getValue();
-            int from = -1; // -1 stands for the durable version
+            int from = -1; // -1 means the durable version
             int to = versions.size(); // exclusive
             for (int index = 0; index < versions.size(); index++) {
                 Version version = versions.get(index);
                 if (!version.truncation()) continue;
                 if (version.sequence() <= appliedUpTo) {
-                    from = index; // cut off with the length that was applied: what was before is gone
+                    from = index; // this truncation persisted, so earlier versions are gone
                 } else {
-                    to = index; // belongs to a cut that did not arrive, and so does all after it
+                    to = index; // this truncation was lost, along with all later versions
                     break;
                 }
             }
@@ -205,7 +203,7 @@ final class SimContent {
         lengths.clear();
     }
 
-    /** One of [0, count), the ends more often than the middle. */
+    /** Picks a value in [0, count), biased towards the ends. */
     private static int choose(RandomGenerator random, int count) {
         return switch (random.nextInt(3)) {
             case 0 -> 0;
@@ -214,7 +212,7 @@ final class SimContent {
         };
     }
 
-    /** Turns one bit at rest. */
+    /** Flips one bit of the stored data. */
     void flip(long position, int bit) {
         pages.clear();
         for (Map<Long, byte[]> copy : List.of(visible, durable)) {

@@ -15,10 +15,10 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A disk in memory that keeps exactly the promises of {@link Disk} and no more. After {@link #powerLoss} every sector
- * of 512 bytes written since its file's last sync holds any of its versions, lengths may be old or new, and names
- * whose directory was not synced may be gone. Faults are decided by a {@link DiskFault.Plan}, chance by the given
- * generator. Safe for all threads; deterministic when one thread uses it.
+ * An in-memory disk that provides exactly the guarantees of {@link Disk} and no more. After {@link #powerLoss}, each
+ * 512-byte sector written since its file's last sync may hold any of its versions, lengths may be old or new, and
+ * entries in unsynced directories may be lost. A {@link DiskFault.Plan} chooses the faults, and the given generator
+ * supplies randomness. Thread-safe, and deterministic when used by a single thread.
  */
 public final class SimDisk implements Disk {
 
@@ -32,49 +32,46 @@ public final class SimDisk implements Disk {
     private long generation;
     private boolean off;
 
-    /** An empty disk that draws what chance it needs from {@code random}. */
+    /** Creates an empty disk that uses {@code random} for random choices. */
     public SimDisk(RandomGenerator random) {
         this.random = random;
     }
 
-    // ---- what tests and the simulator do to it
+    // ---- controls for tests and the simulator
 
-    /** Sets what befalls the operations from now on. */
+    /** Sets the fault plan for subsequent operations. */
     public synchronized void faults(DiskFault.Plan next) {
         plan = next;
     }
 
-    /** Sets who is told of {@link DiskFault.Delay}s, in nanoseconds: usually moves a {@link SimClock} forward. */
+    /** Sets the listener for {@link DiskFault.Delay}s, in nanoseconds. It usually advances a {@link SimClock}. */
     public synchronized void onDelay(LongConsumer listener) {
         delays = listener;
     }
 
-    /** Sets how many bytes all files together may be long; growing past it fails with ENOSPC. */
+    /** Limits the total size of all files, in bytes; exceeding it fails with ENOSPC. */
     public synchronized void capacity(long bytes) {
         capacityBytes = bytes;
     }
 
-    /** How many operations were begun so far. */
+    /** The number of operations started so far. */
     public synchronized long operations() {
         return operations;
     }
 
-    /** The process ends: open files die and release their locks; all that was written stays. */
+    /** Simulates a process crash: open files become invalid and release their locks, but all written data is kept. */
     public synchronized void processCrash() {
         generation++;
         off = false;
         releaseLocks(root);
     }
 
-    /**
-     * Whether the machine has lost its power by a {@link DiskFault.PowerLoss} and not come back yet: nothing can run on
-     * it.
-     */
+    /** Whether the machine is still down after a {@link DiskFault.PowerLoss}, so that nothing can run on it. */
     public synchronized boolean isOff() {
         return off;
     }
 
-    /** The machine stops and starts: what was not synced survives in part, as {@code chance} decides. */
+    /** Simulates a power cycle; {@code chance} decides which unsynced changes survive. */
     public synchronized void powerLoss(RandomGenerator chance) {
         journal.powerLoss(chance);
         settle(root, chance);
@@ -98,7 +95,9 @@ public final class SimDisk implements Disk {
         for (SimNode child : node.entries.values()) releaseLocks(child);
     }
 
-    /** A disk in the same state, unsynced writes included, with nothing open, no faults, and chance of its own. */
+    /**
+     * Copies the disk, including unsynced writes. The copy has no open files, no faults and its own random generator.
+     */
     public synchronized SimDisk fork(RandomGenerator chance) {
         SimDisk fork = new SimDisk(chance);
         IdentityHashMap<SimNode, SimNode> copies = new IdentityHashMap<>();
@@ -108,7 +107,7 @@ public final class SimDisk implements Disk {
         return fork;
     }
 
-    /** Turns one bit of a file at rest, synced or not. */
+    /** Flips one bit in a stored file, synced or not. */
     public synchronized void flipBit(Path path, long position, int bit) throws IOException {
         content(path, "flip").flip(position, bit);
     }
@@ -241,9 +240,9 @@ public final class SimDisk implements Disk {
         journal.sync(node);
     }
 
-    // ---- for its files
+    // ---- used by open files
 
-    /** Counts the operation and lets its fault happen, if there is one. */
+    /** Counts the operation and injects its fault, if any. */
     void meet(DiskOperation.Kind kind, Path path, long position, long length) throws IOException {
         DiskFault fault = fault(kind, path, position, length);
         if (fault != null) fail(fault, kind, path);

@@ -7,7 +7,7 @@ import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
-/** A file opened on a {@link SimDisk}; dead once the disk was crashed. Threads as in {@link DiskFile}. */
+/** An open file on a {@link SimDisk}; unusable after a crash. The threading rules of {@link DiskFile} apply. */
 final class SimFile implements DiskFile {
 
     private final SimDisk disk;
@@ -153,7 +153,7 @@ final class SimFile implements DiskFile {
         }
     }
 
-    /** Copies what is read, so a page can fail or rot, but never changes under a reader. */
+    /** Returns copies, so a page can be unreadable or corrupted but never changes under a reader. */
     private final class Pages implements PageSource {
         private long committed;
         private boolean pagesClosed;

@@ -9,12 +9,12 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes of names that no directory sync has made durable yet, in order. A change (a creation, a removal, both halves
- * of a rename) arrives whole or not at all; changes of one directory arrive in order. Guarded by the disk's lock.
+ * The ordered directory changes that have not yet been synced. Each change (a creation, a removal, or both halves of a
+ * rename) persists atomically, and changes to the same directory persist in order. Guarded by the disk's lock.
  */
 final class SimJournal {
 
-    /** In {@code directory}, {@code name} now means {@code target}, or nothing. */
+    /** Binds {@code name} in {@code directory} to {@code target}, or removes it if the target is null. */
     record Edit(SimNode directory, String name, @Nullable SimNode target) {}
 
     private record Change(List<Edit> edits) {
@@ -46,7 +46,7 @@ final class SimJournal {
         pending.add(new Change(List.of(edits)));
     }
 
-    /** All changes of this directory arrive, and earlier ones of directories that they are tied to by a rename. */
+    /** Persists all changes to this directory, along with earlier changes to directories linked to it by a rename. */
     void sync(SimNode directory) {
         Set<SimNode> directories = new HashSet<>();
         directories.add(directory);

@@ -7,12 +7,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A file or a directory of a {@link SimDisk}, whatever names it has. Guarded by the disk's lock. */
+/** A file or directory on a {@link SimDisk}, independent of its names. Guarded by the disk's lock. */
 final class SimNode {
 
     /** Null for a directory. */
     final @Nullable SimContent content;
-    /** A directory's names as seen by the program, and as they are surely on the platter. */
+    /** A directory's entries: those visible to the program, and those that are durable. */
     final TreeMap<String, SimNode> entries = new TreeMap<>();
 
     final TreeMap<String, SimNode> durableEntries = new TreeMap<>();
@@ -35,7 +35,7 @@ final class SimNode {
         return content == null;
     }
 
-    /** A copy of all that can be reached from here, with no lock held. */
+    /** Returns a deep copy of this node, without its file locks. */
     SimNode copy(IdentityHashMap<SimNode, SimNode> copies) {
         SimNode known = copies.get(this);
         if (known != null) return known;

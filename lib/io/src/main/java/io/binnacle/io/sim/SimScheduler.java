@@ -11,13 +11,13 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs agents, timers and off-loaded work on the calling thread, one turn at a time, in an order drawn from the random
- * generator. When nothing can run, virtual time jumps to the next timer or deadline. Same seed and same agents: same
- * order.
+ * Runs agents, timers and offloaded work on the calling thread, one step at a time, in an order chosen by the random
+ * generator. When nothing is runnable, virtual time jumps to the next timer or deadline. The same seed and agents
+ * produce the same order.
  */
 public final class SimScheduler {
 
-    /** Where a failed agent is reported; the scheduler has already dropped it. */
+    /** Notified of a failed agent after the scheduler has removed it. */
     @FunctionalInterface
     public interface FailureHandler {
         /** The agent threw; its member stops, or the test fails. */
@@ -43,21 +43,21 @@ public final class SimScheduler {
         }
 
         /**
-         * Gives the agent no turns for a while, as a disk does that does not answer; what wakes it meanwhile counts
+         * Suspends or resumes the agent, simulating a hung disk. Wake-ups received while stalled take effect
          * afterwards.
          */
         public void stall(boolean stall) {
             stalled = stall;
         }
 
-        /** Takes the agent out as a crash does: it gets no more turns and is not closed. */
+        /** Removes the agent as if it had crashed: it never runs again and is not closed. */
         public void remove() {
             removed = true;
             agents.remove(this);
         }
     }
 
-    /** Due at a true time; equal times in the order of their numbers. */
+    /** A timer due at a true time; ties are broken by sequence number. */
     private record Timer(long dueNanos, long number, Runnable work) implements Comparable<Timer> {
         @Override
         public int compareTo(Timer other) {
@@ -75,14 +75,14 @@ public final class SimScheduler {
     private long timersMade;
     private long steps;
 
-    /** A scheduler without agents; {@code time} is moved by it. */
+    /** Creates an empty scheduler that advances {@code time}. */
     public SimScheduler(RandomGenerator random, SimTime time, FailureHandler onFailure) {
         this.random = random;
         this.time = time;
         this.onFailure = onFailure;
     }
 
-    /** Adds an agent whose deadlines are on {@code clock}; it gets a first turn by itself. */
+    /** Adds an agent whose deadlines use {@code clock}. Its first cycle needs no wake-up. */
     public Handle add(Agent agent, SimClock clock) {
         Handle handle = new Handle(agent, clock);
         agents.add(handle);
@@ -100,7 +100,7 @@ public final class SimScheduler {
         return work -> after(random.nextLong(delayNanosMax + 1), work);
     }
 
-    /** Turns and timers run so far. */
+    /** The number of agent cycles and timers run so far. */
     public long steps() {
         return steps;
     }
@@ -136,20 +136,20 @@ public final class SimScheduler {
     }
 
     private void turn(Handle handle) {
-        handle.runnable = false; // before the turn: a wake-up during it counts
+        handle.runnable = false; // cleared first, so a wake-up during the cycle is not lost
         try {
             if (handle.agent.doWork() > 0) handle.runnable = true;
-        } catch (Exception failed) { // the agent's own way of saying that its member must stop
+        } catch (Exception failed) { // an agent throws to signal that its member must stop
             if (!handle.removed) handle.remove();
             onFailure.failed(handle.agent, failed);
         }
     }
 
     /**
-     * Steps until {@code done} or until nothing can run.
+     * Steps until {@code done} holds or nothing can run.
      *
-     * @return whether {@code done} came true
-     * @throws IllegalStateException after {@code stepsMax} steps: something is spinning
+     * @return whether {@code done} became true
+     * @throws IllegalStateException after {@code stepsMax} steps, which means something is spinning
      */
     public boolean runUntil(BooleanSupplier done, long stepsMax) {
         for (long taken = 0; taken < stepsMax; taken++) {

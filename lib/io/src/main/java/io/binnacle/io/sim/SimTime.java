@@ -1,6 +1,8 @@
 package io.binnacle.io.sim;
 
-/** True time of a simulation, in nanoseconds from its start; every {@link SimClock} hangs on one. One thread's. */
+/**
+ * A simulation's true time, in nanoseconds since its start. Every {@link SimClock} derives from one. Not thread-safe.
+ */
 public final class SimTime {
 
     private long nanos;
@@ -10,7 +12,7 @@ public final class SimTime {
         return nanos;
     }
 
-    /** Lets time pass: for the scheduler, and for a slow disk's delay. */
+    /** Advances time. Used by the scheduler and for disk delays. */
     public void advance(long byNanos) {
         if (byNanos < 0) throw new IllegalArgumentException("time goes back by " + byNanos);
         nanos += byNanos;

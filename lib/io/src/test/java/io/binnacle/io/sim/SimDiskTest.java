@@ -51,7 +51,7 @@ class SimDiskTest {
                 disk.powerLoss(new Random(seed));
 
                 byte[] left = content(disk, path);
-                left[1024] = 7; // the only one that was not synced
+                left[1024] = 7; // the only unsynced byte
                 assertThat(left).as("seed %d", seed).isEqualTo(bytes);
                 assertThatThrownBy(file::size).isInstanceOf(PowerLost.class);
             }

@@ -1,4 +1,4 @@
-/** Tests of the faulty twins: that they keep the promises of the real ones and break nothing else. */
+/** Tests that the fault-injecting implementations keep the guarantees of the real ones and break nothing else. */
 @NullMarked
 package io.binnacle.io.sim;
 

@@ -8,19 +8,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Whether a client's certificate is valid for the address that the client comes from: by that address itself, or by a
- * name that leads to it or that it leads to. Pure functions but for look-ups.
+ * Checks that a client's certificate is valid for its source address, either directly or through a forward or reverse
+ * DNS lookup. The methods are pure apart from those lookups.
  */
 final class AddressCheck {
 
     private AddressCheck() {}
 
-    /** Whether names must be looked up to decide. */
+    /** Whether the check requires a DNS lookup. */
     static boolean needsLookup(X509Certificate own, InetAddress address) {
         return !HostNames.dnsNames(own).isEmpty() && !HostNames.addresses(own).contains(HostNames.text(address));
     }
 
-    /** What is wrong, in etcd's words; empty if nothing is. Blocks for look-ups if {@link #needsLookup}. */
+    /** Returns etcd's error message, or an empty string if the check passes. Blocks on DNS if {@link #needsLookup}. */
     static String flaw(X509Certificate own, InetAddress address) {
         String host = HostNames.text(address);
         List<String> names = HostNames.dnsNames(own);
@@ -51,7 +51,7 @@ final class AddressCheck {
         return name.startsWith("*.") ? reverse.endsWith(name.substring(1)) : !reverse.isEmpty() && name.equals(reverse);
     }
 
-    /** The name of an address, or an empty text. */
+    /** The reverse DNS name of an address, or an empty string. */
     private static String nameOf(InetAddress address) {
         try {
             String name = InetAddress.getByAddress(address.getAddress()).getCanonicalHostName();

@@ -4,11 +4,11 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 
-/** Fatal TLS alerts in plain text, before there are keys (RFC 8446 §6). */
+/** Fatal TLS alerts, sent in plaintext before keys are established (RFC 8446 §6). */
 enum Alert {
-    /** The server has a problem of its own. */
+    /** An internal server error. */
     INTERNAL_ERROR(80),
-    /** None of the client's protocols is served here. */
+    /** The server supports none of the client's protocols. */
     NO_APPLICATION_PROTOCOL(120);
 
     private final int number;
@@ -17,10 +17,10 @@ enum Alert {
         this.number = number;
     }
 
-    /** Sends the alert from this place of the pipeline, then closes. */
-    @SuppressWarnings("FutureReturnValueIgnored") // the connection ends either way
+    /** Sends the alert from this position in the pipeline, then closes the connection. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the connection closes either way
     void end(ChannelHandlerContext ctx) {
-        byte[] record = {21, 3, 3, 0, 2, 2, (byte) number}; // of type alert, TLS 1.2, two bytes: fatal, the number
+        byte[] record = {21, 3, 3, 0, 2, 2, (byte) number}; // alert, TLS 1.2, length 2, fatal, alert code
         ctx.writeAndFlush(Unpooled.wrappedBuffer(record)).addListener(ChannelFutureListener.CLOSE);
     }
 }

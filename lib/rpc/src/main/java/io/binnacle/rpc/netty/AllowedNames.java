@@ -6,14 +6,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The names of which a certificate must have one, beyond what every certificate must hold.
+ * Name allowlists that a certificate must match, in addition to the standard checks.
  *
- * @param hosts that it is valid for; empty for any
- * @param commonNames of its subject; empty for any
+ * @param hosts the certificate must be valid for one of these; empty to allow any
+ * @param commonNames its subject must have one of these; empty to allow any
  */
 record AllowedNames(List<String> hosts, List<String> commonNames) {
 
-    /** What is wrong with a certificate; null if nothing is. */
+    /** Returns the reason the certificate is rejected, or null if it is allowed. */
     ChainCheck.@Nullable Flaw flaw(X509Certificate certificate) {
         boolean host = hosts.isEmpty() || hosts.stream().anyMatch(name -> HostNames.covers(certificate, name));
         boolean name = commonNames.isEmpty() || commonNames.contains(HostNames.commonName(certificate));

@@ -2,9 +2,7 @@ package io.binnacle.rpc.netty;
 
 import java.util.concurrent.TimeUnit;
 
-/**
- * Notices a client that leaves a body unfinished: nothing comes though it is awaited. Owned by the connection's loop.
- */
+/** Detects a client that stalls while more of a request body is expected. Owned by the connection's loop. */
 final class BodyTimer {
 
     private final NettyLoop loop;
@@ -14,14 +12,14 @@ final class BodyTimer {
     private boolean scheduled;
     private long sinceNanos;
 
-    /** Calls {@code silent} when no byte has come for this long; 0 for never. */
+    /** Calls {@code silent} when no data has arrived for the given time; 0 disables the timeout. */
     BodyTimer(NettyLoop loop, long patienceNanos, Runnable silent) {
         this.loop = loop;
         this.patienceNanos = patienceNanos;
         this.silent = silent;
     }
 
-    /** Something came, or something changed: whether more of a body is awaited from now on. */
+    /** Sets whether more of the body is expected. Call when data arrives or the state changes. */
     void await(boolean more) {
         awaited = more && patienceNanos > 0;
         if (!awaited) return;
@@ -29,7 +27,7 @@ final class BodyTimer {
         if (!scheduled) look(patienceNanos);
     }
 
-    /** One timer at a time, which a body that flows never moves. */
+    /** Only one timer is pending at a time, and incoming data never reschedules it. */
     private void look(long inNanos) {
         scheduled = true;
         var _ = loop.eventLoop()

@@ -4,15 +4,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Bounds what a client causes by calls that it cancels at once: how often it may do so, and how many of them may have
- * work going on elsewhere that nobody waits for any more. Owned by the connection's loop; the beginning and end of such
- * work may be told from any thread.
+ * Limits the load a client can cause by cancelling calls immediately: how often it may do so, and how many cancelled
+ * calls may still have work running on other threads. Owned by the connection's loop; the start and end of such work
+ * may be reported from any thread.
  */
 final class CallLimits {
 
-    private static final int RESETS_MAX = 200; // in a window, as Netty's own servers have it
+    private static final int RESETS_MAX = 200; // per window, as in Netty's own servers
     private static final long WINDOW_NANOS = TimeUnit.SECONDS.toNanos(30);
-    private static final int ORPHANS_MAX = 100; // where calls are not limited
+    private static final int ORPHANS_MAX = 100; // applies if concurrent calls are unlimited
 
     private final RpcConfig config;
     private final AtomicInteger orphans = new AtomicInteger();
@@ -23,7 +23,7 @@ final class CallLimits {
         this.config = config;
     }
 
-    /** A stream was reset soon after its beginning: by its client, or for a mistake of the client. */
+    /** Records a stream that was reset soon after it started, either by the client or because of a client error. */
     void reset(long nowNanos) {
         if (resets == 0 || nowNanos - windowStartNanos >= WINDOW_NANOS) {
             windowStartNanos = nowNanos;
@@ -37,30 +37,30 @@ final class CallLimits {
         return resets > RESETS_MAX;
     }
 
-    /** Whether one more call may begin beside those that are open, itself among them. */
+    /** Whether a new call may start, given the number of open calls including the new one. */
     boolean admits(int openCalls) {
         int working = orphans.get();
         if (working == 0) return true;
         return config.limitsStreams() ? openCalls + working <= config.maxConcurrentStreams() : working < ORPHANS_MAX;
     }
 
-    /** Work that is done for one call on other threads. */
+    /** Tracks the work done for one call on other threads. */
     final class Aside {
         private static final int OVER = 1 << 30; // added when the call ends
 
-        private final AtomicInteger state = new AtomicInteger(); // pieces of work under way
+        private final AtomicInteger state = new AtomicInteger(); // tasks in progress
 
-        /** A piece of work begins. */
+        /** Records the start of a task. */
         void begin() {
             if (state.getAndIncrement() == OVER) orphans.incrementAndGet();
         }
 
-        /** A piece of work has ended. */
+        /** Records the end of a task. */
         void end() {
             if (state.decrementAndGet() == OVER) orphans.decrementAndGet();
         }
 
-        /** The call was cancelled; once. */
+        /** Records that the call was cancelled. Call only once. */
         void cancelled() {
             if (state.getAndAdd(OVER) > 0) orphans.incrementAndGet();
         }

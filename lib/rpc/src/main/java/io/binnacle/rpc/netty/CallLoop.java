@@ -3,23 +3,24 @@ package io.binnacle.rpc.netty;
 import io.binnacle.rpc.Loop;
 
 /**
- * An event loop as one request's services see it: what their tasks throw ends that request.
+ * A per-request view of an event loop: an exception thrown by one of its tasks fails that request.
  *
- * @param whole the loop itself
+ * @param whole the underlying loop
  * @param owner the request
  */
 record CallLoop(NettyLoop whole, Owner owner) implements Loop {
 
     /** A request whose tasks run on a loop. */
     interface Owner {
-        /** Work for this request on another thread begins; any thread. */
+        /** Called when work for this request starts on another thread. Thread-safe. */
         default void asideBegins() {}
 
-        /** That work has ended, however it did; any thread. */
+        /** Called when that work ends, successfully or not. Thread-safe. */
         default void asideEnds() {}
 
         /**
-         * Something was thrown on behalf of this request: reports it and ends the request. On the loop; throws nothing.
+         * Reports an exception thrown on behalf of this request and fails the request. Called on the loop; never
+         * throws.
          */
         void broken(Throwable thrown);
     }
@@ -29,7 +30,7 @@ record CallLoop(NettyLoop whole, Owner owner) implements Loop {
         public void run() {
             try {
                 work.run();
-            } catch (RuntimeException | Error thrown) { // the other requests of this loop go on
+            } catch (RuntimeException | Error thrown) { // the loop's other requests continue
                 owner.broken(thrown);
             }
         }

@@ -12,7 +12,7 @@ import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http2.Http2Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The messages that one call sends, and how much of them waits for the client. Owned by the call's loop. */
+/** Sends one call's messages and tracks how many bytes are queued for the client. Owned by the call's loop. */
 final class CallOutput {
 
     private static final int PIECE_BYTES = 64 * 1024;
@@ -23,7 +23,7 @@ final class CallOutput {
     private final Http2Stream stream;
     private final boolean gzip;
     private final boolean unary;
-    private boolean refill; // not writable; the service waits to hear that it is
+    private boolean refill; // not writable; the service is waiting to be notified
     private long queuedBytes; // handed to the connection, not yet to the socket
     private @Nullable MessageBody body; // the message that is being pulled
     private long bodyLeft;
@@ -49,28 +49,29 @@ final class CallOutput {
         if (!small) write(payload);
     }
 
-    /** Takes over a message of a known length, to be pulled; {@link #begin} follows. */
+    /** Takes ownership of a message of known length, to be pulled in chunks. Call {@link #begin} next. */
     void take(long length, MessageBody source) {
         Check.that(body == null, "a message behind one that is still being pulled");
         body = source;
         bodyLeft = length;
     }
 
-    /** Sends the beginning of the message that was taken over. */
+    /** Starts sending the pending message body. */
     void begin() {
-        // Flag 0 is allowed in a gzip call, and a compressed length can't be known before the whole message is.
+        // Sent uncompressed: flag 0 is allowed in a gzip call, and the compressed length is unknown until the whole
+        // message is available.
         ByteBuf prefix = connection.buffer(5);
         prefix.writeByte(0).writeInt((int) bodyLeft);
         write(prefix);
         pull();
     }
 
-    /** Whether a message is not pulled up yet. */
+    /** Whether a message is still being pulled. */
     boolean pulls() {
         return body != null;
     }
 
-    /** Pulls pieces of the message while there is room. */
+    /** Pulls chunks of the message while the queue has space. */
     void pull() {
         MessageBody source = body;
         if (source == null) return;
@@ -80,7 +81,7 @@ final class CallOutput {
             Bytes piece;
             try {
                 piece = source.next(bytesMax);
-            } catch (RuntimeException | Error failed) { // as MessageBody says: the client hears why
+            } catch (RuntimeException | Error failed) { // per MessageBody, the client gets the reason
                 call.report(failed);
                 call.fail(new Status(Code.INTERNAL, String.valueOf(failed.getMessage())));
                 return;
@@ -97,14 +98,14 @@ final class CallOutput {
         call.pulled();
     }
 
-    /** Lets go of the message that is being pulled. */
+    /** Releases the message being pulled. */
     void close() {
         MessageBody source = body;
         body = null;
         if (source == null) return;
         try {
             source.close();
-        } catch (RuntimeException | Error thrown) { // nothing of it is wanted any more
+        } catch (RuntimeException | Error thrown) { // the body is no longer needed
             call.report(thrown);
         }
     }
@@ -134,7 +135,7 @@ final class CallOutput {
         }
     }
 
-    /** Whether the client takes what is sent; see {@link io.binnacle.rpc.Call#writable}. */
+    /** Whether the client can accept more data; see {@link io.binnacle.rpc.Call#writable}. */
     boolean writable() {
         if (queuedBytes >= connection.config().queueBytesHigh() || body != null) {
             refill = true;

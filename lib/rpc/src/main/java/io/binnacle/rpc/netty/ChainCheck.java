@@ -32,8 +32,8 @@ import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges the certificates that the other end shows: valid now, valid for its host, signed by an authority, meant for
- * this use; in this order and in the words of Go's x509, which people look for in logs. Safe for all threads.
+ * Verifies the peer's certificate chain, checking in this order: validity period, host name, CA signature and intended
+ * usage. Errors use the wording of Go's x509 package, which people search logs for. Thread-safe.
  */
 final class ChainCheck {
 
@@ -41,33 +41,33 @@ final class ChainCheck {
     static final String CLIENT_USAGE = "1.3.6.1.5.5.7.3.2";
     private static final String ANY_USAGE = "2.5.29.37.0";
     private static final String NAME_CONSTRAINTS = "2.5.29.30";
-    private static final int LONG_LENGTH = 0x80; // from here on a length says how many bytes hold it
+    private static final int LONG_LENGTH = 0x80; // DER long form: the byte gives the size of the length
     private static final int CHAIN_MAX = 10;
 
     private final Set<X509Certificate> authorities;
     private final Set<TrustAnchor> anchors = new HashSet<>();
     private final String usage;
 
-    /** Kinds of flaws that are answered by different alerts. */
+    /** Failure categories, each of which maps to a different TLS alert. */
     enum Kind {
-        /** Outside its time. */
+        /** Expired or not yet valid. */
         UNTIMELY,
-        /** Of nobody who is known. */
+        /** Signed by an unknown CA. */
         UNKNOWN_ISSUER,
-        /** Genuine, but not of an allowed name. */
+        /** Valid, but its name is not allowed. */
         NOT_ALLOWED,
-        /** All else. */
+        /** Any other failure. */
         REJECTED
     }
 
-    /** What is wrong. */
+    /** A verification failure. */
     record Flaw(String text, Kind kind) {}
 
     /**
-     * A check against these authorities.
+     * Creates a check that trusts the given CAs.
      *
-     * @param authorities empty for those of the system
-     * @param usage that certificates must allow
+     * @param authorities the trusted CAs; empty for the system's
+     * @param usage the usage that certificates must allow
      */
     ChainCheck(List<X509Certificate> authorities, String usage) throws GeneralSecurityException {
         this.authorities = Set.copyOf(authorities.isEmpty() ? ofSystem() : authorities);
@@ -82,9 +82,9 @@ final class ChainCheck {
     }
 
     /**
-     * What is wrong with a chain, the other end's own certificate first; null if nothing is.
+     * Verifies a chain, given leaf first. Returns the failure, or null if the chain is valid.
      *
-     * @param host that it must be valid for; null for any
+     * @param host the host it must be valid for; null for any
      */
     @Nullable
     Flaw flaw(List<X509Certificate> shown, @Nullable String host) {
@@ -99,7 +99,7 @@ final class ChainCheck {
         if (authorities.contains(own)) return judged(List.of(own), now);
         Set<TrustAnchor> left = new HashSet<>(anchors);
         String barred = "";
-        while (true) { // ends, as each round takes an authority away
+        while (true) { // terminates: each iteration removes a CA
             List<X509Certificate> chain;
             try {
                 chain = chain(shown, now, left);
@@ -124,8 +124,8 @@ final class ChainCheck {
     }
 
     /**
-     * What the constraints of a chain's authority forbid, which the JDK looks at in intermediate certificates only;
-     * empty if nothing.
+     * Checks the constraints of the chain's root CA, since the JDK checks only those of intermediates. Returns the
+     * violation, or an empty string.
      */
     private static String barred(List<X509Certificate> chain) {
         X509Certificate authority = chain.getLast();
@@ -145,13 +145,13 @@ final class ChainCheck {
                 : "x509: a root or intermediate certificate is not authorized to sign for this name";
     }
 
-    /** What an octet string of DER holds. */
+    /** The contents of a DER octet string. */
     private static byte[] content(byte[] octets) {
         int first = octets[1] & 0xff;
         return Arrays.copyOfRange(octets, first < LONG_LENGTH ? 2 : 2 + first - LONG_LENGTH, octets.length);
     }
 
-    /** The certificates from the first shown to one of these authorities, both included. */
+    /** Builds the path from the leaf certificate to one of the given CAs, including both. */
     private List<X509Certificate> chain(List<X509Certificate> shown, Instant now, Set<TrustAnchor> to)
             throws GeneralSecurityException {
         if (to.isEmpty()) throw new CertPathBuilderException("no authority");
@@ -159,7 +159,7 @@ final class ChainCheck {
         target.setCertificate(shown.getFirst());
         PKIXBuilderParameters parameters = new PKIXBuilderParameters(to, target);
         parameters.addCertStore(CertStore.getInstance("Collection", new CollectionCertStoreParameters(shown)));
-        parameters.setRevocationEnabled(false); // a list of one's own is looked at elsewhere
+        parameters.setRevocationEnabled(false); // the configured CRL is checked elsewhere
         parameters.setDate(Date.from(now));
         parameters.setMaxPathLength(CHAIN_MAX);
         var built =
@@ -179,7 +179,7 @@ final class ChainCheck {
         }
     }
 
-    /** Why there is no way from a certificate to an authority. */
+    /** Explains why there is no path from the certificate to a CA. */
     private Flaw withoutPath(List<X509Certificate> shown, Instant now) {
         List<X509Certificate> known = new ArrayList<>(shown);
         known.addAll(authorities);
@@ -211,7 +211,7 @@ final class ChainCheck {
         return null;
     }
 
-    /** Why a certificate of the right name is not the issuer of another; empty if it is. */
+    /** Explains why a certificate with the matching name is not the issuer; returns an empty string if it is. */
     private static String refusedSignature(X509Certificate certificate, X509Certificate issuer) {
         boolean[] usages = issuer.getKeyUsage();
         boolean maySign = issuer.getBasicConstraints() >= 0 && (usages == null || usages[5]); // keyCertSign

@@ -20,8 +20,8 @@ import java.util.Map;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** One HTTP/1.1 connection to a server: serves a call at a time, idle in between. Owned by its loop. */
-@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the connection, which is heard elsewhere
+/** One HTTP/1.1 connection to a server. Serves one call at a time and is idle in between. Owned by its loop. */
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the connection, which is handled elsewhere
 final class ClientConnection extends ChannelInboundHandlerAdapter implements NettyLoop.Flushable {
 
     private final ClientConnections owner;
@@ -29,11 +29,11 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Net
     private @Nullable ChannelHandlerContext context;
     private @Nullable NettyClientCall call;
     private Loop.@Nullable Timer idleTimer;
-    private boolean interim; // an answer of class 1xx is under way; the real one follows
+    private boolean interim; // reading a 1xx response; the final one follows
     private boolean reusable;
-    private boolean answering; // the answer to the present call has begun
+    private boolean answering; // the current call's response has started
     private boolean flushAsked;
-    private @Nullable String why; // the connection breaks
+    private @Nullable String why; // why the connection is being aborted
 
     ClientConnection(ClientConnections owner, HttpTarget target) {
         this.owner = owner;
@@ -49,7 +49,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Net
         return Check.present(context);
     }
 
-    /** Makes this call's request from now on. */
+    /** Starts serving the given call. */
     void serve(NettyClientCall next) {
         Check.that(call == null, "the connection serves another call");
         if (idleTimer != null) idleTimer.cancel();
@@ -64,7 +64,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Net
         idleTimer = owner.loop().schedule(this::close, nanos);
     }
 
-    /** Closes without telling the call. */
+    /** Closes the connection without notifying the call. */
     void close() {
         call = null;
         context().close();
@@ -86,7 +86,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Net
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         try {
             NettyClientCall present = call;
-            if (present == null) { // an answer that nobody asked for
+            if (present == null) { // unsolicited response
                 ctx.close();
             } else if (message instanceof HttpObject part
                     && !part.decoderResult().isSuccess()) {
@@ -117,7 +117,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Net
     }
 
     private void body(NettyClientCall present, HttpContent content) {
-        if (!interim && !answering) return; // the connection ended after an interim answer, as its end will tell
+        if (!interim && !answering) return; // closed after an interim response; reported on close
         if (!interim && content.content().isReadable()) {
             present.chunk(Bytes.of(ByteBufUtil.getBytes(content.content())));
         }
@@ -129,7 +129,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Net
         if (call != present) return; // aborted by its receiver
         call = null;
         boolean keep = reusable && present.bodyComplete() && context().channel().isActive();
-        context().channel().config().setAutoRead(true); // an ended call no longer holds it back
+        context().channel().config().setAutoRead(true); // undo any pause by the finished call
         if (keep) {
             owner.keep(this, target);
         } else {
@@ -163,7 +163,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Net
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         boolean network = cause instanceof IOException || cause instanceof DecoderException;
-        // a receiver threw: the owner decides; the connection ends in any case
+        // a receiver threw: report it, then close regardless
         if (!network) owner.loop().failed(cause);
         Throwable inner = cause instanceof DecoderException && cause.getCause() != null ? cause.getCause() : cause;
         breakOff(

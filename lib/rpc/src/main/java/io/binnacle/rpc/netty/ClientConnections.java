@@ -35,11 +35,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The client connections of one loop: opens them, and keeps a few idle ones for a short time. Owned by the loop. */
-@SuppressWarnings("FutureReturnValueIgnored") // a failed close changes nothing; all else is listened to
+/** The client connections of one loop. Opens connections and briefly pools a few idle ones. Owned by the loop. */
+@SuppressWarnings("FutureReturnValueIgnored") // a failed close is harmless; all other futures have listeners
 final class ClientConnections {
 
-    /** Servers close what was idle for 5 s; whoever comes close to that may lose a request. */
+    /** Servers close connections after 5 s of idleness, so reusing one close to that limit could lose a request. */
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private static final int IDLE_MAX = 4; // per server
@@ -55,7 +55,7 @@ final class ClientConnections {
     private final Names names;
     private final Map<HttpTarget, ArrayDeque<ClientConnection>> idle = new HashMap<>();
 
-    /** Finds the addresses of a name, in the order in which they are tried; may block. */
+    /** Resolves a name to its addresses, in the order they should be tried. May block. */
     @FunctionalInterface
     interface Names {
         InetAddress[] addresses(String name) throws UnknownHostException;
@@ -80,7 +80,7 @@ final class ClientConnections {
         return loop;
     }
 
-    /** Gives a call its connection: an idle one, else a new one. What cannot be dialled is told to the call. */
+    /** Assigns the call an idle connection, or opens a new one. Dial failures are reported to the call. */
     void open(HttpTarget target, long connectNanos, NettyClientCall call) {
         try {
             find(target, connectNanos, call);
@@ -114,7 +114,7 @@ final class ClientConnections {
                     .next();
             return;
         }
-        if (target.port() < 0 || target.port() > PORT_MAX) { // URLs of members may have any digits
+        if (target.port() < 0 || target.port() > PORT_MAX) { // member URLs may contain any number
             call.fail("dial tcp: address " + target.port() + ": invalid port");
             return;
         }
@@ -156,7 +156,7 @@ final class ClientConnections {
         try {
             return InetAddress.getByAddress(host, literal);
         } catch (UnknownHostException impossible) {
-            throw new IllegalStateException(impossible); // 4 or 16 bytes, for a literal was recognised
+            throw new IllegalStateException(impossible); // a parsed literal is always 4 or 16 bytes
         }
     }
 
@@ -166,18 +166,18 @@ final class ClientConnections {
                     .map(each -> new InetSocketAddress(each, target.port()))
                     .toArray(SocketAddress[]::new);
         } catch (UnknownHostException unknown) {
-            return new SocketAddress[0]; // told to the call
+            return new SocketAddress[0]; // reported to the call
         }
     }
 
-    /** The search for a connection to any of a server's addresses, one after the other. */
+    /** A connection attempt that tries each of a server's addresses in turn. */
     private final class Dial {
         private final HttpTarget target;
         private final NettyClientCall call;
         private final long deadlineNanos;
         private final SocketAddress[] addresses;
         private int tried;
-        private String failure = ""; // of the first
+        private String failure = ""; // the first address's error
 
         Dial(HttpTarget target, NettyClientCall call, long deadlineNanos, SocketAddress... addresses) {
             this.target = target;
@@ -186,7 +186,7 @@ final class ClientConnections {
             this.addresses = addresses;
         }
 
-        /** Goes on with the next address, which has its share of the time that is left. */
+        /** Tries the next address, giving it its share of the remaining time. */
         void next() {
             long left = Math.max(1, deadlineNanos - loop.nanoTime());
             SocketAddress address = addresses[tried];
@@ -286,7 +286,7 @@ final class ClientConnections {
         }
     }
 
-    /** In the words of Go's dialler, which operators search for. */
+    /** Uses the error messages of Go's dialler, which operators search for. */
     private static String textOf(Throwable cause) {
         return switch (cause) {
             case ConnectTimeoutException _ -> "i/o timeout";
@@ -297,7 +297,7 @@ final class ClientConnections {
         };
     }
 
-    /** Keeps a connection for the next request, if there is room. */
+    /** Pools a connection for the next request, unless the pool is full. */
     void keep(ClientConnection connection, HttpTarget target) {
         ArrayDeque<ClientConnection> waiting = idle.computeIfAbsent(target, _ -> new ArrayDeque<>());
         if (waiting.size() >= IDLE_MAX) {
@@ -308,7 +308,7 @@ final class ClientConnections {
         connection.closeAfter(IDLE_NANOS);
     }
 
-    /** An idle connection has ended. */
+    /** Called when an idle connection has closed. */
     void gone(ClientConnection connection, HttpTarget target) {
         ArrayDeque<ClientConnection> waiting = idle.get(target);
         if (waiting != null && waiting.remove(connection) && waiting.isEmpty()) idle.remove(target);

@@ -7,18 +7,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client's first TLS message offers (RFC 8446 §4.1.2), as far as it is told when the offer is refused.
+ * The parts of a TLS ClientHello (RFC 8446 §4.1.2) that are reported when the handshake is rejected.
  *
- * @param legacyVersion such as 0x303 for TLS 1.2
- * @param versions of the extension; empty without it
- * @param suites numbers of cipher suites
- * @param protocols by ALPN
- * @param serverName that the client asks for; empty if it does not say
+ * @param legacyVersion for example 0x303 for TLS 1.2
+ * @param versions from the supported versions extension; empty if it is absent
+ * @param suites the cipher suite numbers
+ * @param protocols the ALPN protocols
+ * @param serverName the requested server name; empty if not sent
  */
 record ClientHello(
         int legacyVersion, List<Integer> versions, List<Integer> suites, List<String> protocols, String serverName) {
 
-    /** What stands for a hello that was not understood. */
+    /** Placeholder for a hello that could not be parsed. */
     static final ClientHello NONE = new ClientHello(0, List.of(), List.of(), List.of(), "");
 
     private static final int HELLO = 1;
@@ -37,7 +37,10 @@ record ClientHello(
         protocols = List.copyOf(protocols);
     }
 
-    /** Reads a handshake message; null if it is not one, or malformed, which the TLS library will say. */
+    /**
+     * Parses a handshake message. Returns null if it is not a ClientHello or is malformed, which the TLS library will
+     * report.
+     */
     static @Nullable ClientHello read(ByteBuf message) {
         try {
             if (message.readableBytes() < HEAD_BYTES || message.readUnsignedByte() != HELLO) return null;
@@ -58,7 +61,7 @@ record ClientHello(
                     case SERVER_NAME -> serverName = name(value);
                     case ALPN -> protocols = protocols(value.readSlice(value.readUnsignedShort()));
                     case SUPPORTED_VERSIONS -> versions = numbers(value.readSlice(value.readUnsignedByte()));
-                    default -> {} // not told
+                    default -> {} // not reported
                 }
             }
             return new ClientHello(legacy, versions, suites, protocols, serverName);
@@ -84,7 +87,7 @@ record ClientHello(
 
     private static String name(ByteBuf from) {
         ByteBuf list = from.readSlice(from.readUnsignedShort());
-        list.skipBytes(1); // the one kind of names
+        list.skipBytes(1); // name type; only one is defined
         String name = list.readCharSequence(list.readUnsignedShort(), StandardCharsets.US_ASCII)
                 .toString();
         return name.endsWith(".") ? "" : name;

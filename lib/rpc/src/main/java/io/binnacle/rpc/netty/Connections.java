@@ -17,11 +17,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** The open connections of a server: makes their pipelines, counts them, drains and stops them. Any thread. */
-@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the connection, which is heard elsewhere
+/** A server's open connections: builds their pipelines and counts, drains and stops them. Thread-safe. */
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the connection, which is handled elsewhere
 final class Connections {
 
-    /** What is read at once grows with what comes: of a whole database each turn through the pipeline counts. */
+    /**
+     * The read size grows with the traffic: when a whole database is transferred, the cost of each pass through the
+     * pipeline adds up.
+     */
     private static final int READ_BYTES_MIN = 64;
 
     private static final int READ_BYTES_FIRST = 2048;
@@ -69,13 +72,13 @@ final class Connections {
         admit();
     }
 
-    /** Accepts while there is room: further connections wait in the kernel. */
+    /** Accepts connections while below the limit; further ones wait in the kernel's backlog. */
     private synchronized void admit() {
         boolean room = serving && !draining && (config.connectionsMax() == 0 || open.size() < config.connectionsMax());
         for (Channel listener : listeners) listener.config().setAutoRead(room);
     }
 
-    /** Makes the pipeline of a new connection; on its loop. */
+    /** Builds the pipeline for a new connection. Runs on the connection's loop. */
     void accepted(Channel channel) {
         if (draining) {
             channel.close();
@@ -106,7 +109,7 @@ final class Connections {
                 case HTTP1 -> http1(ctx, loop, gate, timer);
             }
         }));
-        if (draining) channel.close(); // the drain may have looked before this one was in the set
+        if (draining) channel.close(); // the drain may have run before this channel was in the set
     }
 
     private void http2(ChannelHandlerContext ctx, NettyLoop loop) {
@@ -116,7 +119,7 @@ final class Connections {
             ctx.close();
             return;
         }
-        // in plain text HTTP/2 is for gRPC alone; over TLS it is what every client comes with
+        // plaintext HTTP/2 is only for gRPC; over TLS every kind of client uses HTTP/2
         HttpHandler others = peer.secure() ? handler : null;
         ctx.pipeline()
                 .addLast(new GrpcConnection(
@@ -137,7 +140,10 @@ final class Connections {
                         loop, handler, Peer.of(ctx.channel()), gate, codec, config.bodySilenceNanos()));
     }
 
-    /** An HTTP/2 client that closes its sending side can't even acknowledge, so its connection is over. */
+    /**
+     * Closes the connection when an HTTP/2 client half-closes, since the client can no longer even send
+     * acknowledgements.
+     */
     private static final class CloseOnHalfClose extends ChannelInboundHandlerAdapter {
         @Override
         public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
@@ -163,7 +169,7 @@ final class Connections {
         return gone;
     }
 
-    /** Ends every connection now. */
+    /** Closes every connection immediately. */
     void stop() {
         for (Channel channel : open) {
             channel.eventLoop().execute(() -> {

@@ -6,16 +6,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deadlines of calls: a hashed wheel of intrusive lists, so that setting and clearing one costs a few stores. A
- * deadline fires at most one tick late and never early. The wheel turns only while something is on it. Owned by one
- * event loop.
+ * Tracks call deadlines in a hashed timing wheel of intrusive lists, so setting or clearing one costs a few stores. A
+ * deadline fires at most one tick late and never early. The wheel runs only while it has entries. Owned by one event
+ * loop.
  */
 final class DeadlineWheel {
 
-    /** How coarse deadlines are. */
+    /** The deadline resolution. */
     static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
-    private static final int SLOTS = 1024; // a power of two: five seconds a turn
+    private static final int SLOTS = 1024; // a power of two; five seconds per rotation
 
     private final @Nullable Deadline[] slots = new Deadline[SLOTS];
     private final long originNanos;
@@ -23,23 +23,26 @@ final class DeadlineWheel {
     private long tick; // all slots up to this one have been visited
     private int waiting;
 
-    /** Starts at a time of the loop's clock; {@code failures} hears what a deadline throws, which stops no other. */
+    /**
+     * Starts at the given time on the loop's clock. An exception thrown by a deadline goes to {@code failures} and does
+     * not affect other deadlines.
+     */
     DeadlineWheel(long nowNanos, Consumer<Throwable> failures) {
         originNanos = nowNanos;
         this.failures = failures;
     }
 
-    /** One entry; subclassed by what waits. */
+    /** A wheel entry, subclassed by anything that has a deadline. */
     abstract static class Deadline {
         private @Nullable Deadline previous;
         private @Nullable Deadline next;
         private long atTick = -1; // not on the wheel
 
-        /** The time has come; the entry is off the wheel already. */
+        /** Called when the deadline expires, after the entry has been removed from the wheel. */
         abstract void expired();
     }
 
-    /** Whether nothing waits. */
+    /** Whether the wheel has no entries. */
     boolean isEmpty() {
         return waiting == 0;
     }
@@ -47,7 +50,7 @@ final class DeadlineWheel {
     /** Puts an entry on the wheel. */
     void add(Deadline deadline, long nowNanos, long atNanos) {
         Check.that(deadline.atTick < 0, "deadline set twice");
-        if (waiting == 0) tick = Math.max(tick, ticks(nowNanos)); // it stood still while empty
+        if (waiting == 0) tick = Math.max(tick, ticks(nowNanos)); // the wheel does not advance while empty
         deadline.atTick = Math.max(tick + 1, ticks(atNanos) + 1);
         int slot = (int) (deadline.atTick & (SLOTS - 1));
         Deadline head = slots[slot];
@@ -57,7 +60,7 @@ final class DeadlineWheel {
         waiting++;
     }
 
-    /** Takes an entry off, if it is on. */
+    /** Removes an entry if present. */
     void remove(Deadline deadline) {
         if (deadline.atTick < 0) return;
         Deadline next = deadline.next;
@@ -74,10 +77,10 @@ final class DeadlineWheel {
         waiting--;
     }
 
-    /** Fires what is due. */
+    /** Fires all expired deadlines. */
     void advance(long nowNanos) {
         long until = ticks(nowNanos);
-        long from = Math.max(tick + 1, until - SLOTS + 1); // a full turn visits everything
+        long from = Math.max(tick + 1, until - SLOTS + 1); // one rotation visits every slot
         tick = until;
         for (long at = from; at <= until && waiting > 0; at++) fire((int) (at & (SLOTS - 1)), until);
     }
@@ -88,7 +91,7 @@ final class DeadlineWheel {
             Deadline next = deadline.next;
             if (deadline.atTick <= until) {
                 remove(deadline);
-                expire(deadline); // may add to later ticks and remove any, hence the fresh look below
+                expire(deadline); // may add later entries or remove any, so rescan the slot
                 next = slots[slot];
                 while (next != null && next.atTick > until) next = next.next;
             }
@@ -99,7 +102,7 @@ final class DeadlineWheel {
     private void expire(Deadline deadline) {
         try {
             deadline.expired();
-        } catch (RuntimeException | Error thrown) { // the wheel turns on for the others
+        } catch (RuntimeException | Error thrown) { // other deadlines must still fire
             failures.accept(thrown);
         }
     }

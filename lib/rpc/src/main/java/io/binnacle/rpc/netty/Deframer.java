@@ -11,34 +11,36 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts the data of one call into messages: five bytes of prefix (one of flags, four of length, big endian), then the
- * message. Bytes of messages that were not asked for are held back and not given back to the client's window, so at
- * most a window of them is here. A message is copied once, straight from the network buffer into its own array when
- * it lies in one frame. Owned by the call's loop.
+ * Splits one call's data into messages, each with a five-byte prefix (one flag byte and a four-byte big-endian length).
+ * Data for messages that have not been requested is buffered and not returned to the client's flow control window, so
+ * at most one window is buffered. A message contained in one frame is copied once, straight from the network buffer
+ * into its own array. Owned by the call's loop.
  */
 final class Deframer {
 
     private static final int PREFIX_BYTES = 5;
-    private static final int FIRST_ARRAY_BYTES = 64 * 1024; // a promised length alone makes no larger array
+    private static final int FIRST_ARRAY_BYTES = 64 * 1024; // the most allocated on a declared length alone
 
-    /** Where messages go. */
+    /** Receives the messages. */
     interface Target {
         /** A whole message, decompressed. */
         void message(Bytes message);
 
-        /** The client sends no more. */
+        /** The client has finished sending. */
         void inboundEnd();
 
-        /** The data breaks the protocol or a limit; the call ends with this. */
+        /** The data violates the protocol or a limit; the call fails with this status. */
         void broken(Status why);
 
-        /** Releases bytes from the count of what is held. */
+        /** Reports that this many buffered bytes have been consumed. */
         void consumed(int bytes);
 
-        /** The only message has begun, and is longer than the client's window by itself lets it send at once. */
+        /**
+         * The call's only message has started and is larger than the client's initial window allows it to send at once.
+         */
         void expects(int bytes);
 
-        /** Counts further heap bytes that hold what was not delivered yet. */
+        /** Accounts for additional heap bytes holding undelivered data. */
         void holds(int more);
     }
 
@@ -53,11 +55,11 @@ final class Deframer {
     private int messageFilled;
     private int requested;
     private final ArrayDeque<ByteBuf> held = new ArrayDeque<>(0); // unparsed, heap copies
-    private int heldBytes; // of those copies
-    private int reportedBytes; // what the target knows to be on the heap
+    private int heldBytes; // total size of those copies
+    private int reportedBytes; // heap bytes reported to the target
     private boolean endSeen;
     private boolean stopped; // nothing more is delivered
-    private boolean busy; // parsing; the target may come back to us meanwhile
+    private boolean busy; // parsing; the target may call back reentrantly
 
     Deframer(Target target, int bytesMax, boolean gzip, boolean single) {
         this.target = target;
@@ -67,7 +69,7 @@ final class Deframer {
         this.requested = single ? 1 : 0;
     }
 
-    /** Delivers nothing more and drops what is held. */
+    /** Stops delivery and discards buffered data. */
     void stop() {
         stopped = true;
         message = null;
@@ -86,7 +88,7 @@ final class Deframer {
         if (more != 0) target.holds(more);
     }
 
-    /** Allows that many more messages. */
+    /** Requests this many more messages. */
     void request(int messages) {
         requested = (int) Math.min(Integer.MAX_VALUE, (long) requested + messages);
         if (busy) return;
@@ -95,9 +97,9 @@ final class Deframer {
     }
 
     /**
-     * Takes the data of a frame.
+     * Processes the data of a frame.
      *
-     * @return how many bytes are done with; the others are reported to {@link Target#consumed} later
+     * @return the number of bytes consumed; the rest are reported to {@link Target#consumed} later
      */
     int data(ByteBuf data, boolean end) {
         int length = data.readableBytes();
@@ -123,13 +125,13 @@ final class Deframer {
             int before = first.readableBytes();
             parse(first);
             int left = first.readableBytes();
-            if (stopped) return; // stop() has given back what was held
+            if (stopped) return; // stop() has released the buffered data
             if (left == 0) {
                 held.poll();
                 heldBytes -= first.capacity();
             }
             if (left < before) target.consumed(before - left);
-            if (left > 0) return; // not asked for
+            if (left > 0) return; // no more messages requested
         }
         if (endSeen && !stopped && !busy && held.isEmpty()) end();
     }
@@ -222,7 +224,7 @@ final class Deframer {
                 return;
             }
         }
-        if (single) stopped = true; // what follows is ignored
+        if (single) stopped = true; // any further data is ignored
         target.message(whole);
     }
 

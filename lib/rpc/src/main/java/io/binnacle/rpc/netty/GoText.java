@@ -1,6 +1,6 @@
 package io.binnacle.rpc.netty;
 
-/** Text as Go's libraries write it, where clients see it: quoted strings in error messages. */
+/** Formats client-visible text as Go's libraries do, namely quoted strings in error messages. */
 final class GoText {
 
     private GoText() {}

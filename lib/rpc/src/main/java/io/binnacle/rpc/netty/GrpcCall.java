@@ -26,7 +26,7 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
 
     static final Status DEADLINE = new Status(Code.DEADLINE_EXCEEDED, "context deadline exceeded");
     static final Status CANCELLED = new Status(Code.CANCELLED, "context canceled");
-    private static final long MESSAGE_BYTES_MAX = Integer.MAX_VALUE; // as etcd; no client takes a longer one
+    private static final long MESSAGE_BYTES_MAX = Integer.MAX_VALUE; // as in etcd; no client accepts more
     private static final Status BROKEN = new Status(Code.INTERNAL, "internal error; the server's log says more");
 
     private final GrpcConnection connection;
@@ -41,7 +41,7 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
     private final CallOutput output;
     private final CallLoop loop;
     private final CallLimits.Aside aside;
-    private @Nullable Metadata metadata; // made when first asked for; any thread makes the same
+    private @Nullable Metadata metadata; // built lazily; a race is benign
     private @Nullable CallReceiver receiver; // null until the handler has returned
     private Metadata head = Metadata.EMPTY;
     private boolean headSent;
@@ -66,7 +66,8 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
         this.gzip = request.encoding() == RequestHead.Encoding.GZIP;
         this.startedNanos = connection.loop().nanoTime();
         long timeout = request.timeoutNanos();
-        // Half the range keeps differences of two times within a long; a wait of 146 years counts as one without end.
+        // Capped at half the range so that time differences cannot overflow; a timeout over 146 years means no
+        // deadline.
         this.deadlineNanos = timeout < 0 || timeout > Long.MAX_VALUE / 2 ? Long.MAX_VALUE : startedNanos + timeout;
         this.inbound = new Deframer(
                 this,
@@ -103,7 +104,7 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
         report(thrown);
         try {
             fail(BROKEN);
-        } catch (RuntimeException | Error again) { // not even that is possible: there may be no memory for it
+        } catch (RuntimeException | Error again) { // even that failed, perhaps for lack of memory
             report(again);
             connection.abort();
         }
@@ -119,7 +120,7 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
         aside.end();
     }
 
-    /** Tells the owner of the loops what was thrown for this call. */
+    /** Reports an exception thrown for this call to the owner of the loops. */
     void report(Throwable thrown) {
         connection.loop().failed(new RequestFailure(method.path(), thrown));
     }
@@ -152,7 +153,7 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
         if (ended) return;
         output.close();
         cancel(why);
-        if (connection.holdsBack(stream)) { // the client does not read, so trailers would not arrive either
+        if (connection.holdsBack(stream)) { // the client is not reading, so trailers would not arrive either
             connection.reset(stream, why.code() == Code.INTERNAL ? Http2Error.INTERNAL_ERROR : Http2Error.CANCEL);
         } else {
             writeEnd(why, Metadata.EMPTY);
@@ -169,7 +170,7 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
         }
         try {
             told.cancelled(why);
-        } catch (RuntimeException | Error thrown) { // the call is over in any case
+        } catch (RuntimeException | Error thrown) { // the call has ended anyway
             report(thrown);
         }
     }
@@ -186,7 +187,7 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
         fail(DEADLINE);
     }
 
-    // What the deframer reports.
+    // Deframer callbacks.
 
     @Override
     public void message(Bytes message) {
@@ -235,7 +236,7 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
         connection.holds(more);
     }
 
-    // The service's side.
+    // Called by the service.
 
     @Override
     public String path() {
@@ -311,7 +312,7 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
         try {
             writeHead();
             output.send(message);
-        } catch (RuntimeException | Error thrown) { // a sender with many calls goes on with the next one
+        } catch (RuntimeException | Error thrown) { // lets a sender serving many calls continue with the next
             broken(thrown);
         }
         connection.touch();
@@ -344,13 +345,13 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
         connection.touch();
     }
 
-    /** The message that was pulled has been sent whole. */
+    /** Called when the message being pulled has been fully sent. */
     void pulled() {
         Status last = finishStatus;
         if (last != null) end(last, finishTrailers);
     }
 
-    /** There is room again for what the client is sent. */
+    /** Called when the outbound queue has space again. */
     void resume() {
         if (ended) return;
         if (output.pulls()) {
@@ -408,7 +409,7 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
         return headSent || ended || connection.loop().nanoTime() - startedNanos > SOON_NANOS;
     }
 
-    /** Whether nothing more is sent, not even the rest of a long message. */
+    /** Whether sending has stopped completely, including the rest of a long message. */
     boolean gone() {
         return ended;
     }

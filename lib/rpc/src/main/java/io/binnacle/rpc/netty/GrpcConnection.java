@@ -26,22 +26,22 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One HTTP/2 connection that carries gRPC calls. Owned by one loop. What is written in a turn of the loop is flushed
- * once at its end, be it the turn that read the requests or the drain of other threads' answers.
+ * One HTTP/2 connection carrying gRPC calls. Owned by one loop. Writes are flushed once at the end of each loop
+ * iteration, whether it read requests or drained responses queued by other threads.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the connection, which is heard elsewhere
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the connection, which is handled elsewhere
 final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.Flushable, ServedConnection {
 
-    private static final long DRAIN_PING = 0x0106010813060202L; // any value that a keep-alive ping does not have
+    private static final long DRAIN_PING = 0x0106010813060202L; // arbitrary, but distinct from keep-alive pings
     private static final long KEEP_ALIVE_PING = 0;
     private static final int CALLS_MANY = 1000;
-    private static final long LINGER_MILLIS = 1000; // after too_many_pings, for the GOAWAY to arrive
+    private static final long LINGER_MILLIS = 1000; // lets the too_many_pings GOAWAY arrive
 
     private final RpcConfig config;
     private final NettyLoop loop;
     private final MethodTable methods;
     private final Peer peer;
-    /** Answers requests that are not gRPC's; null on a port where there are none. */
+    /** Handles non-gRPC requests; null on a gRPC-only port. */
     private final @Nullable HttpHandler http;
 
     private final Http2Connection.PropertyKey callKey;
@@ -54,7 +54,7 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
     private long lastReadNanos;
     private boolean pingOutstanding;
     private boolean draining;
-    private boolean lastStreamSaid; // no more calls are taken; the connection ends with the last one
+    private boolean lastStreamSaid; // no new calls; the connection closes after the last one
 
     GrpcConnection(
             Http2Codec codec,
@@ -113,7 +113,7 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
         return present;
     }
 
-    // Life of the connection.
+    // Connection lifecycle.
 
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) throws Exception {
@@ -137,7 +137,7 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
         super.channelReadComplete(ctx); // flushes
     }
 
-    /** What was written will be flushed at the end of this turn. */
+    /** Schedules a flush for the end of this loop iteration. */
     void touch() {
         if (reading || flushAsked) return;
         flushAsked = true;
@@ -164,7 +164,7 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
             pingOutstanding = false;
             watchSilence(interval - silentNanos);
         } else if (pingOutstanding) {
-            ctx.close(); // without a GOAWAY: nobody listens
+            ctx.close(); // no GOAWAY: the peer is unresponsive
         } else {
             pingOutstanding = true;
             encoder().writePing(ctx, false, KEEP_ALIVE_PING, ctx.newPromise());
@@ -178,7 +178,7 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
         ChannelHandlerContext ctx = context();
         if (draining || lastStreamSaid || !ctx.channel().isActive()) return;
         draining = true;
-        goAway(Integer.MAX_VALUE, Http2Error.NO_ERROR, ""); // calls already under way to us are still served
+        goAway(Integer.MAX_VALUE, Http2Error.NO_ERROR, ""); // calls already in flight are still served
         encoder().writePing(ctx, false, DRAIN_PING, ctx.newPromise());
         touch();
     }
@@ -192,7 +192,7 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
                 return true;
             });
         } catch (Http2Exception impossible) {
-            throw new Check.BrokenInvariant(String.valueOf(impossible.getMessage())); // the visitor throws none
+            throw new Check.BrokenInvariant(String.valueOf(impossible.getMessage())); // the visitor never throws
         }
         flush(context());
         context().close();
@@ -223,7 +223,7 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
         ctx.executor().schedule(() -> ctx.close(), LINGER_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** Lets the calls that are open end, and takes no more on this connection. */
+    /** Stops accepting calls on this connection and lets the open ones finish. */
     private void refuseMore() {
         if (lastStreamSaid) return;
         lastStreamSaid = true;
@@ -243,11 +243,11 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
         boolean networks = cause instanceof IOException
                 || Http2Exception.class.isInstance(cause)
                 || cause.getCause() instanceof Http2Exception;
-        if (!networks) loop.failed(cause); // belongs to no single call, so the whole connection ends for it
+        if (!networks) loop.failed(cause); // not specific to a call, so the whole connection closes
         super.onError(ctx, outbound, cause);
     }
 
-    /** A client that resets its connection is nothing to report. */
+    /** A connection reset by the client is not reported. */
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) throws Exception {
         if (cause instanceof IOException) {
@@ -264,10 +264,10 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
         return stream.getProperty(callKey);
     }
 
-    /** A request's headers have come. */
+    /** Called when a request's headers have arrived. */
     void start(Http2Stream stream, Http2Headers headers, boolean end) throws Http2Exception {
         if (limits.tooManyResets() || !limits.admits(connection().numActiveStreams())) {
-            reset(stream, Http2Error.REFUSED_STREAM); // which clients may send again
+            reset(stream, Http2Error.REFUSED_STREAM); // clients may retry this
             return;
         }
         RequestHead request = new RequestHead(headers);
@@ -325,19 +325,16 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
         if (call != null) call.streamClosed();
     }
 
-    // What calls write. Nothing here flushes.
+    // Writes made by calls. None of these methods flush.
 
     ByteBuf buffer(int bytes) {
-        // Outside the heap there is little room for answers that a client does not take.
+        // Direct memory is too scarce to hold responses that a client is not reading.
         return connection().numActiveStreams() > CALLS_MANY
                 ? Unpooled.buffer(bytes)
                 : context().alloc().directBuffer(bytes);
     }
 
-    /**
-     * Counts further heap bytes that are held for the client: answers that wait, or requests that are not whole or not
-     * read.
-     */
+    /** Accounts for additional heap bytes held for the client: queued responses, or incomplete or unread requests. */
     void holds(long more) {
         if (gate != null) gate.holdsBefore(more);
     }
@@ -360,30 +357,33 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
         encoder().writeData(context(), stream.id(), data, 0, true, context().newPromise());
     }
 
-    /** Whether the client's windows hold back what was written to a stream. */
+    /** Whether the client's flow control windows are blocking data written to the stream. */
     boolean holdsBack(Http2Stream stream) {
         Http2RemoteFlowController controller = encoder().flowController();
         if (!controller.hasFlowControlled(stream)) return false;
         try {
-            controller.writePendingBytes(); // what this turn has written was not offered to the client yet
+            controller.writePendingBytes(); // this iteration's writes have not been attempted yet
         } catch (Http2Exception lost) {
             onError(context(), true, lost);
         }
         return controller.hasFlowControlled(stream);
     }
 
-    /** Ends the stream at once: what is queued for it is dropped. */
+    /** Resets the stream, discarding its queued data. */
     void reset(Http2Stream stream, Http2Error why) {
         encoder().writeRstStream(context(), stream.id(), why.code(), context().newPromise());
         touch();
     }
 
-    /** Ends the connection at once. */
+    /** Closes the connection immediately. */
     void abort() {
         context().close();
     }
 
-    /** Once the trailers are out, tells a client that has not ended its half that nobody reads it any more. */
+    /**
+     * Once the trailers are written, resets the stream if the client has not half-closed, to signal that further data
+     * will not be read.
+     */
     void resetOnceWritten(Http2Stream stream, ChannelFuture written) {
         written.addListener((ChannelFutureListener) future -> {
             if (!future.isSuccess() || stream.state() == Http2Stream.State.CLOSED) return;
@@ -398,8 +398,7 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
     }
 
     /**
-     * Lets the client send more bytes of a stream before it hears from us again; of the connection's own stream: of all
-     * together.
+     * Enlarges a stream's receive window. For the connection stream, this enlarges the window shared by all streams.
      */
     void widen(Http2Stream stream, int bytes) {
         try {
@@ -409,9 +408,9 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
         }
     }
 
-    /** Gives bytes of a held message back to the client's window. */
+    /** Returns the bytes of a buffered message to the client's flow control window. */
     void consumed(Http2Stream stream, int bytes) {
-        if (stream.state() == Http2Stream.State.CLOSED) return; // the controller has given them back
+        if (stream.state() == Http2Stream.State.CLOSED) return; // the controller already returned them
         try {
             if (connection().local().flowController().consumeBytes(stream, bytes)) touch();
         } catch (Http2Exception lost) {

@@ -9,12 +9,12 @@ import io.netty.handler.codec.http2.Http2FrameAdapter;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
 
-/** Takes the frames of one connection to its calls. */
+/** Dispatches a connection's frames to its calls. */
 final class GrpcFrames extends Http2FrameAdapter {
 
-    private static final int EMPTY_FRAMES_MAX = 1000; // in a row; they cost us and carry nothing
+    private static final int EMPTY_FRAMES_MAX = 1000; // consecutive; they cost work but carry no data
 
-    /** What all calls of a client may send before it hears of us; given back on arrival, so it takes no memory. */
+    /** The connection's receive window, shared by all calls. It is replenished on arrival, so it costs no memory. */
     private static final int WINDOW_BYTES = 16 << 20;
 
     private final GrpcConnection connection;
@@ -46,10 +46,10 @@ final class GrpcFrames extends Http2FrameAdapter {
         if (stream == null) return;
         ServedStream call = connection.call(stream);
         if (call != null) {
-            if (end) call.clientEnded(); // trailers of the client
+            if (end) call.clientEnded(); // client trailers
         } else if (stream.state() != Http2Stream.State.HALF_CLOSED_LOCAL) {
             connection.start(stream, headers, end);
-        } // else trailers of a request that was refused: its answer has ended this side of the stream
+        } // else trailers of a rejected request, whose response closed our side of the stream
     }
 
     @Override
@@ -75,7 +75,7 @@ final class GrpcFrames extends Http2FrameAdapter {
     public void onRstStreamRead(ChannelHandlerContext ctx, int streamId, long errorCode) {
         Http2Stream stream = connection.connection().stream(streamId);
         ServedStream call = stream == null ? null : connection.call(stream);
-        if (stream == null || stream.state() == Http2Stream.State.HALF_CLOSED_LOCAL) return; // has its answer
+        if (stream == null || stream.state() == Http2Stream.State.HALF_CLOSED_LOCAL) return; // already responded
         if (call == null || !call.hadTime()) {
             connection.limits().reset(connection.loop().nanoTime());
         }

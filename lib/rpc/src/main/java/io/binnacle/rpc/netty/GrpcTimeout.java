@@ -2,10 +2,13 @@ package io.binnacle.rpc.netty;
 
 import java.util.concurrent.TimeUnit;
 
-/** The header {@code grpc-timeout}: up to eight digits and a unit. Errors are worded as clients of etcd know them. */
+/**
+ * Parses the {@code grpc-timeout} header: up to eight digits and a unit. Error messages match those that etcd clients
+ * see.
+ */
 final class GrpcTimeout {
 
-    /** The header is malformed; the message is what stands behind {@code malformed grpc-timeout: }. */
+    /** The header is malformed. The message is the text that follows {@code malformed grpc-timeout: }. */
     static final class Malformed extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -16,7 +19,7 @@ final class GrpcTimeout {
 
     private GrpcTimeout() {}
 
-    /** The time in nanoseconds, 0 or more; {@link Long#MAX_VALUE} if it does not fit. */
+    /** The non-negative timeout in nanoseconds; {@link Long#MAX_VALUE} on overflow. */
     static long parseNanos(CharSequence text) throws Malformed {
         int length = text.length();
         if (length < 2) throw new Malformed("transport: timeout string is too short: " + GoText.quote(text));

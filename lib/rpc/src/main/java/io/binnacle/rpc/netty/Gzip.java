@@ -8,7 +8,7 @@ import java.io.UncheckedIOException;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
-/** The one compression that both sides of a call may use. */
+/** The only compression supported for calls, in either direction. */
 final class Gzip {
 
     private Gzip() {}
@@ -16,8 +16,8 @@ final class Gzip {
     /**
      * Decompresses a message.
      *
-     * @return the message; one byte more than {@code bytesMax} if it is longer than that
-     * @throws IOException if it is not gzip
+     * @return the message, truncated to {@code bytesMax} + 1 bytes if it exceeds the limit
+     * @throws IOException if the data is not valid gzip
      */
     static Bytes expand(Bytes compressed, int bytesMax) throws IOException {
         try (GZIPInputStream in = new GZIPInputStream(
@@ -32,7 +32,7 @@ final class Gzip {
         try (GZIPOutputStream gzip = new GZIPOutputStream(out)) {
             gzip.write(plain.array(), plain.offset(), plain.length());
         } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible); // an array does not fail
+            throw new UncheckedIOException(impossible); // writing to an array cannot fail
         }
         return Bytes.of(out.toByteArray());
     }

@@ -5,8 +5,8 @@ import io.netty.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Closes a connection whose client takes too long over the head of a request. Owned by the connection's loop. */
-@SuppressWarnings("FutureReturnValueIgnored") // a failed close changes nothing
+/** Closes a connection whose client takes too long to send a request head. Owned by the connection's loop. */
+@SuppressWarnings("FutureReturnValueIgnored") // a failed close is harmless
 final class HeadTimer {
 
     private final Channel channel;
@@ -18,14 +18,14 @@ final class HeadTimer {
         this.patienceNanos = patienceNanos;
     }
 
-    /** A head is awaited from now on, unless one was already. */
+    /** Starts waiting for a request head, unless already waiting. */
     void start() {
         if (running == null) {
             running = channel.eventLoop().schedule(() -> channel.close(), patienceNanos, TimeUnit.NANOSECONDS);
         }
     }
 
-    /** The head is complete, or nobody waits for one. */
+    /** Stops the timer: the head is complete or no longer expected. */
     void stop() {
         Future<?> set = running;
         running = null;

@@ -8,10 +8,11 @@ import java.util.List;
 import java.util.function.BiPredicate;
 
 /**
- * In front of the TLS handler of one connection: reads the client's hello, for the log, and hands it on. Protocols that
- * are all unknown here end the connection, which the TLS libraries would only ignore. Owned by the connection's loop.
+ * Sits before a connection's TLS handler, parses the ClientHello for logging and passes it on. Closes the connection if
+ * none of the offered protocols is supported, which the TLS libraries would simply ignore. Owned by the connection's
+ * loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a failed close is heard elsewhere
+@SuppressWarnings("FutureReturnValueIgnored") // a failed close is handled elsewhere
 final class HelloReader extends ByteToMessageDecoder {
 
     private static final int HANDSHAKE = 22;
@@ -21,9 +22,10 @@ final class HelloReader extends ByteToMessageDecoder {
     private final BiPredicate<ChannelHandlerContext, ClientHello> welcome;
 
     /**
-     * Asks about the hello, if it can be read.
+     * Creates a reader that passes the hello to a callback, if it can be parsed.
      *
-     * @param welcome given this handler's place and the hello; false if it has refused it and ended the connection
+     * @param welcome receives this handler's context and the hello; returns false if it rejected the hello and closed
+     *     the connection
      */
     HelloReader(BiPredicate<ChannelHandlerContext, ClientHello> welcome) {
         this.welcome = welcome;
@@ -37,20 +39,20 @@ final class HelloReader extends ByteToMessageDecoder {
         }
         int length = in.getUnsignedShort(in.readerIndex() + 3);
         if (in.getByte(in.readerIndex()) == HANDSHAKE && length <= RECORD_BYTES_MAX) {
-            if (in.readableBytes() < RECORD_HEAD_BYTES + length) return; // more must come
+            if (in.readableBytes() < RECORD_HEAD_BYTES + length) return; // wait for more data
             ClientHello hello = ClientHello.read(in.slice(in.readerIndex() + RECORD_HEAD_BYTES, length));
             if (hello != null && !welcome.test(ctx, hello)) {
                 in.skipBytes(in.readableBytes());
                 return;
             }
         }
-        ctx.pipeline().remove(this); // hands the bytes on
+        ctx.pipeline().remove(this); // forwards the buffered bytes
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         if (cause instanceof IOException) {
-            ctx.close(); // the client has gone before it said anything
+            ctx.close(); // the client disconnected before sending anything
         } else {
             ctx.fireExceptionCaught(cause);
         }

@@ -15,7 +15,7 @@ import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.codec.http2.UniformStreamByteDistributor;
 
 /**
- * Netty's parts of one HTTP/2 connection, put together for gRPC, with the limits that its frames are counted against.
+ * The Netty components of one HTTP/2 connection, configured for gRPC, and the limits its frames are counted against.
  */
 record Http2Codec(
         Http2ConnectionDecoder decoder,
@@ -24,10 +24,11 @@ record Http2Codec(
         KeepAlive keepAlive,
         CallLimits limits) {
 
-    /** The parts of a new connection. */
+    /** Creates the components for a new connection. */
     static Http2Codec of(RpcConfig config, boolean secure) {
         Http2Connection connection = new DefaultHttp2Connection(true);
-        // The connection's window is given back on arrival, as a call that is not read must not stop the others.
+        // The connection window is replenished on arrival, so that a call that is not being read cannot stall the
+        // others.
         connection
                 .local()
                 .flowController(new DefaultHttp2LocalFlowController(
@@ -40,7 +41,7 @@ record Http2Codec(
         CallLimits limits = new CallLimits(config);
         Http2ConnectionEncoder encoder =
                 new DefaultHttp2ConnectionEncoder(connection, new ServerFrames(keepAlive, limits));
-        // Names are checked, values are not: Go takes blanks at their ends, which HTTP/2 forbids.
+        // Validate names but not values: Go accepts leading and trailing whitespace in values, which HTTP/2 forbids.
         DefaultHttp2HeadersDecoder headers = new DefaultHttp2HeadersDecoder(true, false, config.headerBytesMax());
         Http2ConnectionDecoder decoder = new DefaultHttp2ConnectionDecoder(
                 connection,

@@ -30,17 +30,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request that is not gRPC's on an HTTP/2 connection: what browsers and curl send over TLS. Owned by the
- * connection's loop. What the client sends of a body is held, within its window, until somebody reads it.
+ * A non-gRPC request on an HTTP/2 connection, as browsers and curl send over TLS. Owned by the connection's loop. Body
+ * data is buffered, up to the flow control window, until it is read.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a failed write ends the connection, which is heard elsewhere
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write ends the connection, which is handled elsewhere
 final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream {
 
     /** Fields that belong to HTTP/1 connections and may not be sent here (RFC 9113 §8.2.2). */
     private static final Set<String> HOP_BY_HOP = Set.of("connection", "keep-alive", "transfer-encoding", "upgrade");
 
     private static final int INTERNAL_SERVER_ERROR = 500;
-    /** What a client may send of a body that is read, on top of the first window, before it hears of us. */
+    /** Added to the initial flow control window once the body is being read. */
     private static final int WINDOW_BYTES = 1 << 20;
 
     private static final Bytes BROKEN = Bytes.utf8("Internal Server Error\n");
@@ -53,7 +53,7 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
     private final CallLoop loop;
     private final long startedNanos;
     private final ByteArrayOutputStream unread = new ByteArrayOutputStream();
-    private int unreadWindow; // bytes of the client's window that the unread ones hold
+    private int unreadWindow; // window bytes occupied by unread data
     private boolean bodyEnded;
     private boolean bodyEndTold;
     private @Nullable HttpBody body;
@@ -83,12 +83,12 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
         this.startedNanos = loop.nanoTime();
     }
 
-    /** Hands the request to whoever answers it. */
+    /** Passes the request to its handler. */
     void begin(HttpHandler handler) {
         guarded(() -> handler.handle(this));
     }
 
-    /** What this request's handler throws ends this request. */
+    /** Runs handler code, failing this request if it throws. */
     private void guarded(Runnable work) {
         try {
             work.run();
@@ -108,7 +108,7 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
             } else {
                 respond(INTERNAL_SERVER_ERROR, Metadata.of("Content-Type", "text/plain; charset=utf-8"), BROKEN);
             }
-        } catch (RuntimeException | Error again) { // not even that is possible: there may be no memory for it
+        } catch (RuntimeException | Error again) { // even that failed, perhaps for lack of memory
             report(again);
             connection.abort();
         }
@@ -118,12 +118,12 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
         connection.loop().failed(new RequestFailure(path(), thrown));
     }
 
-    // What arrives.
+    // Inbound events.
 
     @Override
     public int data(ByteBuf data, boolean end) {
         int length = data.readableBytes();
-        if (ended || left) return length; // nobody wants it
+        if (ended || left) return length; // discarded
         unread.writeBytes(ByteBufUtil.getBytes(data));
         unreadWindow += length;
         connection.holds(length);
@@ -262,7 +262,7 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
         if (!pause) loop.execute(this::deliver);
     }
 
-    // The answer.
+    // The response.
 
     @Override
     public void addToAnswer(Metadata fields) {
@@ -371,7 +371,7 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
         left = true;
     }
 
-    /** There is no switching of protocols on a stream: such a request is answered as one that cannot be met. */
+    /** An HTTP/2 stream cannot switch protocols, so the request is rejected as not implemented. */
     @Override
     public void upgrade(Metadata fields, HttpBody received) {
         if (!ended()) respond(501, Metadata.EMPTY, Bytes.EMPTY);

@@ -4,7 +4,7 @@ import io.netty.channel.CombinedChannelDuplexHandler;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseEncoder;
 
-/** Turns the bytes of an HTTP/1.x connection into requests, and answers into bytes. Owned by the connection's loop. */
+/** Decodes requests and encodes responses on an HTTP/1.x connection. Owned by the connection's loop. */
 final class HttpCodec extends CombinedChannelDuplexHandler<RequestDecoder, HttpResponseEncoder> {
 
     private boolean headOnly;
@@ -13,7 +13,10 @@ final class HttpCodec extends CombinedChannelDuplexHandler<RequestDecoder, HttpR
         init(requests, new Answers());
     }
 
-    /** Whether the next answer is one to a {@code HEAD} request, which has no body whatever its header says. */
+    /**
+     * Sets whether the next response is for a {@code HEAD} request and therefore has no body, regardless of its
+     * headers.
+     */
     void headOnly(boolean without) {
         headOnly = without;
     }

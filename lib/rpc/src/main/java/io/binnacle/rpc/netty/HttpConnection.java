@@ -32,14 +32,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One HTTP/1.x connection: an exchange at a time; what the client sends ahead waits, undecoded or in a queue of at most
- * one read's messages. Owned by one loop.
+ * One HTTP/1.x connection, serving one exchange at a time. Pipelined input waits, either undecoded or in a queue
+ * holding at most one read's worth of messages. Owned by one loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the connection, which is heard elsewhere
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the connection, which is handled elsewhere
 final class HttpConnection extends ChannelInboundHandlerAdapter implements NettyLoop.Flushable, ServedConnection {
 
-    private static final long LINGER_MILLIS = 500; // for a client that still sends when its answer is complete
-    private static final int IGNORED_BYTES_MAX = 256 * 1024; // of a body nobody wants, before the connection is closed
+    private static final long LINGER_MILLIS = 500; // for a client still sending after its response is complete
+    private static final int IGNORED_BYTES_MAX = 256 * 1024; // unwanted body bytes discarded before closing
 
     private final NettyLoop loop;
     private final HttpHandler handler;
@@ -49,9 +49,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
     private final BodyTimer bodyTimer;
     private final ArrayDeque<Object> ahead = new ArrayDeque<>();
     private @Nullable ChannelHandlerContext context;
-    private @Nullable NettyExchange exchange; // the one whose answer is not complete, or whose body still comes
+    private @Nullable NettyExchange exchange; // the exchange whose response or request body is incomplete
     private boolean bodyEnded = true;
-    private boolean ignoring; // the answer is complete, the body is not
+    private boolean ignoring; // the response is complete but the request body is not
     private long ignoredBytes;
     private boolean keepAlive;
     private boolean paused;
@@ -59,10 +59,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
     private boolean flushAsked;
     private boolean draining;
     private boolean inputShut;
-    private boolean unfinished; // the latest request that came has not come whole
+    private boolean unfinished; // the latest request has not fully arrived
     private boolean closing;
-    private boolean lingering; // our side is ended, what comes is thrown away
-    private boolean upgraded; // to a stream of plain bytes
+    private boolean lingering; // output is shut down; input is discarded
+    private boolean upgraded; // to a raw byte stream
 
     HttpConnection(
             NettyLoop loop, HttpHandler handler, Peer peer, ReadGate gate, HttpCodec codec, long bodySilenceNanos) {
@@ -93,7 +93,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
         context = ctx;
     }
 
-    // What arrives.
+    // Inbound events.
 
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
@@ -118,7 +118,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
         }
     }
 
-    /** Handles what waits, as far as the present exchange allows. */
+    /** Processes queued messages as far as the current exchange allows. */
     private void proceed() {
         while (!closing && !upgraded) {
             Object next = ahead.peek();
@@ -131,7 +131,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
         NettyExchange present = exchange;
         boolean open = !closing && !upgraded;
         bodyTimer.await(open && !bodyEnded && ahead.isEmpty() && (present == null || present.wantsBody()));
-        // Past a whole request in waiting nothing more is read until it is its turn.
+        // Once a pipelined request is queued, stop reading until it is handled.
         gate.wanted(closing || (!paused && ahead.isEmpty()));
         if (open && inputShut && ahead.isEmpty()) inputOver();
     }
@@ -140,13 +140,13 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
         loop.execute(() -> {
             try {
                 proceed();
-            } catch (RuntimeException | Error thrown) { // not a service's, for those are caught where they are called
+            } catch (RuntimeException | Error thrown) { // not from a service; those are caught at the call site
                 exceptionCaught(context(), thrown);
             }
         });
     }
 
-    /** All that came is dealt with, and no more will come. */
+    /** Called when the input has ended and has been fully processed. */
     private void inputOver() {
         if (exchange == null) {
             closeAfterWrite();
@@ -155,7 +155,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
         }
     }
 
-    /** The rest of the present body will not come. */
+    /** Called when the rest of the current body will never arrive. */
     private void bodyCut() {
         NettyExchange present = exchange;
         if (present == null) {
@@ -192,7 +192,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
     private boolean body(Object message) {
         if (!(message instanceof HttpContent content)) return true;
         if (!content.decoderResult().isSuccess()) {
-            closing = true; // the framing is lost, so no answer can be placed either
+            closing = true; // framing is lost, so no response can be sent either
             context().close();
             return true;
         }
@@ -200,7 +200,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
         int length = content.content().readableBytes();
         if (ignoring) {
             ignoredBytes += length;
-            if (ignoredBytes > IGNORED_BYTES_MAX) closeAfterWrite(); // which leaves the client time to read its answer
+            if (ignoredBytes > IGNORED_BYTES_MAX) closeAfterWrite(); // gives the client time to read the response
         } else if (present != null) {
             if (!present.wantsBody()) return false;
             if (length > 0) present.chunk(content.content());
@@ -227,15 +227,15 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
         context().writeAndFlush(answer).addListener(ChannelFutureListener.CLOSE);
     }
 
-    // What the exchange asks for.
+    // Called by the exchange.
 
-    /** The exchange takes its body from now on, or has paused it. */
+    /** Called when the exchange starts, pauses or resumes reading its body. */
     void bodyWanted(boolean pause) {
         paused = pause;
         proceedLater();
     }
 
-    /** The answer of the exchange is complete. */
+    /** Called when the exchange's response is complete. */
     void answered(NettyExchange done) {
         if (exchange != done) return;
         exchange = null;
@@ -255,8 +255,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
             written.addListener(ChannelFutureListener.CLOSE);
             return;
         }
-        // Closing with bytes unread would reset the connection and may cost the client the answer: end our side, read
-        // on for a moment and throw away.
+        // Closing with unread input would reset the connection, and the client could lose the response. Instead, shut
+        // down output and discard input for a short time.
         written.addListener((ChannelFutureListener) _ -> {
             lingering = true;
             socket.shutdownOutput();
@@ -264,17 +264,17 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
         });
     }
 
-    /** Whether the connection stays open after the present answer. */
+    /** Whether the connection stays open after the current response. */
     boolean staysOpen() {
         return keepAlive && !draining;
     }
 
-    /** Turns into a stream of plain bytes. */
+    /** Switches the connection to a raw byte stream. */
     void upgrade() {
         ChannelHandlerContext ctx = context();
         upgraded = true;
         for (Object early = ahead.poll(); early != null; early = ahead.poll()) ReferenceCountUtil.release(early);
-        ctx.pipeline().remove(codec); // hands over bytes not yet decoded
+        ctx.pipeline().remove(codec); // forwards any undecoded bytes
         gate.wanted(true);
     }
 
@@ -334,7 +334,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         if (!(cause instanceof IOException) && !(cause instanceof DecoderException)) {
-            loop.failed(cause); // belongs to no single exchange, so the whole connection ends for it
+            loop.failed(cause); // not specific to an exchange, so the whole connection closes
         }
         ctx.close();
     }

@@ -4,7 +4,7 @@ import io.binnacle.rpc.Metadata;
 import io.netty.handler.codec.http.HttpHeaderValidationUtil;
 import io.netty.handler.codec.http.HttpHeaders;
 
-/** What may stand in a field of an HTTP head. Pure functions. */
+/** Validation of HTTP header fields. Pure functions. */
 final class HttpFields {
 
     private HttpFields() {}
@@ -17,7 +17,7 @@ final class HttpFields {
         return HttpHeaderValidationUtil.validateValidHeaderValue(text) < 0;
     }
 
-    /** Whether a text may stand between the spaces of a request line. */
+    /** Whether the text is valid as one space-separated part of a request line. */
     static boolean isWord(CharSequence text) {
         for (int at = 0; at < text.length(); at++) {
             char c = text.charAt(at);
@@ -27,8 +27,8 @@ final class HttpFields {
     }
 
     /**
-     * Adds fields to an answer, whatever they hold, as Go's HTTP library does: a name that is none is left out, and in
-     * a value spaces stand for what it may not contain.
+     * Adds arbitrary fields to a response as Go's HTTP library does: fields with invalid names are dropped, and invalid
+     * characters in values become spaces.
      */
     static void add(Metadata fields, HttpHeaders to) {
         for (int at = 0; at < fields.size(); at++) {

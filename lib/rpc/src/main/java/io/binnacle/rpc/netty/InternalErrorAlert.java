@@ -6,7 +6,8 @@ import io.netty.util.ReferenceCountUtil;
 import java.util.function.Consumer;
 
 /**
- * In place of TLS while the server's certificate can't be used: answers the client's hello with an alert and closes.
+ * Replaces the TLS handler while the server's certificate is unusable: responds to the ClientHello with an alert and
+ * closes the connection.
  */
 final class InternalErrorAlert extends ChannelInboundHandlerAdapter {
 

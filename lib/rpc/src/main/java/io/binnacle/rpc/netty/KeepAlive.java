@@ -3,8 +3,8 @@ package io.binnacle.rpc.netty;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Counts a client's pings against the rules: one that comes sooner than allowed after the one before is a strike, one
- * strike too many ends the connection. What the server sends forgives all. Owned by one loop.
+ * Enforces the client ping policy. A ping that follows the previous one too soon is a strike, and too many strikes
+ * close the connection. Strikes are reset when the server sends something. Owned by one loop.
  */
 final class KeepAlive {
 
@@ -28,13 +28,14 @@ final class KeepAlive {
     }
 
     /**
-     * The rules of gRPC: pings this far apart, two hours while no call is open; the third strike ends the connection.
+     * The gRPC policy: pings must be at least this far apart, or two hours apart while no call is open. The third
+     * strike closes the connection.
      */
     static KeepAlive strict(long minNanos) {
         return new KeepAlive(minNanos, IDLE_MIN_NANOS, STRIKES_MAX);
     }
 
-    /** Takes every client but one that floods: over TLS etcd counts no pings, and clients rely on it. */
+    /** A policy that rejects only ping floods. etcd does not count pings over TLS, and clients rely on that. */
     static KeepAlive patient() {
         return new KeepAlive(FLOOD_NANOS, FLOOD_NANOS, FLOOD_STRIKES_MAX);
     }
@@ -44,7 +45,7 @@ final class KeepAlive {
         forgiven = true;
     }
 
-    /** A ping has come; false if it is one too many. */
+    /** Records a ping; returns false if the client has exceeded the limit. */
     boolean ping(long nowNanos, int openCalls) {
         long sinceLast = nowNanos - lastPingNanos;
         boolean first = !pinged;
@@ -59,7 +60,7 @@ final class KeepAlive {
         if (!first && sinceLast < min) {
             strikes++;
         } else if (min == FLOOD_NANOS) {
-            strikes = 0; // a flood has no pauses
+            strikes = 0; // a pause means this is not a flood
         }
         return strikes <= strikesMax;
     }

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The methods of a server as one loop finds them, by path. Immutable. */
+/** A per-loop table of the server's methods, keyed by path. Immutable. */
 final class MethodTable {
 
     /** A method with its counters on this loop. */
@@ -33,18 +33,18 @@ final class MethodTable {
         }
     }
 
-    /** Whether there is no method at all. */
+    /** Whether the table has no methods. */
     boolean isEmpty() {
         return byPath.isEmpty();
     }
 
-    /** The method of a path as HTTP/2 headers hold it; null if there is none. */
+    /** Looks up a method by the path from the HTTP/2 headers; returns null if there is none. */
     @Nullable
     Entry find(CharSequence path) {
         return byPath.get(path instanceof AsciiString ascii ? ascii : AsciiString.of(path));
     }
 
-    /** What a client hears of a path that is not there. */
+    /** The status returned for an unknown path. */
     Status unknown(CharSequence path) {
         String text = path.toString();
         int slash = text.lastIndexOf('/');
@@ -59,7 +59,7 @@ final class MethodTable {
                         : "unknown service " + utf8(service));
     }
 
-    /** Text of the wire, a char a byte, as it reads in a status message. */
+    /** Decodes wire text (one char per byte) for use in a status message. */
     private static String utf8(String bytes) {
         return new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
     }

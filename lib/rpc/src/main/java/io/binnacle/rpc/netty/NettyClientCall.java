@@ -14,14 +14,17 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
-/** One request: waits for its connection, with what was written meanwhile, then is part of it. Owned by its loop. */
-@SuppressWarnings("FutureReturnValueIgnored") // a failed write ends the connection, which is heard elsewhere
+/**
+ * One outgoing request. Buffers writes until it has a connection, then writes through that connection. Owned by its
+ * loop.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write ends the connection, which is handled elsewhere
 final class NettyClientCall implements HttpClientCall {
 
     private final ClientConnections owner;
-    private final @Nullable HttpRequest request; // null if there can be none: the call fails before it has a connection
+    private final @Nullable HttpRequest request; // null if invalid; the call then fails before connecting
     private final HttpClientReceiver receiver;
-    private final ArrayDeque<Bytes> early = new ArrayDeque<>(); // written before the connection stood
+    private final ArrayDeque<Bytes> early = new ArrayDeque<>(); // written before connecting
     private int earlyBytes;
     private @Nullable ClientConnection connection;
     private boolean bodyComplete;
@@ -45,7 +48,7 @@ final class NettyClientCall implements HttpClientCall {
         return bodyComplete;
     }
 
-    /** The connection stands and is this call's. */
+    /** Called when an established connection is assigned to this call. */
     void attached(ClientConnection its) {
         boolean waited = earlyBytes >= RpcConfig.SOCKET_BYTES_HIGH;
         connection = its;
@@ -144,14 +147,14 @@ final class NettyClientCall implements HttpClientCall {
         if (!ended) receiver.chunk(bytes);
     }
 
-    /** The answer has ended; the connection is no longer this call's. */
+    /** Called when the response has ended and the call has released its connection. */
     void complete() {
         if (ended) return;
         ended = true;
         receiver.end();
     }
 
-    /** There is no answer, or no more of it. */
+    /** Fails the call because the response is missing or incomplete. */
     void fail(String why) {
         if (ended) return;
         ended = true;

@@ -34,7 +34,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** One request on an HTTP/1.x connection. Owned by the connection's loop. */
-@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the connection, which is heard elsewhere
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the connection, which is handled elsewhere
 final class NettyExchange implements HttpExchange, CallLoop.Owner {
 
     private static final int CONTINUE = 100;
@@ -56,7 +56,7 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
     private boolean started;
     private boolean chunked;
     private boolean ended;
-    private boolean left; // the client has
+    private boolean left; // the client has disconnected
     private boolean upgraded;
     private @Nullable HttpBody body;
     private boolean paused;
@@ -76,11 +76,11 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
         this.loop = new CallLoop(connection.loop(), this);
     }
 
-    /** Hands the request to whoever answers it. */
+    /** Passes the request to its handler. */
     void begin(HttpHandler handler) {
         try {
             handler.handle(this);
-        } catch (RuntimeException | Error thrown) { // the other requests of this loop go on
+        } catch (RuntimeException | Error thrown) { // the loop's other requests continue
             broken(thrown);
         }
     }
@@ -89,9 +89,9 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
     public void broken(Throwable thrown) {
         report(thrown);
         try {
-            always = Metadata.EMPTY; // which may be what was thrown for
+            always = Metadata.EMPTY; // these fields may have caused the exception
             refuse(INTERNAL_SERVER_ERROR, "Internal Server Error\n");
-        } catch (RuntimeException | Error again) { // not even that is possible: there may be no memory for it
+        } catch (RuntimeException | Error again) { // even that failed, perhaps for lack of memory
             report(again);
             abort();
         }
@@ -102,8 +102,8 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
     }
 
     /**
-     * Ends the exchange without its service, which is told: with this answer, or by closing the connection if one has
-     * begun.
+     * Ends the exchange with this response, or by closing the connection if a response has already started, and
+     * notifies the service.
      */
     private void refuse(int status, String text) {
         if (ended || left) return;
@@ -121,7 +121,7 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
         gone = null;
         try {
             if (told != null) told.run();
-        } catch (RuntimeException | Error thrown) { // the exchange is over in any case
+        } catch (RuntimeException | Error thrown) { // the exchange has ended anyway
             report(thrown);
         }
     }
@@ -168,7 +168,7 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
         return connection.peer().certificates();
     }
 
-    // Its body.
+    // The request body.
 
     @Override
     public void readAll(int bytesMax, Consumer<Bytes> whole, Runnable tooLong) {
@@ -216,7 +216,7 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
         connection.bodyWanted(pause);
     }
 
-    /** Whether the next piece of the body may be given to this exchange. */
+    /** Whether this exchange is ready for the next chunk of the body. */
     boolean wantsBody() {
         return body != null && !paused;
     }
@@ -243,8 +243,8 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
     }
 
     /**
-     * The rest of the body will not come. Its reader may answer that itself; a handler that does not read the body
-     * answers all the same.
+     * Called when the rest of the body will never arrive. A handler reading the body may respond to that itself; one
+     * that is not reading it responds as usual.
      */
     void bodyCut() {
         if (body == null) return;
@@ -252,7 +252,7 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
         refuse(BAD_REQUEST, "error reading body\n");
     }
 
-    // The answer.
+    // The response.
 
     @Override
     public void addToAnswer(Metadata fields) {
@@ -300,7 +300,7 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
 
     private static HttpResponseStatus status(int code) {
         HttpResponseStatus known = HttpResponseStatus.valueOf(code);
-        // Netty makes up a class of status with the number in brackets for those it does not know.
+        // For unknown codes, Netty generates a reason phrase from the status class and the code in parentheses.
         return known.reasonPhrase().endsWith("(" + code + ")")
                 ? new HttpResponseStatus(code, "status code " + code)
                 : known;
@@ -352,7 +352,7 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
         resumed = task;
     }
 
-    /** The socket has taken what waited. */
+    /** Called when the socket has drained the queued data. */
     void resumed() {
         Runnable told = resumed;
         if (told != null && !ended && !left && writable()) told.run();
@@ -377,7 +377,8 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
     }
 
     boolean mustClose() {
-        // The client may not send a body that was not asked for, so it can't be told from the next request.
+        // Without a 100 Continue the client might not send the body, so it could not be distinguished from the next
+        // request.
         return mustClose || (continueAwaited && !bodyHasEnded);
     }
 
@@ -386,7 +387,7 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
         gone = task;
     }
 
-    /** The client has left, or has only closed its sending side. */
+    /** Called when the client disconnects or half-closes. */
     void gone(boolean whole) {
         if (ended) return;
         if (whole) left = true;

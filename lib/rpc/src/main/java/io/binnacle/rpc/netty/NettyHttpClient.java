@@ -25,40 +25,39 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes HTTP/1.1 requests on the event loops of the servers. A connection whose answer was complete waits a short time
- * for the next request from the same loop to the same server; all others are closed with their call. Ends with its
- * loops. Safe for all threads.
+ * Makes HTTP/1.1 requests on the servers' event loops. After a complete response, the connection is kept briefly for
+ * reuse by the same loop and server; otherwise it is closed when its call ends. Shuts down with its loops. Thread-safe.
  */
 public final class NettyHttpClient implements HttpClient {
 
     private final RpcLoops loops;
     private final List<ClientConnections> connections = new ArrayList<>(); // by loop
 
-    /** Makes the handler that encrypts one connection to a server. */
+    /** Creates the TLS handler for a connection to a server. */
     @FunctionalInterface
     public interface Encryption {
         /**
-         * A new handler, which checks that it speaks with this server.
+         * Creates a handler that verifies the identity of the target server.
          *
-         * @throws GeneralSecurityException if the own certificate cannot be used; the message says why
-         * @throws IOException if it can't be read; likewise
+         * @throws GeneralSecurityException if the client certificate is unusable; the message gives the reason
+         * @throws IOException if it cannot be read; the message gives the reason
          */
         SslHandler handler(ByteBufAllocator allocator, HttpTarget target) throws GeneralSecurityException, IOException;
     }
 
     /**
-     * A client on these loops.
+     * Creates a client on the given loops.
      *
-     * @param lookups runs a name look-up, which may block, on some other thread
-     * @param encryption for secure targets; null refuses them
+     * @param lookups runs a potentially blocking DNS lookup on another thread
+     * @param encryption used for secure targets; if null, they are rejected
      */
     public NettyHttpClient(RpcLoops loops, Consumer<Runnable> lookups, @Nullable Encryption encryption) {
         this(loops, lookups, encryption, null);
     }
 
     /**
-     * As {@link #NettyHttpClient(RpcLoops, Consumer, Encryption)}, with connections that come from this address, where
-     * one is given.
+     * Like {@link #NettyHttpClient(RpcLoops, Consumer, Encryption)}, but binds connections to the given source address,
+     * if any.
      */
     public NettyHttpClient(
             RpcLoops loops, Consumer<Runnable> lookups, @Nullable Encryption encryption, @Nullable InetAddress from) {
@@ -106,8 +105,8 @@ public final class NettyHttpClient implements HttpClient {
     }
 
     /**
-     * Why there can be no such request, in Go's words; null if there can. What clients sent is passed on, so anything
-     * may come here.
+     * Returns Go's error message if the request is invalid, or null if it can be sent. Client input is forwarded, so
+     * the values may be arbitrary.
      */
     private static @Nullable String unsendable(HttpTarget target, String path, Metadata headers) {
         if (!HttpFields.isWord(path)) return "net/url: invalid character in a path";

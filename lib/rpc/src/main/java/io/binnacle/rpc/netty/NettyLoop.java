@@ -10,14 +10,14 @@ import java.util.function.Consumer;
 import org.jctools.queues.varhandle.MpscUnboundedVarHandleArrayQueue;
 
 /**
- * One event loop as services see it. Tasks of other threads gather in a queue of its own and are run by one task of
- * the event loop, after which every connection they wrote to is flushed once. The queue has no bound of its own: it
- * holds at most an answer or two per open call, and those are bounded.
+ * An event loop as seen by services. Tasks from other threads collect in a separate queue and are run by a single event
+ * loop task, after which each connection they wrote to is flushed once. The queue has no limit of its own: it holds at
+ * most one or two responses per open call, and open calls are bounded.
  */
 final class NettyLoop implements Loop {
 
     private static final int CHUNK = 1024;
-    private static final int TASKS_PER_TURN = 4096; // then the sockets get their turn
+    private static final int TASKS_PER_TURN = 4096; // then yield to socket I/O
 
     private final int index;
     private final int count;
@@ -32,7 +32,7 @@ final class NettyLoop implements Loop {
     private final Outflow outflow;
     private boolean turning;
 
-    /** What is flushed when a turn ends. */
+    /** Something to flush at the end of a loop iteration. */
     interface Flushable {
         void flushNow();
     }
@@ -49,12 +49,15 @@ final class NettyLoop implements Loop {
         return eventLoop;
     }
 
-    /** What waits for the clients of this loop. */
+    /** The accounting of data buffered for this loop's clients. */
     Outflow outflow() {
         return outflow;
     }
 
-    /** Reports what was thrown and not expected. The loop goes on; whoever catches it has ended what it belonged to. */
+    /**
+     * Reports an unexpected exception. The loop keeps running; the code that caught it has already terminated the
+     * affected work.
+     */
     void failed(Throwable thrown) {
         failures.accept(thrown);
     }
@@ -69,14 +72,14 @@ final class NettyLoop implements Loop {
         if (!scheduled.get() && scheduled.compareAndSet(false, true)) eventLoop.execute(drain);
     }
 
-    /** Has the connection flushed at the end of the present drain, or in one of its own. On the loop. */
+    /** Flushes the connection at the end of the current drain, scheduling one if needed. Call on the loop. */
     void flushLater(Flushable connection) {
         dirty.add(connection);
         wake();
     }
 
     private void drain() {
-        scheduled.set(false); // before looking: whoever offers from now on schedules anew
+        scheduled.set(false); // clear first, so that a later offer schedules another drain
         for (int run = 0; run < TASKS_PER_TURN; run++) {
             Runnable task = tasks.poll();
             if (task == null) break;
@@ -90,7 +93,7 @@ final class NettyLoop implements Loop {
     private void run(Runnable task) {
         try {
             task.run();
-        } catch (RuntimeException | Error thrown) { // others' calls are answered all the same
+        } catch (RuntimeException | Error thrown) { // other calls must still be served
             failed(thrown);
         }
     }
@@ -98,7 +101,7 @@ final class NettyLoop implements Loop {
     private void flush(Flushable connection) {
         try {
             connection.flushNow();
-        } catch (RuntimeException | Error thrown) { // the others are flushed all the same
+        } catch (RuntimeException | Error thrown) { // other connections must still be flushed
             failed(thrown);
         }
     }

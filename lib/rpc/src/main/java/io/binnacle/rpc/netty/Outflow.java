@@ -6,21 +6,21 @@ import java.util.IdentityHashMap;
 import java.util.Set;
 
 /**
- * The one account of what waits for the clients of an event loop. What a socket is to send lies outside the heap, where
- * there is little room for all: past a share of it each slow client gets only small pieces. What waits on the heap has
- * a share of that, and with it what clients have sent that is not whole yet or that nobody reads; past it the
- * connection that holds the most is closed. Owned by the loop.
+ * Accounts for all data buffered for an event loop's clients. Data handed to sockets uses direct memory, which is
+ * scarce; once the loop's share is used up, slow clients get only small chunks. Output queued on the heap, together
+ * with incomplete or unread client input, is limited to a share of the heap; beyond that, the connection holding the
+ * most is closed. Owned by the loop.
  */
 final class Outflow {
 
-    /** What a socket is given at a time: enough for it to be busy until it is given more. */
+    /** Bytes handed to a socket at a time: enough to keep it busy until the next chunk. */
     private static final int PIECE_BYTES = 64 * 1024;
-    /** And where there is little room. */
+    /** The chunk size when memory is tight. */
     private static final int PIECE_BYTES_TIGHT = 4 * 1024;
 
-    private static final int SHARE = 4; // of the memory outside the heap, and of the heap
+    private static final int SHARE = 4; // divisor for both direct memory and the heap
 
-    private static final int LARGE_BYTES = 16 * 1024; // who holds less is left alone
+    private static final int LARGE_BYTES = 16 * 1024; // connections holding less are never closed
 
     private final long socketBytesMax;
     private final long heldBytesMax;
@@ -33,29 +33,29 @@ final class Outflow {
         this.heldBytesMax = heldBytesMax;
     }
 
-    /** The account of one of the process's loops. */
+    /** Creates the accounting for one of the process's loops. */
     static Outflow ofLoop(int loops) {
         return new Outflow(
                 PlatformDependent.maxDirectMemory() / SHARE / loops,
                 Runtime.getRuntime().maxMemory() / SHARE / loops);
     }
 
-    /** How much a socket may be given now. */
+    /** The number of bytes that may currently be handed to a socket. */
     int pieceBytes() {
         return socketBytes < socketBytesMax ? PIECE_BYTES : PIECE_BYTES_TIGHT;
     }
 
-    /** What waits on the heap. */
+    /** The number of bytes buffered on the heap. */
     long heldBytes() {
         return heldBytes;
     }
 
-    /** Counts further bytes that sockets hold because their clients do not take them yet. */
+    /** Accounts for additional bytes pending in sockets because their clients have not read them yet. */
     void inSockets(long more) {
         socketBytes += more;
     }
 
-    /** What a connection holds on the heap has changed. */
+    /** Records a change in a connection's heap usage. */
     void held(WriteGate by, long before, long after) {
         heldBytes += after - before;
         boolean large = after >= LARGE_BYTES;

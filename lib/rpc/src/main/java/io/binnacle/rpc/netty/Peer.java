@@ -12,7 +12,7 @@ import java.util.List;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
-/** What a connection knows of its other end. */
+/** Information about the remote end of a connection. */
 record Peer(String address, boolean secure, List<X509Certificate> certificates) {
 
     static Peer of(Channel channel) {
@@ -20,13 +20,13 @@ record Peer(String address, boolean secure, List<X509Certificate> certificates) 
         return new Peer(text(channel.remoteAddress()), tls != null, tls == null ? List.of() : chain(tls));
     }
 
-    /** An address as Go writes it. */
+    /** Formats an address as Go does. */
     static String text(@Nullable SocketAddress address) {
         if (address instanceof InetSocketAddress inet && inet.getAddress() != null) {
             String host = HostNames.text(inet.getAddress());
             return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + inet.getPort();
         }
-        return "@"; // a Unix socket without a name, as Go writes it
+        return "@"; // Go's format for an unnamed Unix socket
     }
 
     private static List<X509Certificate> chain(SslHandler tls) {
@@ -37,7 +37,7 @@ record Peer(String address, boolean secure, List<X509Certificate> certificates) 
             }
             return List.copyOf(chain);
         } catch (SSLPeerUnverifiedException none) {
-            return List.of(); // no client certificate was given, or none asked for
+            return List.of(); // no client certificate was presented or requested
         }
     }
 }

@@ -9,17 +9,18 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * Looks at the first bytes of a connection: the HTTP/2 preface, or a line that ends in {@code HTTP/1.x}; anything else
- * is closed without a byte. The bytes go on to the protocol's own handlers, for which it makes room.
+ * Detects the protocol from a connection's first bytes: the HTTP/2 preface, or a line ending in {@code HTTP/1.x}. Any
+ * other connection is closed without a response. The sniffer then replaces itself with the protocol's handlers and
+ * forwards the bytes to them.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the connection, which is heard elsewhere
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the connection, which is handled elsewhere
 final class ProtocolSniffer extends ByteToMessageDecoder {
 
     private static final int LINE_BYTES_MAX = 64 * 1024;
 
-    /** What the first bytes mean. */
+    /** The detected protocol. */
     enum Protocol {
-        /** gRPC and nothing else. */
+        /** gRPC only. */
         HTTP2,
         /** HTTP/1.0 or HTTP/1.1. */
         HTTP1
@@ -27,10 +28,10 @@ final class ProtocolSniffer extends ByteToMessageDecoder {
 
     private final HeadTimer timer;
     private final BiConsumer<ChannelHandlerContext, Protocol> chosen;
-    private int searched; // bytes of the first line that were looked at
-    private boolean binary; // one of them is in no text
+    private int searched; // bytes of the first line scanned so far
+    private boolean binary; // one of them is not text
 
-    /** Starts the timer, which goes on for HTTP/1 until the first head is complete. */
+    /** Starts the timer. For HTTP/1 it keeps running until the first request head is complete. */
     ProtocolSniffer(HeadTimer timer, BiConsumer<ChannelHandlerContext, Protocol> chosen) {
         this.timer = timer;
         this.chosen = chosen;
@@ -40,7 +41,7 @@ final class ProtocolSniffer extends ByteToMessageDecoder {
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         if (cause instanceof IOException) {
-            ctx.close(); // the client has gone before it said anything
+            ctx.close(); // the client disconnected before sending anything
         } else {
             ctx.fireExceptionCaught(cause);
         }
@@ -52,7 +53,7 @@ final class ProtocolSniffer extends ByteToMessageDecoder {
         try {
             int common = Math.min(in.readableBytes(), preface.readableBytes());
             boolean maybePreface = equal(in, preface, common);
-            if (maybePreface && common < preface.readableBytes()) return; // more must come
+            if (maybePreface && common < preface.readableBytes()) return; // wait for more data
             if (maybePreface) {
                 choose(ctx, Protocol.HTTP2);
             } else {
@@ -86,7 +87,7 @@ final class ProtocolSniffer extends ByteToMessageDecoder {
             binary |= b >= 0 && b < 0x20 && b != '\r';
         }
         searched = end - start;
-        if (binary || searched == LINE_BYTES_MAX) refuse(ctx, in); // a TLS hello, a port scan
+        if (binary || searched == LINE_BYTES_MAX) refuse(ctx, in); // e.g. a TLS hello or a port scan
     }
 
     private static boolean endsInVersion(ByteBuf in, int start, int lineFeed) {

@@ -6,29 +6,29 @@ import io.netty.channel.ChannelHandlerContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides alone whether a connection is read: while its protocol wants more and its client takes what is sent to it. So
- * what a client makes the server write without window (header blocks, acknowledgements) is bounded by one read's worth
- * past the high-water mark of the socket. Owned by the connection's loop.
+ * Has sole control over reading from a connection: reads happen only while the protocol wants more input and the client
+ * is consuming output. Writes that a client can trigger outside flow control (header blocks, acknowledgements) are
+ * therefore limited to one read's worth beyond the socket's high-water mark. Owned by the connection's loop.
  */
 final class ReadGate extends ChannelDuplexHandler {
 
     private @Nullable ChannelHandlerContext context;
     private boolean wanted = true;
-    private boolean shut; // too much waits for the client
-    private boolean heldBack; // a single read, asked for while the gate was shut
+    private boolean shut; // too much output is queued for the client
+    private boolean heldBack; // a read was requested while the gate was shut
 
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
         context = ctx;
     }
 
-    /** Whether the protocol takes more from the client. */
+    /** Sets whether the protocol wants more input from the client. */
     void wanted(boolean more) {
         wanted = more;
         apply();
     }
 
-    /** Switching it on asks for a read by itself. */
+    /** Enabling auto-read itself triggers a read. */
     private void apply() {
         Check.present(context).channel().config().setAutoRead(wanted && !shut);
     }

@@ -10,29 +10,29 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A TLS context whose certificate and key are read again for each connection, so that new ones need no restart. It is
- * made anew only when they changed, since that takes some milliseconds. Who replaces one file after the other leaves,
- * for a moment, two that do not belong together: the pair before is used then, but not for long. Safe for all threads.
+ * A TLS context whose certificate and key are reread for each connection, so they can be rotated without a restart. The
+ * context is rebuilt only when they change, since that takes a few milliseconds. Replacing the files one at a time
+ * briefly leaves a mismatched pair; the previous pair is then used for a limited time. Thread-safe.
  */
 final class ReloadedContext {
 
     private static final long MISMATCH_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
 
-    /** Makes the context for a certificate. */
+    /** Creates the context for a certificate. */
     @FunctionalInterface
     interface Maker {
-        /** A context that shows this certificate. */
+        /** Creates a context that presents this certificate. */
         SslContext make(CertifiedKey own) throws GeneralSecurityException, IOException;
     }
 
-    /** The files that a context was made from, byte for byte. */
+    /** A context and the exact file contents it was built from. */
     private record Loaded(Bytes certificate, Bytes key, SslContext context) {}
 
     private final Path certificate;
     private final Path key;
     private final Maker maker;
     private volatile @Nullable Loaded loaded;
-    private volatile @Nullable Long mismatchNanos; // when the files were first seen not to belong together
+    private volatile @Nullable Long mismatchNanos; // when the mismatch was first seen
 
     ReloadedContext(Path certificate, Path key, Maker maker) {
         this.certificate = certificate;
@@ -41,10 +41,10 @@ final class ReloadedContext {
     }
 
     /**
-     * The context for the files as they are now.
+     * Returns the context for the files' current contents.
      *
-     * @throws GeneralSecurityException if they cannot be used; the message says why, in the words of Go's TLS
-     * @throws IOException if one can't be read; likewise
+     * @throws GeneralSecurityException if the files are unusable; the message gives the reason, worded as in Go's TLS
+     * @throws IOException if a file cannot be read; the message is worded likewise
      */
     SslContext now() throws GeneralSecurityException, IOException {
         Bytes certificateNow = CertifiedKey.read(certificate);

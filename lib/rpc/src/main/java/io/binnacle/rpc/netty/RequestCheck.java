@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Finds what keeps a request from being answered, in the codes and words of Go's HTTP library. Pure functions. */
+/** Validates HTTP requests, using the status codes and messages of Go's HTTP library. Pure functions. */
 final class RequestCheck {
 
     private static final String HOST_MARKS = "!$%&'()*+,-.:;=[]_~";
@@ -20,9 +20,9 @@ final class RequestCheck {
     private RequestCheck() {}
 
     /**
-     * An answer after which the connection is closed, since it is not sure where the next request begins.
+     * An error response after which the connection is closed, since the start of the next request is uncertain.
      *
-     * @param reason what the status line says
+     * @param reason the reason phrase of the status line
      * @param text the body
      */
     record Refusal(int status, String reason, String text) {
@@ -33,10 +33,10 @@ final class RequestCheck {
 
     private static final Refusal BAD_REQUEST = new Refusal(400, "Bad Request");
 
-    /** What is wrong with a request; null if nothing is. */
+    /** Returns the error response for an invalid request, or null if the request is valid. */
     static @Nullable Refusal refusal(HttpRequest request) {
         boolean http10 = request.protocolVersion().equals(HttpVersion.HTTP_1_0);
-        // Before all else: the decoder may have failed for a coding that nobody knows.
+        // Check this first: the decoder may have failed because of an unknown transfer coding.
         if (!http10 && !isCodingKnown(request.headers().getAll(HttpHeaderNames.TRANSFER_ENCODING))) {
             return new Refusal(501, "Not Implemented", "Unsupported transfer encoding");
         }
@@ -80,7 +80,7 @@ final class RequestCheck {
         };
     }
 
-    /** A path or a whole URI; {@code *} for {@code OPTIONS}, a host and port for {@code CONNECT}. */
+    /** Accepts a path or an absolute URI, {@code *} for {@code OPTIONS}, and a host and port for {@code CONNECT}. */
     private static boolean isTarget(HttpRequest request) {
         String target = request.uri();
         return target.startsWith("/")

@@ -16,9 +16,9 @@ import io.netty.util.ByteProcessor;
 import java.util.List;
 
 /**
- * Reads requests as Go's HTTP library does: the lines of a head may end with a line feed alone, those of a chunked body
- * may not. Heads come to Netty's decoder whole and with both characters, so that it can stay strict. Fields are not
- * judged here ({@link RequestCheck}). Owned by the connection's loop.
+ * Parses requests as Go's HTTP library does: lines in the head may end with a bare LF, but lines in a chunked body may
+ * not. Heads are passed to Netty's decoder complete and with CRLF endings, so that it can stay strict. Fields are
+ * validated in {@link RequestCheck}, not here. Owned by the connection's loop.
  */
 final class RequestDecoder extends HttpRequestDecoder {
 
@@ -27,11 +27,11 @@ final class RequestDecoder extends HttpRequestDecoder {
     private final int headerBytesMax;
     private final HeadTimer timer;
     private boolean inBody;
-    private boolean lost; // after what is not HTTP nothing has a meaning
-    private int searched; // bytes of the present head that were looked at
-    private int lineAt; // where its present line begins
-    private int requestLineBytes; // 0 while that line is not complete
-    private boolean bare; // a line ends with a line feed alone
+    private boolean lost; // everything after invalid HTTP is discarded
+    private int searched; // bytes of the current head scanned so far
+    private int lineAt; // offset of its current line
+    private int requestLineBytes; // 0 until the request line is complete
+    private boolean bare; // some line ends with a bare LF
 
     RequestDecoder(int headerBytesMax, int chunkBytesMax, HeadTimer timer) {
         super(new HttpDecoderConfig()
@@ -96,7 +96,10 @@ final class RequestDecoder extends HttpRequestDecoder {
         }
     }
 
-    /** The bytes of the head, its last, empty line included; -1 while that has not come. No byte is looked at twice. */
+    /**
+     * The length of the head including its final empty line, or -1 if that line has not arrived yet. No byte is scanned
+     * twice.
+     */
     private int headLength(ByteBuf in) {
         int start = in.readerIndex();
         while (true) {
@@ -115,7 +118,7 @@ final class RequestDecoder extends HttpRequestDecoder {
         }
     }
 
-    /** Whether the first line has three words with one space between them, and nothing that can't be seen. */
+    /** Whether the first line has three parts separated by single spaces and no control characters. */
     private boolean isRequestLine(ByteBuf in) {
         int end = requestLineBytes - 1;
         if (in.getByte(in.readerIndex() + end - 1) == '\r') end--;
@@ -152,7 +155,7 @@ final class RequestDecoder extends HttpRequestDecoder {
         out.add(none);
     }
 
-    /** A head that was begun is answered, though its rest will not come. */
+    /** A truncated head still gets a response. */
     @Override
     protected void decodeLast(ChannelHandlerContext ctx, ByteBuf in, List<Object> out) throws Exception {
         super.decodeLast(ctx, in, out);

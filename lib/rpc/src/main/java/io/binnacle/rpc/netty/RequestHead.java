@@ -10,8 +10,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request's headers, judged in one pass: what the gRPC protocol wants to know, or the refusal. The order of the
- * checks is that of clients' expectations: content type, malformed fields, method.
+ * Parses and validates a request's headers in one pass, yielding the values gRPC needs or a rejection. Checks run in
+ * the order clients expect: content type, malformed fields, method.
  */
 final class RequestHead {
 
@@ -23,13 +23,13 @@ final class RequestHead {
     private static final AsciiString TE = AsciiString.cached("te");
     private static final AsciiString ACCEPT_ENCODING = AsciiString.cached("grpc-accept-encoding");
 
-    /** Which compression the request names. */
+    /** The compression specified by a request. */
     enum Encoding {
         /** None, or identity. */
         PLAIN,
-        /** gzip, which the answer then has too. */
+        /** gzip, which is then used for the response too. */
         GZIP,
-        /** One that is not here. */
+        /** An unsupported encoding. */
         UNKNOWN
     }
 
@@ -37,7 +37,7 @@ final class RequestHead {
     private @Nullable CharSequence contentType;
     private @Nullable CharSequence encodingName;
     private long timeoutNanos = -1;
-    private @Nullable String malformed; // the first malformed field, in words
+    private @Nullable String malformed; // describes the first malformed field
     private boolean hasConnectionField;
 
     RequestHead(Http2Headers headers) {
@@ -100,16 +100,16 @@ final class RequestHead {
         return hasConnectionField;
     }
 
-    /** Whether the request calls itself gRPC's, in whatever form. */
+    /** Whether the content type claims to be any form of gRPC. */
     boolean isGrpc() {
         CharSequence type = contentType;
         return type != null && AsciiString.contains(type, APPLICATION_GRPC);
     }
 
-    /** The HTTP status and the gRPC status of a refusal. */
+    /** The HTTP status and gRPC status of a rejection. */
     record Refusal(String httpStatus, Status status) {}
 
-    /** Why the request is refused before its path matters; null if it is not. */
+    /** The reason to reject the request regardless of its path, or null if there is none. */
     @Nullable
     Refusal refusal() {
         if (answerContentType() == null) {
@@ -133,7 +133,7 @@ final class RequestHead {
         return null;
     }
 
-    /** The content type of the answer: with the request's sub-type; null if the request is not gRPC. */
+    /** The response content type, echoing the request's subtype; null if the request is not gRPC. */
     @Nullable
     AsciiString answerContentType() {
         CharSequence type = contentType;
@@ -151,24 +151,24 @@ final class RequestHead {
         return path == null ? "" : path;
     }
 
-    /** The time the client gives, in nanoseconds; negative without one. */
+    /** The client's timeout in nanoseconds; negative if there is none. */
     long timeoutNanos() {
         return timeoutNanos;
     }
 
-    /** Which compression the request names. */
+    /** The compression specified by the request. */
     Encoding encoding() {
         CharSequence name = encodingName;
         if (name == null || name.isEmpty() || "identity".contentEquals(name)) return Encoding.PLAIN;
         return "gzip".contentEquals(name) ? Encoding.GZIP : Encoding.UNKNOWN;
     }
 
-    /** The name of an encoding that is not known. */
+    /** The name of an unsupported encoding. */
     String encodingName() {
         return encodingName == null ? "" : encodingName.toString();
     }
 
-    /** The user's metadata: everything that is not the protocol's own. */
+    /** The application metadata: all fields not reserved by the protocol. */
     static Metadata metadata(Http2Headers headers) {
         Metadata.Builder metadata = Metadata.builder();
         for (Map.Entry<CharSequence, CharSequence> field : headers) {

@@ -8,7 +8,7 @@ import io.netty.handler.codec.http2.ReadOnlyHttp2Headers;
 import io.netty.util.AsciiString;
 import java.util.Locale;
 
-/** The header blocks of answers; the usual ones are made once and shared. */
+/** Builds response header blocks. The common ones are created once and shared. */
 final class ResponseHeaders {
 
     static final AsciiString CONTENT_TYPE = AsciiString.cached("content-type");

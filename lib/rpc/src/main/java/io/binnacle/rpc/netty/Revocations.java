@@ -13,8 +13,8 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 
 /**
- * A file of revoked certificates: their serial numbers count, neither signature nor dates of the list do. Pure
- * functions but for the file.
+ * Checks certificates against a revocation list file. Only serial numbers are compared; the list's signature and dates
+ * are ignored. Pure functions apart from reading the file.
  */
 final class Revocations {
 
@@ -23,16 +23,18 @@ final class Revocations {
     private Revocations() {}
 
     /**
-     * Why a client with these certificates is refused; empty if none is revoked. A list that can't be read refuses all.
+     * Returns the reason to reject a client with these certificates, or an empty string if none is revoked. An
+     * unreadable list rejects every client.
      */
     static String find(Path file, List<X509Certificate> shown) {
         try {
             byte[] der = Files.readAllBytes(file);
-            if (der.length == 0 || der[0] != SEQUENCE) return "x509: malformed crl"; // PEM, which the JDK would take
+            // rejects PEM, which the JDK would accept
+            if (der.length == 0 || der[0] != SEQUENCE) return "x509: malformed crl";
             X509CRL list = (X509CRL) CertificateFactory.getInstance("X.509").generateCRL(new ByteArrayInputStream(der));
             for (X509Certificate certificate : shown) {
                 if (list.getRevokedCertificate(certificate.getSerialNumber()) == null) continue;
-                String serial = certificate.getSerialNumber().toString(16); // told in whole bytes
+                String serial = certificate.getSerialNumber().toString(16); // printed as whole bytes
                 return "transport: certificate serial " + (serial.length() % 2 == 0 ? "" : "0") + serial + " revoked";
             }
             return "";

@@ -4,20 +4,24 @@ import io.binnacle.base.Check;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The limits of a server. Build one with {@link #defaults} and the {@code with} methods.
+ * A server's limits. Build an instance with {@link #defaults} and the {@code with} methods.
  *
- * @param receiveBytesMax the longest message accepted, in bytes, after decompression too
- * @param maxConcurrentStreams calls open at once per connection; 0 or 2^32-1 for no limit, which is then not announced
- * @param headerBytesMax the longest header list accepted, in bytes as HTTP/2 counts them (and the longest HTTP/1 head)
- * @param keepAliveMinNanos the shortest time between pings that a client with open calls may leave
- * @param keepAliveIntervalNanos the server pings a connection that was silent so long; 0 for never
- * @param keepAliveTimeoutNanos and closes it if nothing arrives within this time; 0 for never pinging
- * @param headReadNanos how long a client may take over its preface, and over the head of each HTTP/1 request
- * @param bodySilenceNanos an HTTP/1 request whose body stays away so long, while it is awaited, is given up; 0 for
- *     never
- * @param connectionsMax connections open at once per listener; further ones wait in the kernel; 0 for no limit
- * @param queueBytesHigh a call is not writable from this number of waiting bytes on
- * @param queueBytesLow and is again at this number
+ * @param receiveBytesMax the maximum message size in bytes, both before and after decompression
+ * @param maxConcurrentStreams the maximum number of concurrent calls per connection; 0 or 2^32-1 for no limit, in which
+ *     case none is advertised
+ * @param headerBytesMax the maximum header list size in bytes, as HTTP/2 counts them; also the maximum size of an
+ *     HTTP/1 head
+ * @param keepAliveMinNanos the minimum interval between pings from a client with open calls
+ * @param keepAliveIntervalNanos the idle time after which the server pings a connection; 0 disables pings
+ * @param keepAliveTimeoutNanos how long to wait for any data after a ping before closing the connection; 0 disables
+ *     pings
+ * @param headReadNanos the timeout for reading the client's preface and each HTTP/1 request head
+ * @param bodySilenceNanos how long an expected HTTP/1 request body may stall before the request is aborted; 0 for no
+ *     timeout
+ * @param connectionsMax the maximum number of open connections per listener; further ones wait in the kernel; 0 for no
+ *     limit
+ * @param queueBytesHigh the number of queued bytes at which a call becomes unwritable
+ * @param queueBytesLow the number at which it becomes writable again
  */
 public record RpcConfig(
         int receiveBytesMax,
@@ -32,16 +36,19 @@ public record RpcConfig(
         int queueBytesHigh,
         int queueBytesLow) {
 
-    /** Past so many bytes waiting for a socket, its connection is neither read nor fed with data frames. */
+    /**
+     * The socket's high-water mark. With more bytes queued than this, the connection is not read and gets no more data
+     * frames.
+     */
     static final int SOCKET_BYTES_HIGH = 256 * 1024;
 
-    /** And is again at this number. */
+    /** The low-water mark, at which reading and writing resume. */
     static final int SOCKET_BYTES_LOW = 64 * 1024;
 
     /** The frame size announced and used; the smallest that HTTP/2 allows. */
     static final int FRAME_BYTES_MAX = 16384;
 
-    /** The number that means no limit of streams. */
+    /** The value that means unlimited streams. */
     static final long STREAMS_UNLIMITED = 0xffffffffL;
 
     /** Checks the ranges. */
@@ -53,7 +60,10 @@ public record RpcConfig(
         Check.that((keepAliveMinNanos | keepAliveIntervalNanos | keepAliveTimeoutNanos) >= 0, "negative keep-alive");
     }
 
-    /** 4 MiB messages, no stream limit, 1 MiB headers, client pings 5 s apart, server pings after 2 h with 20 s. */
+    /**
+     * 4 MiB messages, no stream limit, 1 MiB headers, client pings at least 5 s apart, and server pings after 2 h with
+     * a 20 s timeout.
+     */
     public static RpcConfig defaults() {
         return new RpcConfig(
                 4 << 20,
@@ -69,7 +79,7 @@ public record RpcConfig(
                 64 * 1024);
     }
 
-    /** With another message limit. */
+    /** Returns a copy with the given message size limit. */
     public RpcConfig withReceiveBytesMax(int bytes) {
         return new RpcConfig(
                 bytes,
@@ -85,7 +95,7 @@ public record RpcConfig(
                 queueBytesLow);
     }
 
-    /** With another stream limit. */
+    /** Returns a copy with the given stream limit. */
     public RpcConfig withMaxConcurrentStreams(long streams) {
         return new RpcConfig(
                 receiveBytesMax,
@@ -101,7 +111,7 @@ public record RpcConfig(
                 queueBytesLow);
     }
 
-    /** With another header limit. */
+    /** Returns a copy with the given header size limit. */
     public RpcConfig withHeaderBytesMax(int bytes) {
         return new RpcConfig(
                 receiveBytesMax,
@@ -117,7 +127,7 @@ public record RpcConfig(
                 queueBytesLow);
     }
 
-    /** With other keep-alive rules, all in nanoseconds. */
+    /** Returns a copy with the given keep-alive settings, all in nanoseconds. */
     public RpcConfig withKeepAlive(long minNanos, long intervalNanos, long timeoutNanos) {
         return new RpcConfig(
                 receiveBytesMax,
@@ -133,7 +143,7 @@ public record RpcConfig(
                 queueBytesLow);
     }
 
-    /** With another connection limit. */
+    /** Returns a copy with the given connection limit. */
     public RpcConfig withConnectionsMax(int connections) {
         return new RpcConfig(
                 receiveBytesMax,
@@ -149,7 +159,7 @@ public record RpcConfig(
                 queueBytesLow);
     }
 
-    /** With another time for heads. */
+    /** Returns a copy with the given timeout for reading request heads. */
     public RpcConfig withHeadRead(long nanos) {
         return new RpcConfig(
                 receiveBytesMax,
@@ -165,7 +175,7 @@ public record RpcConfig(
                 queueBytesLow);
     }
 
-    /** With another time for bodies that stay away. */
+    /** Returns a copy with the given timeout for stalled request bodies. */
     public RpcConfig withBodySilence(long nanos) {
         return new RpcConfig(
                 receiveBytesMax,

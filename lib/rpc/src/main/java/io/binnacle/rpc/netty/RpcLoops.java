@@ -36,18 +36,18 @@ import java.util.function.Consumer;
 import jdk.net.ExtendedSocketOptions;
 
 /**
- * The event loops that servers run on: epoll where the system has it, else NIO. One set serves all listeners of a
- * member, so that an index names one thread for all of them.
+ * The event loops that servers run on, using epoll if available and NIO otherwise. All of a member's listeners share
+ * one set, so a loop index identifies the same thread for all of them.
  */
 public final class RpcLoops implements AutoCloseable {
 
     private static final String MACHINE_ID = "io.netty.machineId";
-    private static final int PROBE_SECONDS = 30; // of silence, as etcd has it
+    private static final int PROBE_SECONDS = 30; // idle time, as in etcd
     private static final int PROBE_AGAIN_SECONDS = 15;
 
     static {
-        // Part of the ids of channels, which nobody reads here. Else Netty looks for it on all network cards,
-        // and warns where there is none.
+        // Only used in channel ids, which we never read. If it is unset, Netty scans all network interfaces for one and
+        // logs a warning if it finds none.
         if (System.getProperty(MACHINE_ID) == null) System.setProperty(MACHINE_ID, "02:00:00:00:00:00");
     }
 
@@ -67,13 +67,12 @@ public final class RpcLoops implements AutoCloseable {
     }
 
     /**
-     * Starts loops.
+     * Starts the event loops.
      *
-     * @param count how many, at least one
-     * @param threadName the name of the threads, to which a number is added
-     * @param failures hears, on a loop, what was thrown there and not expected: a
-     *     {@link io.binnacle.rpc.RequestFailure} where it was for a request, which has been ended for it. The loop goes
-     *     on in any case
+     * @param count the number of loops, at least one
+     * @param threadName the thread name prefix, to which a number is appended
+     * @param failures called on a loop with any unexpected exception thrown there; one thrown for a request, which has
+     *     then been terminated, arrives as a {@link io.binnacle.rpc.RequestFailure}. The loop always keeps running
      */
     public static RpcLoops start(int count, String threadName, Consumer<Throwable> failures) {
         Check.that(count >= 1, "at least one loop");
@@ -105,7 +104,7 @@ public final class RpcLoops implements AutoCloseable {
         throw new Check.BrokenInvariant("a channel of another group");
     }
 
-    /** The loop behind what services call theirs. */
+    /** The underlying loop behind a service's view of it. */
     NettyLoop of(Loop loop) {
         NettyLoop own = loops.get(loop.index());
         Check.that(own == (loop instanceof CallLoop view ? view.whole() : loop), "a loop of another group");
@@ -128,8 +127,8 @@ public final class RpcLoops implements AutoCloseable {
     }
 
     /**
-     * Has the kernel find out whether the other end of a silent TCP connection is still there; what is in between
-     * forgets none.
+     * TCP keep-alive options, so that the kernel detects dead peers on idle connections and middleboxes do not drop
+     * those connections.
      */
     Map<ChannelOption<?>, Object> probing() {
         return epoll
@@ -149,7 +148,7 @@ public final class RpcLoops implements AutoCloseable {
                         PROBE_AGAIN_SECONDS);
     }
 
-    @SuppressWarnings("unchecked") // each stands beside a value of its type
+    @SuppressWarnings("unchecked") // each option is paired with a value of its type
     static ChannelOption<Object> untyped(ChannelOption<?> option) {
         return (ChannelOption<Object>) option;
     }
@@ -169,7 +168,7 @@ public final class RpcLoops implements AutoCloseable {
                 : address;
     }
 
-    /** Ends the threads; connections still open are closed. Waits up to five seconds. */
+    /** Stops the threads and closes any open connections. Waits up to five seconds. */
     @Override
     public void close() {
         group.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly(5, TimeUnit.SECONDS);

@@ -25,9 +25,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server of gRPC methods and HTTP/1.1 handlers on any number of listeners. Its life: {@link Builder#bind} (the kernel
- * takes connections, nobody answers yet), {@link #serve}, {@link #shutdownGracefully}. Methods may be called from any
- * thread that is not a loop.
+ * Serves gRPC methods and HTTP/1.1 handlers on any number of listeners. Lifecycle: {@link Builder#bind} (the kernel
+ * queues connections, but they are not served yet), {@link #serve}, {@link #shutdownGracefully}. Methods may be called
+ * from any thread except an event loop.
  */
 public final class RpcServer implements AutoCloseable {
 
@@ -35,7 +35,7 @@ public final class RpcServer implements AutoCloseable {
 
     private final RpcLoops loops;
     private final List<Channel> listeners = new ArrayList<>();
-    private final List<Path> files = new ArrayList<>(); // of Unix sockets
+    private final List<Path> files = new ArrayList<>(); // Unix socket files
     private final Connections connections;
 
     private RpcServer(RpcLoops loops, Connections connections) {
@@ -43,19 +43,19 @@ public final class RpcServer implements AutoCloseable {
         this.connections = connections;
     }
 
-    /** Encrypts connections; what it adds to their pipelines goes in front of everything else. */
+    /** Encrypts connections. Its handlers go at the front of each pipeline. */
     @FunctionalInterface
     public interface Encryption {
-        /** Encrypts a connection whose pipeline is still empty; on its loop. */
+        /** Sets up encryption on a connection whose pipeline is still empty. Called on the connection's loop. */
         void encrypt(ChannelPipeline pipeline);
     }
 
-    /** Starts to describe a server on these loops. */
+    /** Returns a builder for a server on these loops. */
     public static Builder builder(RpcLoops loops) {
         return new Builder(loops);
     }
 
-    /** Describes a server. */
+    /** Builds a server. */
     public static final class Builder {
         private final RpcLoops loops;
         private final List<RpcMethod> methods = new ArrayList<>();
@@ -69,13 +69,13 @@ public final class RpcServer implements AutoCloseable {
             this.loops = loops;
         }
 
-        /** Offers gRPC methods. */
+        /** Registers gRPC methods. */
         public Builder methods(List<RpcMethod> offered) {
             methods.addAll(offered);
             return this;
         }
 
-        /** Answers HTTP/1.x requests; without one their connections are closed. */
+        /** Sets the handler for HTTP/1.x requests. Without one, such connections are closed. */
         public Builder http(HttpHandler handler) {
             http = handler;
             return this;
@@ -109,11 +109,12 @@ public final class RpcServer implements AutoCloseable {
         }
 
         /**
-         * Binds the addresses (host and port, or a {@link java.net.UnixDomainSocketAddress}); connections wait in the
-         * kernel until {@link RpcServer#serve}.
+         * Binds the addresses (host and port, or a {@link java.net.UnixDomainSocketAddress}). Connections wait in the
+         * kernel until {@link RpcServer#serve} is called.
          *
-         * @throws BindException if the system refuses one, with its words; those bound before are closed
-         * @throws IOException if one can't be bound for another reason; likewise
+         * @throws BindException with the system's error message, if it rejects an address; listeners already bound are
+         *     closed
+         * @throws IOException if binding fails for another reason; listeners already bound are closed
          */
         public RpcServer bind(List<? extends SocketAddress> addresses) throws IOException {
             List<MethodTable> tables = new ArrayList<>();
@@ -128,7 +129,7 @@ public final class RpcServer implements AutoCloseable {
     private void bind(SocketAddress address, boolean reusePort) throws IOException {
         boolean tcp = address instanceof InetSocketAddress;
         if (address instanceof UnixDomainSocketAddress unix) {
-            Files.deleteIfExists(unix.getPath()); // left by one who did not end in order
+            Files.deleteIfExists(unix.getPath()); // left over from an unclean shutdown
             files.add(unix.getPath());
         }
         ServerBootstrap bootstrap = new ServerBootstrap()
@@ -161,7 +162,10 @@ public final class RpcServer implements AutoCloseable {
         connections.listener(bound.channel());
     }
 
-    /** A refused bind as the JDK's own sockets tell it; epoll's exception names its call before the kernel's words. */
+    /**
+     * Converts a bind failure to the form the JDK's sockets use. The epoll exception prefixes the kernel's message with
+     * the system call name.
+     */
     private static IOException refusal(Throwable cause) {
         if (!(cause instanceof Errors.NativeIoException)) {
             return cause instanceof IOException failed ? failed : new IOException(cause);
@@ -197,8 +201,8 @@ public final class RpcServer implements AutoCloseable {
     }
 
     /**
-     * Closes the listeners, tells every client to go away, lets open calls end, and at the deadline ends them with
-     * UNAVAILABLE. The future completes once all connections are gone.
+     * Closes the listeners, asks all clients to disconnect and lets open calls finish. Calls still open at the deadline
+     * fail with UNAVAILABLE. The future completes once all connections are closed.
      */
     public CompletableFuture<Void> shutdownGracefully(long deadlineNanos) {
         closeListeners();
@@ -213,13 +217,13 @@ public final class RpcServer implements AutoCloseable {
             try {
                 Files.deleteIfExists(file);
             } catch (IOException kept) {
-                // The next to listen there removes it.
+                // The next server to bind this path removes it.
             }
         }
         files.clear();
     }
 
-    /** Ends everything at once and waits until it is gone, at most five seconds. */
+    /** Closes everything immediately and waits up to five seconds for that to complete. */
     @Override
     public void close() {
         closeListeners();

@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * For ports that serve both: a connection whose first byte begins neither HTTP/1 nor the HTTP/2 preface is taken for
- * TLS.
+ * For ports that serve both TLS and plaintext: assumes TLS unless the first byte could start an HTTP/1 request or the
+ * HTTP/2 preface.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a failed close is heard elsewhere
+@SuppressWarnings("FutureReturnValueIgnored") // a failed close is handled elsewhere
 final class SchemeSniffer extends ByteToMessageDecoder {
 
     private final Consumer<ChannelPipeline> encrypt;
@@ -23,24 +23,24 @@ final class SchemeSniffer extends ByteToMessageDecoder {
 
     @Override
     protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out) {
-        // of a method, or PRI
+        // starts a method or PRI
         boolean letter = in.getByte(in.readerIndex()) >= 'A' && in.getByte(in.readerIndex()) <= 'Z';
         if (letter) {
-            ctx.pipeline().remove(this); // hands the bytes on
+            ctx.pipeline().remove(this); // forwards the buffered bytes
             return;
         }
         ByteBuf first = in.readBytes(in.readableBytes());
         ChannelPipeline pipeline = ctx.pipeline();
         encrypt.accept(pipeline);
         pipeline.remove(this);
-        pipeline.fireChannelRead(first); // from the head, where TLS now is
+        pipeline.fireChannelRead(first); // replay from the head, through the TLS handler
         pipeline.fireChannelReadComplete();
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         if (cause instanceof IOException) {
-            ctx.close(); // the client has gone before it said anything
+            ctx.close(); // the client disconnected before sending anything
         } else {
             ctx.fireExceptionCaught(cause);
         }

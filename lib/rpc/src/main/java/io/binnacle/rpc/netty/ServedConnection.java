@@ -1,9 +1,9 @@
 package io.binnacle.rpc.netty;
 
-/** A connection of either protocol, as the shutdown of its server sees it. On its loop. */
+/** The shutdown operations of a connection of either protocol. Call on the connection's loop. */
 interface ServedConnection {
 
-    /** Takes no new calls and closes once those under way have ended. */
+    /** Stops accepting calls and closes once the in-flight ones have finished. */
     void drain();
 
     /** Ends all calls and closes. */

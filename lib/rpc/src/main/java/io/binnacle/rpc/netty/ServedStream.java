@@ -4,24 +4,24 @@ import io.binnacle.rpc.Status;
 import io.netty.buffer.ByteBuf;
 import java.util.concurrent.TimeUnit;
 
-/** What an HTTP/2 stream is used for, as its connection sees it. On the connection's loop. */
+/** The call or exchange on an HTTP/2 stream, as seen by its connection. Called on the connection's loop. */
 interface ServedStream {
 
-    /** Who cancels within this time did not wait for the answer. */
+    /** A client that cancels within this time is considered not to have waited for the response. */
     long SOON_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Data of the client; returns how many bytes are done with. */
+    /** Handles data from the client and returns the number of bytes consumed. */
     int data(ByteBuf data, boolean end);
 
-    /** The client's half is over without data. */
+    /** The client half-closed the stream without further data. */
     void clientEnded();
 
-    /** The stream is gone. */
+    /** The stream has closed. */
     void streamClosed();
 
-    /** Whether the server was given time for it: the answer has begun, or a second has passed. */
+    /** Whether the server had time to respond: the response has started, or a second has passed. */
     boolean hadTime();
 
-    /** Ends it from this side. */
+    /** Fails the stream from the server side. */
     void fail(Status why);
 }

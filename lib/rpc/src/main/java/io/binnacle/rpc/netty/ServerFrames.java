@@ -15,9 +15,9 @@ import io.netty.handler.codec.http2.Http2Settings;
 import java.util.Set;
 
 /**
- * Frames as Netty writes them, but the settings in the order that gRPC servers in Go send: frame size, then streams.
- * Tells what forgives pings when it is written, not when it is queued behind a window: a client that measures the line
- * with a ping per read would else be ended in the middle of a long answer.
+ * Netty's frame writer, but with settings in the order that Go gRPC servers send them: frame size, then streams. Resets
+ * ping strikes when a frame is written rather than when it is queued behind flow control; otherwise a client that
+ * measures the link with one ping per read would be disconnected in the middle of a long response.
  */
 final class ServerFrames extends DefaultHttp2FrameWriter {
 
@@ -41,7 +41,7 @@ final class ServerFrames extends DefaultHttp2FrameWriter {
         this.limits = limits;
     }
 
-    /** A client that makes mistakes to be answered with resets gets on no better than one that sends them. */
+    /** Resets that a client provokes with protocol errors count against the same limit as resets it sends. */
     @Override
     public ChannelFuture writeRstStream(
             ChannelHandlerContext ctx, int streamId, long errorCode, ChannelPromise promise) {

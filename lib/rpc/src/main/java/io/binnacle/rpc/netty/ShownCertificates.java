@@ -12,18 +12,18 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands where a TLS library asks whether it may trust the other end. What is wrong is said in the words of Go's TLS,
- * and to the other end by the alert that Go sends. Safe for all threads.
+ * The trust manager that verifies the peer's certificates. Failures are reported with Go's TLS error messages, and the
+ * peer receives the alert that Go would send. Thread-safe.
  */
 final class ShownCertificates extends X509ExtendedTrustManager {
 
-    /** What decides. */
+    /** Decides whether to trust a chain. */
     @FunctionalInterface
     interface Judge {
         /**
-         * What is wrong with these certificates, the other end's own first; null if nothing is.
+         * Verifies the peer's certificates, given leaf first. Returns the failure, or null if they are valid.
          *
-         * @param host that was dialled; null for an end that came here
+         * @param host the dialled host; null for an incoming connection
          */
         ChainCheck.@Nullable Flaw flaw(List<X509Certificate> shown, @Nullable String host);
     }
@@ -32,16 +32,16 @@ final class ShownCertificates extends X509ExtendedTrustManager {
     private final X509Certificate[] issuers;
 
     /**
-     * Asks this judge.
+     * Creates a trust manager that delegates to the given judge.
      *
-     * @param issuers the authorities that a server names to its clients
+     * @param issuers the CAs that a server advertises to its clients
      */
     ShownCertificates(Judge judge, List<X509Certificate> issuers) {
         this.judge = judge;
         this.issuers = issuers.toArray(X509Certificate[]::new);
     }
 
-    /** The other end's certificate is not accepted; carries what it showed, if the log tells of it. */
+    /** The peer's certificate was rejected. Carries the presented chain if it should be logged. */
     static final class Unaccepted extends CertificateException {
         private static final long serialVersionUID = 1L;
         private final transient List<X509Certificate> shown;
@@ -60,7 +60,7 @@ final class ShownCertificates extends X509ExtendedTrustManager {
         List<X509Certificate> shown = List.of(chain);
         ChainCheck.Flaw flaw = judge.flaw(shown, host);
         if (flaw == null) return;
-        // As in Go's log, certificates that are not genuine are not told of.
+        // As in Go, certificates that fail verification are not logged.
         Unaccepted refusal =
                 new Unaccepted(flaw.text(), flaw.kind() == ChainCheck.Kind.NOT_ALLOWED ? shown : List.of());
         throw OpenSsl.isAvailable()
@@ -68,7 +68,7 @@ final class ShownCertificates extends X509ExtendedTrustManager {
                 : refusal;
     }
 
-    /** BoringSSL takes the alert from a number of OpenSSL's; the JDK knows one alert only. */
+    /** BoringSSL derives the alert from an OpenSSL error code; the JDK always sends the same alert. */
     private static int code(ChainCheck.Kind kind) {
         return switch (kind) {
             case UNTIMELY -> CertificateVerifier.X509_V_ERR_CERT_HAS_EXPIRED;

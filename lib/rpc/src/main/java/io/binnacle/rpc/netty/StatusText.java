@@ -4,7 +4,8 @@ import io.netty.util.AsciiString;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The percent-encoding of {@code grpc-message}: printable ASCII but the percent sign stays, other UTF-8 bytes don't.
+ * Percent-encodes {@code grpc-message}: every UTF-8 byte is escaped unless it is printable ASCII other than the percent
+ * sign.
  */
 final class StatusText {
 
@@ -12,7 +13,7 @@ final class StatusText {
 
     private StatusText() {}
 
-    /** The message as it stands in the header. */
+    /** Encodes the message as a header value. */
     static AsciiString encode(String message) {
         for (int at = 0; at < message.length(); at++) {
             if (!plain(message.charAt(at))) return escape(message);

@@ -16,23 +16,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * TLS of connections to other servers, by BoringSSL where its library loads and knows their kinds of keys, else by the
- * JDK. Its own certificate is read for each connection. HTTP/1.1 only, so nothing is offered by ALPN. Safe for all
- * threads.
+ * TLS for outgoing connections. Uses BoringSSL if its library loads and supports the servers' key types, and the JDK
+ * otherwise. The client certificate is reread for each connection. Only HTTP/1.1 is used, so no ALPN protocols are
+ * offered. Thread-safe.
  */
 public final class TlsDialling implements NettyHttpClient.Encryption {
 
     private final TlsDialSettings settings;
     private final AllowedNames names;
     private final @Nullable ReloadedContext shown;
-    // guarded by this; made when first needed, for a member of plain URLs never does
+    // guarded by this; lazy, since plaintext members never need it
     private @Nullable SslContext anonymous;
 
     /**
-     * Makes the encryption; a certificate is read once, to see whether it can be used.
+     * Creates the dialler, loading the certificate, if any, once to validate it.
      *
-     * @throws GeneralSecurityException if it cannot; the message says what is wrong
-     * @throws IOException if it can't be read
+     * @throws GeneralSecurityException if the certificate is unusable; the message gives the reason
+     * @throws IOException if it cannot be read
      */
     public TlsDialling(TlsDialSettings settings) throws GeneralSecurityException, IOException {
         this.settings = settings;
@@ -63,7 +63,7 @@ public final class TlsDialling implements NettyHttpClient.Encryption {
         ChainCheck chains =
                 settings.unchecked() ? null : new ChainCheck(settings.authorities(), ChainCheck.SERVER_USAGE);
         SslContextBuilder builder = SslContextBuilder.forClient()
-                .endpointIdentificationAlgorithm(null) // names are the judge's matter
+                .endpointIdentificationAlgorithm(null) // host names are verified by the judge
                 .trustManager(
                         new ShownCertificates((certificates, host) -> judge(chains, certificates, host), List.of()));
         if (own != null) builder.keyManager(new OwnKey(own));
@@ -71,7 +71,7 @@ public final class TlsDialling implements NettyHttpClient.Encryption {
         return TlsEncryption.build(builder, common, settings.versions(), settings.suites());
     }
 
-    /** Without a check of chains any certificate is accepted. */
+    /** Accepts any certificate if there is no chain check. */
     private ChainCheck.@Nullable Flaw judge(
             @Nullable ChainCheck chains, List<X509Certificate> certificates, @Nullable String host) {
         if (chains == null) return null;

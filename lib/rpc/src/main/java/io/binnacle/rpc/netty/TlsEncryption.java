@@ -26,34 +26,34 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * TLS in front of a server's connections, by BoringSSL where its library loads, else by the JDK. Certificate and key
- * are read for each connection, so that a new one needs no restart; while they cannot be used, clients are refused with
- * an alert. Safe for all threads.
+ * TLS for a server's connections. Uses BoringSSL if its library loads, and the JDK otherwise. The certificate and key
+ * are reread for each connection, so they can be rotated without a restart; while they are unusable, clients are
+ * rejected with an alert. Thread-safe.
  */
 public final class TlsEncryption implements RpcServer.Encryption {
 
     /**
-     * Netty puts the key into a store in memory and takes it out again. The default kind of store derives a key from a
-     * password for that, in ten thousand rounds, which took a third of a start.
+     * Netty passes the key through an in-memory key store. The default store type runs ten thousand rounds of
+     * password-based key derivation for that, which would account for a third of startup time.
      */
     private static final String PLAIN_STORE = "JKS";
 
     private static final long HANDSHAKE_MILLIS_MAX = 10_000;
     private static final int COMMON_CURVE_BITS_MAX = 384;
-    /** A list of suites is meant for TLS 1.2; these are those of TLS 1.3, always offered. */
+    /** The TLS 1.3 cipher suites, which are always offered; a configured list applies only to TLS 1.2. */
     private static final List<String> SUITES_13 =
             List.of("TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256");
 
-    /** Hears of connections that were refused, on their loops. */
+    /** A listener for rejected connections, called on each connection's loop. */
     @FunctionalInterface
     public interface Refusals {
         /**
-         * A connection was refused.
+         * Called when a connection is rejected.
          *
          * @param remote the client's address
-         * @param serverName the name that the client asked for; empty if it did not say
-         * @param shown the client's certificates, its own first; empty if it showed none
-         * @param why what was wrong, in the words of Go's TLS
+         * @param serverName the server name the client requested; empty if not sent
+         * @param shown the client's certificates, leaf first; empty if it presented none
+         * @param why the reason, worded as in Go's TLS
          */
         void refused(String remote, String serverName, List<X509Certificate> shown, String why);
     }
@@ -62,16 +62,16 @@ public final class TlsEncryption implements RpcServer.Encryption {
     private final Consumer<Runnable> lookups;
     private final Refusals refusals;
     private final AllowedNames names;
-    private final @Nullable ChainCheck chains; // of clients that must show theirs
+    private final @Nullable ChainCheck chains; // set if client certificates are required
     private final ReloadedContext context;
 
     /**
-     * Makes the encryption; the files are read once, to see whether they can be used.
+     * Sets up encryption, loading the files once to validate them.
      *
-     * @param lookups runs a name look-up, which may block, on some other thread
-     * @throws GeneralSecurityException if they cannot, or a cipher suite or version is unknown; the message says what
-     *     is wrong
-     * @throws IOException if one can't be read
+     * @param lookups runs a potentially blocking DNS lookup on another thread
+     * @throws GeneralSecurityException if the files are unusable, or a cipher suite or version is unknown; the message
+     *     gives the reason
+     * @throws IOException if a file cannot be read
      */
     public TlsEncryption(TlsSettings settings, Consumer<Runnable> lookups, Refusals refusals)
             throws GeneralSecurityException, IOException {
@@ -84,7 +84,7 @@ public final class TlsEncryption implements RpcServer.Encryption {
         context.now();
     }
 
-    /** Whether BoringSSL does the work. */
+    /** Whether BoringSSL is in use. */
     public static boolean isNative() {
         return OpenSsl.isAvailable();
     }
@@ -120,9 +120,9 @@ public final class TlsEncryption implements RpcServer.Encryption {
     }
 
     /**
-     * Whether the other end's key will be of a common kind. BoringSSL verifies nothing made with curve P-521 or
-     * Ed25519, which etcd does; who uses such keys uses them for authorities and for all members, so those are looked
-     * at.
+     * Predicts whether the peer's key is of a common type. Unlike etcd, BoringSSL does not verify P-521 or Ed25519
+     * signatures. Deployments with such keys use them for their CAs and all members, so this checks the CAs and our own
+     * certificate.
      */
     static boolean allCommon(@Nullable CertifiedKey own, List<X509Certificate> authorities) {
         return (own == null || isCommon(own.chain().getFirst()))
@@ -154,9 +154,9 @@ public final class TlsEncryption implements RpcServer.Encryption {
     }
 
     /**
-     * A context of these versions and suites, by BoringSSL where it loads.
+     * Builds a context with these versions and cipher suites, using BoringSSL if it is available.
      *
-     * @param common whether the keys of the other end are of a kind that BoringSSL knows
+     * @param common whether BoringSSL supports the peer's key type
      */
     static SslContext build(SslContextBuilder builder, boolean common, List<String> versions, List<String> suites)
             throws GeneralSecurityException, IOException {

@@ -12,17 +12,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a handshake failed, in the words of Go's TLS, which people look for in logs.
+ * The reason a handshake failed, worded as in Go's TLS because people search logs for those messages.
  *
- * @param text the reason; empty if the client just left
- * @param shown the client's certificates, if they were the reason
+ * @param text the reason; empty if the client simply disconnected
+ * @param shown the client's certificates, if they caused the failure
  */
 record TlsFailure(String text, List<X509Certificate> shown) {
 
     private static final String VERSIONS = "tls: client offered only unsupported versions";
     private static final String REMOTE = "remote error: tls: ";
     private static final String SUITES = "tls: no cipher suite supported by both client and server";
-    /** What BoringSSL and the JDK say, in part, and what Go says; the first that fits. */
+    /** Maps substrings of BoringSSL and JDK messages to Go's messages. The first match wins. */
     private static final List<Map.Entry<String, String>> TEXTS = List.of(
             Map.entry("connection closed while ssl/tls handshake", ""),
             Map.entry("peer_did_not_return_a_certificate", "tls: client didn't provide a certificate"),
@@ -57,10 +57,10 @@ record TlsFailure(String text, List<X509Certificate> shown) {
         return Map.entry(name, REMOTE + text);
     }
 
-    /** Why a client's handshake here failed. */
+    /** Describes the failed handshake of an incoming connection. */
     static TlsFailure ofClient(Throwable failure, ClientHello hello, Channel channel) {
         Throwable cause = failure;
-        for (int depth = 0; cause != null && depth < CAUSES_MAX; depth++) { // the reason may be further down
+        for (int depth = 0; cause != null && depth < CAUSES_MAX; depth++) { // the reason may be a nested cause
             if (cause instanceof ShownCertificates.Unaccepted unaccepted) {
                 return new TlsFailure(prefixed(String.valueOf(unaccepted.getMessage())), unaccepted.shown());
             }
@@ -78,7 +78,7 @@ record TlsFailure(String text, List<X509Certificate> shown) {
                 List.of());
     }
 
-    /** Why a connection to a server here failed; never empty. */
+    /** Describes the failure of an outgoing connection. Never empty. */
     static String ofServer(Throwable failure, Channel channel) {
         Throwable cause = failure;
         for (int depth = 0; cause != null && depth < CAUSES_MAX; depth++) {
@@ -94,7 +94,7 @@ record TlsFailure(String text, List<X509Certificate> shown) {
         return text.isEmpty() ? "EOF" : text;
     }
 
-    /** What is not TLS may be HTTP, of which Netty quotes the first bytes in hexadecimal. */
+    /** A non-TLS reply may be HTTP, which shows in the first bytes that Netty quotes in hex. */
     private static String notTls(NotSslRecordException failure) {
         boolean http = String.valueOf(failure.getMessage()).contains("485454502f"); // HTTP/
         return http
@@ -102,12 +102,12 @@ record TlsFailure(String text, List<X509Certificate> shown) {
                 : "tls: first record does not look like a TLS handshake";
     }
 
-    /** Only what x509 says is introduced; not that a name is not allowed. */
+    /** Only x509 errors get the prefix; a disallowed name does not. */
     private static String prefixed(String flaw) {
         return flaw.startsWith("x509:") ? "tls: failed to verify certificate: " + flaw : flaw;
     }
 
-    /** What a kind of failure means whatever it says of itself; null for the others. */
+    /** The message for failures identified by their type alone; null for all others. */
     private static @Nullable String named(Throwable failure, Channel channel) {
         if (failure instanceof NotSslRecordException) return "tls: first record does not look like a TLS handshake";
         if (failure instanceof SslHandshakeTimeoutException) return reading(channel) + "i/o timeout";

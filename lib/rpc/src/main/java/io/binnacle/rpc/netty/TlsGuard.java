@@ -17,17 +17,16 @@ import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
 
 /**
- * Behind the TLS handler of one connection: reports handshakes that failed, and closes connections whose client may not
- * come from where it does or shows a revoked certificate, before a byte of theirs goes on. Owned by the connection's
- * loop.
+ * Sits after a connection's TLS handler. Reports failed handshakes and, before forwarding any data, closes connections
+ * whose client certificate is revoked or not valid for the client's source address. Owned by the connection's loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a failed close is heard elsewhere
+@SuppressWarnings("FutureReturnValueIgnored") // a failed close is handled elsewhere
 final class TlsGuard extends ChannelInboundHandlerAdapter {
 
     private final TlsSettings settings;
     private final Consumer<Runnable> lookups;
     private final TlsEncryption.Refusals refusals;
-    private final ArrayDeque<Object> held = new ArrayDeque<>(); // while a look-up runs, what was read before it began
+    private final ArrayDeque<Object> held = new ArrayDeque<>(); // data already read, held during a DNS lookup
     private ClientHello hello = ClientHello.NONE;
     private boolean waiting;
     private boolean refused;
@@ -38,9 +37,9 @@ final class TlsGuard extends ChannelInboundHandlerAdapter {
         this.refusals = refusals;
     }
 
-    /** The client's hello has come: whether it may go on to TLS. */
+    /** Checks the ClientHello and returns whether the handshake may proceed. */
     boolean welcome(ChannelHandlerContext ctx, ClientHello came) {
-        // A client of nothing but HTTP/1.1 needs no agreement.
+        // A client that speaks only HTTP/1.1 needs no protocol negotiation.
         boolean unknown = !settings.protocols().isEmpty()
                 && !came.protocols().isEmpty()
                 && !came.protocols().contains("http/1.1")
@@ -57,7 +56,7 @@ final class TlsGuard extends ChannelInboundHandlerAdapter {
         return false;
     }
 
-    /** There is no certificate to answer with. */
+    /** Called when the server has no usable certificate. */
     void unusable(ChannelHandlerContext ctx, String why) {
         refuse(ctx, List.of(), why);
     }
@@ -83,7 +82,7 @@ final class TlsGuard extends ChannelInboundHandlerAdapter {
     private void failed(ChannelHandlerContext ctx, Throwable cause) {
         TlsFailure failure = TlsFailure.ofClient(cause, hello, ctx.channel());
         if (failure.text().isEmpty()) {
-            refused = true; // the client left: nothing to report
+            refused = true; // the client disconnected: nothing to report
         } else {
             refuse(ctx, failure.shown(), failure.text());
         }
@@ -109,7 +108,7 @@ final class TlsGuard extends ChannelInboundHandlerAdapter {
     private static String looked(X509Certificate own, InetAddress address) {
         try {
             return AddressCheck.flaw(own, address);
-        } catch (RuntimeException | Error thrown) { // refuses this client and harms nobody else
+        } catch (RuntimeException | Error thrown) { // rejects only this client
             return "tls: looking up the client's names: " + thrown;
         }
     }
@@ -159,7 +158,7 @@ final class TlsGuard extends ChannelInboundHandlerAdapter {
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         Throwable inner = cause instanceof DecoderException ? cause.getCause() : cause;
-        // Reported by the event already; what comes after the handshake is the client's affair.
+        // Handshake failures were already reported through the event; later TLS errors are the client's problem.
         if (inner instanceof SSLException || (refused && inner instanceof IOException)) {
             ctx.close();
         } else {

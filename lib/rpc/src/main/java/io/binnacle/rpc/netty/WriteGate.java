@@ -13,21 +13,21 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives a socket what is written to it a piece at a time. Netty copies all that is written out of the heap at once, and
- * that room is small: some hundred clients that do not read would fill it, and then nobody can be answered. So what a
- * client does not take yet stays here, as it came. Owned by the connection's loop.
+ * Feeds writes to the socket one chunk at a time. Netty immediately copies every write to direct memory, which is
+ * scarce: a few hundred clients that do not read would exhaust it and block all responses. Data that a client is not
+ * ready for therefore stays here, uncopied. Owned by the connection's loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // what fails is released with the connection
+@SuppressWarnings("FutureReturnValueIgnored") // failed writes are released with the connection
 final class WriteGate extends ChannelDuplexHandler {
 
-    private static final int WRITABILITY = 1; // the channel's flag that is this handler's
+    private static final int WRITABILITY = 1; // this handler's writability flag on the channel
 
     private final Outflow outflow;
     private final ArrayDeque<Held> queue = new ArrayDeque<>(0);
     private long queuedBytes;
     private long othersBytes; // held elsewhere for this connection
-    private long given; // to the socket and not known to be taken
-    private boolean slow; // the socket did not take all; it tells when it has
+    private long given; // bytes handed to the socket and possibly still pending
+    private boolean slow; // the socket has a backlog and notifies us when drained
     private boolean full;
     private boolean givenUp;
     private @Nullable ChannelHandlerContext context;
@@ -43,12 +43,12 @@ final class WriteGate extends ChannelDuplexHandler {
         context = ctx;
     }
 
-    /** What waits for this client on the heap. */
+    /** The number of bytes buffered on the heap for this client. */
     long heldBytes() {
         return queuedBytes + othersBytes;
     }
 
-    /** Counts further bytes that wait for this client in front of this handler. */
+    /** Accounts for additional bytes buffered for this client upstream of this handler. */
     void holdsBefore(long more) {
         long before = heldBytes();
         othersBytes += more;
@@ -61,10 +61,13 @@ final class WriteGate extends ChannelDuplexHandler {
         if (!givenUp) outflow.held(this, before, before + more);
     }
 
-    /** Closes the connection soon; returns what it held. Nothing of it is in the account from now on. */
+    /**
+     * Schedules the connection to close and returns the number of bytes it held. The connection is excluded from
+     * further accounting.
+     */
     long giveUp() {
         givenUp = true;
-        // without the leave-taking of TLS, which would wait, too
+        // skips the TLS shutdown, which would stall too
         ChannelHandlerContext first = Check.present(context).pipeline().firstContext();
         first.executor().execute(() -> first.close()); // not from within a write
         return heldBytes();
@@ -94,7 +97,8 @@ final class WriteGate extends ChannelDuplexHandler {
                 slow = true;
                 given = pending;
                 outflow.inSockets(given);
-                // Goes below TLS, for which an empty write is a record: it is taken once all before it is.
+                // An empty write completes once all earlier writes have. It bypasses TLS, which would turn it into a
+                // record.
                 ctx.pipeline()
                         .firstContext()
                         .writeAndFlush(Unpooled.EMPTY_BUFFER)
@@ -110,10 +114,10 @@ final class WriteGate extends ChannelDuplexHandler {
 
     private static long pending(ChannelHandlerContext ctx) {
         ChannelOutboundBuffer buffer = ctx.channel().unsafe().outboundBuffer();
-        return buffer == null ? 0 : buffer.totalPendingWriteBytes(); // null: closed, and all that is written fails
+        return buffer == null ? 0 : buffer.totalPendingWriteBytes(); // null: closed, so all writes fail
     }
 
-    /** The socket has taken everything. */
+    /** Called when the socket has drained. */
     private void taken(ChannelHandlerContext ctx, boolean open) {
         outflow.inSockets(-given);
         given = 0;
@@ -123,7 +127,7 @@ final class WriteGate extends ChannelDuplexHandler {
         flush(ctx);
     }
 
-    /** Gives the socket a piece of what waits. */
+    /** Hands the socket the next chunk of queued data. */
     private void give(ChannelHandlerContext ctx) {
         int room = outflow.pieceBytes();
         long before = queuedBytes;

@@ -26,13 +26,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What a service throws ends the call it was thrown for, and no other. */
+/** An exception thrown by a service fails only the call it was thrown for. */
 class BrokenServiceTest {
 
     private static final RpcMethod ECHO = new RpcMethod(
             "test.Test", "Echo", CallKind.UNARY, TestServer.onMessage((call, message) -> call.reply(message)));
 
-    /** Where services are called. */
+    /** The places where service code is invoked. */
     @SuppressWarnings("ImmutableEnumChecker") // the handlers have no state
     enum Place {
         START(call -> {
@@ -233,7 +233,7 @@ class BrokenServiceTest {
             for (String path : new String[] {"/handler", "/body", "/task"}) {
                 assertThat(get(server.port(), path)).as(path).startsWith("HTTP/1.1 500 Internal Server Error\r\n");
             }
-            assertThat(get(server.port(), "/started")).doesNotContain("\r\n0\r\n\r\n"); // cut off, not complete
+            assertThat(get(server.port(), "/started")).doesNotContain("\r\n0\r\n\r\n"); // truncated response
             assertThat(get(server.port(), "/other")).startsWith("HTTP/1.1 200 OK\r\n");
             assertThat(server.failures)
                     .extracting(each -> ((RequestFailure) each).path())

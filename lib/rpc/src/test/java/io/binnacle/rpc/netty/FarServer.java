@@ -13,11 +13,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** A port of loopback whose server is far away: what is sent either way arrives some time later, however much it is. */
+/** A loopback proxy that simulates a distant server: it delays data in both directions without limiting bandwidth. */
 final class FarServer implements AutoCloseable {
 
     private static final int PIECE_BYTES = 16 * 1024;
-    private static final int PIECES_MAX = 4096; // on the way at once
+    private static final int PIECES_MAX = 4096; // in flight at once
 
     private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
@@ -39,7 +39,7 @@ final class FarServer implements AutoCloseable {
 
     private void accept() {
         try {
-            while (true) { // ends with the listener
+            while (true) { // until the listener is closed
                 Socket near = listener.accept();
                 Socket far = new Socket(InetAddress.getLoopbackAddress(), target);
                 far.setTcpNoDelay(true);
@@ -50,7 +50,7 @@ final class FarServer implements AutoCloseable {
                 pass(far, near);
             }
         } catch (IOException closed) {
-            return; // by the test
+            return; // closed by the test
         }
     }
 
@@ -77,7 +77,7 @@ final class FarServer implements AutoCloseable {
                     out.write(piece.bytes(), 0, piece.length());
                 }
             } catch (IOException | InterruptedException ended) {
-                return; // by one of the ends
+                return; // closed by either side
             }
         });
     }

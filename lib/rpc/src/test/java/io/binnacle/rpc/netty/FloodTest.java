@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** What clients do in great numbers costs the others nothing. */
+/** Clients that flood the server do not affect other clients. */
 class FloodTest {
 
     private static final byte[] CANCEL = {0, 0, 0, 8};
@@ -118,7 +118,7 @@ class FloodTest {
 
             goOn.countDown();
             int stream = 5;
-            RawClient.Frame answer = null; // the work ends soon
+            RawClient.Frame answer = null; // the pending work finishes soon
             while (answer == null || answer.type() == RawClient.RST_STREAM) {
                 ask(client, stream, "Echo");
                 client.flush();
@@ -192,7 +192,7 @@ class FloodTest {
         try (TestServer server = new TestServer(counted);
                 RawClient client = RawClient.open(server.port())) {
             byte[] head = RawClient.grpcHeaders("/test.Test/Counted");
-            for (int stream = 1; stream < 4000; stream += 2) { // fits into what is read at once
+            for (int stream = 1; stream < 4000; stream += 2) { // fits in a single read
                 client.send(RawClient.HEADERS, RawClient.END_HEADERS, stream, head);
                 client.send(RawClient.RST_STREAM, 0, stream, CANCEL);
             }

@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Flow control both ways: what waits for a slow party is bounded. */
+/** Flow control in both directions: the data buffered for a slow peer is bounded. */
 class FlowTest {
 
     private static final byte[] BIG_WINDOW = {0x3f, (byte) 0xff, 0, 0};
@@ -71,7 +71,7 @@ class FlowTest {
             client.send(RawClient.DATA, RawClient.END_STREAM, 1, RawClient.message(new byte[0]));
             client.flush();
             assertThat(stopped.await(5, TimeUnit.SECONDS)).isTrue();
-            // The window of 65,535 bytes and the call's queue, and nothing more however long it waits.
+            // Only the 65,535-byte window and the call's queue are filled, however long we wait.
             int got = 0;
             while (got < 65_535) {
                 RawClient.Frame frame = client.next(RawClient.DATA);
@@ -115,7 +115,7 @@ class FlowTest {
         }
     }
 
-    /** Counts what is pulled; every byte tells its place. */
+    /** Counts the bytes pulled. Each byte's value is derived from its offset. */
     private static final class Pulled implements MessageBody {
         final AtomicLong bytes = new AtomicLong();
         final CountDownLatch closed = new CountDownLatch(1);

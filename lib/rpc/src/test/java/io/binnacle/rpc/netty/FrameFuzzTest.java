@@ -23,7 +23,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 
-/** Random damage to what clients send: the server neither hangs, nor throws, nor leaks. */
+/** Randomly corrupts client input and checks that the server does not hang, throw or leak. */
 class FrameFuzzTest {
 
     private static final int FRAMES_PER_CONNECTION = 200;
@@ -62,7 +62,7 @@ class FrameFuzzTest {
         assertThat(ResourceLeakDetector.getLevel()).isEqualTo(ResourceLeakDetector.Level.PARANOID);
         Random random = new Random(seed);
         Logger http2 = Logger.getLogger("io.netty.handler.codec.http2");
-        http2.setLevel(Level.OFF); // it tells of every frame it ignores
+        http2.setLevel(Level.OFF); // it logs every frame it ignores
         AtomicInteger leaks = new AtomicInteger();
         Logger detector = Logger.getLogger(ResourceLeakDetector.class.getName());
         detector.setFilter(report -> {
@@ -83,7 +83,7 @@ class FrameFuzzTest {
             }
             alive(server.port());
             assertThat(server.failures).isEmpty();
-            System.gc(); // the detector reports what was collected unreleased when the next buffers are made
+            System.gc(); // collected leaks are reported on the next buffer allocations
             alive(server.port());
         }
         assertThat(leaks.get()).as("leaked buffers").isZero();
@@ -91,7 +91,7 @@ class FrameFuzzTest {
         http2.setLevel(null);
     }
 
-    /** One connection's worth of frames, some of them damaged, read to its end. */
+    /** Sends one connection's worth of frames, some corrupted, and reads until the connection closes. */
     private static void session(int port, Random random) throws IOException {
         byte[] sent = frames(random);
         for (int damage = random.nextInt(4); damage > 0; damage--) {
@@ -105,7 +105,7 @@ class FrameFuzzTest {
                 socket.getOutputStream().write(sent);
                 socket.shutdownOutput();
             } catch (IOException closedByServer) {
-                // what damage earns
+                // expected after corrupted input
             }
             reader.join(20_000);
             assertThat(reader.isAlive()).as("the server closes").isFalse();
@@ -120,7 +120,7 @@ class FrameFuzzTest {
             int got = 0;
             while (got >= 0) got = socket.getInputStream().read(buffer);
         } catch (IOException closed) {
-            // a reset is an end too
+            // a reset also counts as closed
         }
     }
 
@@ -172,7 +172,7 @@ class FrameFuzzTest {
                                     .putInt(1 + random.nextInt(100_000))
                                     .array());
                 case 10 -> frame(out, RawClient.SETTINGS, 0, 0, new byte[] {0, 4, 0, 0, (byte) random.nextInt(256), 0});
-                // trailers, right or wrong ones
+                // valid or invalid trailers
                 case 11 ->
                     frame(
                             out,

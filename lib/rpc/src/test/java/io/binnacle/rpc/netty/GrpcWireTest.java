@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 
-/** The recorded exchanges at the gRPC level, with a service that gives the recorded answers. */
+/** Replays recorded gRPC exchanges against a service that returns the recorded responses. */
 class GrpcWireTest {
 
     private static final HexFormat HEX = HexFormat.of();
@@ -31,7 +31,7 @@ class GrpcWireTest {
 
     private volatile JsonNode current = new ObjectMapper().createObjectNode();
 
-    /** Answers as the recording does: its messages, or its status if that is the service's own. */
+    /** Responds with the recorded messages, or with the recorded status if it came from the service. */
     private final CallHandler recorded = TestServer.onMessage((call, _) -> {
         JsonNode answer = current.get("answer");
         String message = answer.path("headers").path("grpc-message").asText("");
@@ -139,7 +139,7 @@ class GrpcWireTest {
         }
     }
 
-    /** Compressed messages are recorded as flag 1, plain length, plain bytes. */
+    /** Compressed messages are recorded as flag 1 followed by the uncompressed length and bytes. */
     private static byte[] plain(byte[] body) throws IOException {
         ByteArrayOutputStream shown = new ByteArrayOutputStream();
         for (int at = 0; at < body.length; ) {

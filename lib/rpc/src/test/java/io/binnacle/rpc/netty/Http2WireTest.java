@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** The recorded connections: settings, pings, going away. */
+/** Checks connection-level behaviour against recordings: settings, pings and GOAWAY. */
 class Http2WireTest {
 
     private static final RpcMethod ECHO = new RpcMethod(
@@ -32,7 +32,7 @@ class Http2WireTest {
             RawClient.Frame third = client.must();
             assertThat(second.type()).isEqualTo(RawClient.SETTINGS);
             assertThat(second.flags()).isEqualTo(RawClient.ACK);
-            assertThat(third.type()).isEqualTo(RawClient.PING); // nothing between
+            assertThat(third.type()).isEqualTo(RawClient.PING); // no frames in between
             return HexFormat.of().formatHex(settings.payload());
         }
     }
@@ -68,7 +68,7 @@ class Http2WireTest {
                             + HexFormat.of().formatHex("too_many_pings".getBytes(StandardCharsets.US_ASCII)));
             assertThat(acknowledged).isEqualTo(4);
             RawClient.Frame last = client.next();
-            while (last != null) last = client.next(); // and then it is closed
+            while (last != null) last = client.next(); // then the connection closes
         }
     }
 
@@ -184,7 +184,7 @@ class Http2WireTest {
         }
     }
 
-    /** What a client sends in one go, before it can know that it is refused. */
+    /** The client sends everything at once, before it can learn that the request was rejected. */
     @Test
     void trailersOfARefusedRequestHarmNobody() throws IOException {
         try (TestServer server = new TestServer(new RpcMethod(

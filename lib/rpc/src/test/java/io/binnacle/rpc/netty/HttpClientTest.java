@@ -83,7 +83,7 @@ class HttpClientTest {
         fill.run();
     }
 
-    /** Collects an answer. */
+    /** Collects a response. */
     private static final class Collected implements HttpClientReceiver {
         final CompletableFuture<Collected> done = new CompletableFuture<>();
         final CompletableFuture<Integer> head = new CompletableFuture<>();
@@ -410,7 +410,10 @@ class HttpClientTest {
         }
     }
 
-    /** How long until the kernel probes the connections of a port, in hundredths of a second: -1 where it does not. */
+    /**
+     * The time until the kernel's next keep-alive probe on each of a port's connections, in hundredths of a second; -1
+     * if there is none.
+     */
     private static List<Integer> probesOf(int port) throws IOException {
         List<Integer> probes = new ArrayList<>();
         for (String table : new String[] {"/proc/net/tcp", "/proc/net/tcp6"}) {

@@ -7,7 +7,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** A connection to a test's server on which bytes are sent as they are; all text is ISO 8859-1. */
+/** A raw connection to a test server that sends bytes verbatim. All text is ISO 8859-1. */
 final class HttpConversation implements AutoCloseable {
 
     private final Socket socket;
@@ -26,13 +26,13 @@ final class HttpConversation implements AutoCloseable {
         return this;
     }
 
-    /** Sends no more, but reads. */
+    /** Shuts down output; reading remains possible. */
     HttpConversation halfClose() throws IOException {
         socket.shutdownOutput();
         return this;
     }
 
-    /** The head of the next answer, its body left to be read. */
+    /** Reads the head of the next response, leaving its body unread. */
     String head() throws IOException {
         StringBuilder head = new StringBuilder();
         while (head.indexOf("\r\n\r\n") < 0) {
@@ -43,7 +43,7 @@ final class HttpConversation implements AutoCloseable {
         return head.toString();
     }
 
-    /** The next answer, whose length has to be given. */
+    /** Reads the next response, which must have a Content-Length. */
     String answer() throws IOException {
         String head = head();
         int at = head.toLowerCase(java.util.Locale.ROOT).indexOf("content-length: ") + "content-length: ".length();
@@ -51,7 +51,7 @@ final class HttpConversation implements AutoCloseable {
         return head + new String(in.readNBytes(length), StandardCharsets.ISO_8859_1);
     }
 
-    /** All that comes until the server closes. */
+    /** Reads everything until the server closes the connection. */
     String rest() throws IOException {
         return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
     }

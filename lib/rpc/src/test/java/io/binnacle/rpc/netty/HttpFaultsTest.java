@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** What goes wrong with one HTTP/1 request is over with it: its server answers all others. */
+/** A failure in one HTTP/1 request affects only that request; the server keeps serving all others. */
 class HttpFaultsTest {
 
     private final CompletableFuture<Boolean> told = new CompletableFuture<>();

@@ -18,13 +18,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/**
- * When an HTTP/1 connection is read, how long its client may leave something unfinished, and what becomes of it then.
- */
+/** Tests when an HTTP/1 connection is read, how long a client may stall, and what happens on timeout. */
 class HttpFlowTest {
 
-    private static final int LONG_BYTES = 32 << 20; // more than the buffers of a loopback connection take
-    private static final long ANSWER_BYTES = 192L << 20; // read of an answer without end
+    private static final int LONG_BYTES = 32 << 20; // more than a loopback connection buffers
+    private static final long ANSWER_BYTES = 192L << 20; // bytes to read from an endless response
     private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
     private static final Bytes PIECE = Bytes.of(new byte[LONG_BYTES]);
 
@@ -50,7 +48,7 @@ class HttpFlowTest {
         while (exchange.writable()) exchange.write(PIECE);
     }
 
-    /** Pauses after the first piece for longer than a client may. */
+    /** Pauses after the first chunk for longer than a client is allowed to stall. */
     private static void takeSlowly(HttpExchange exchange) {
         exchange.read(new HttpBody() {
             private boolean paused;

@@ -8,7 +8,7 @@ import io.binnacle.rpc.Metadata;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** Which requests are taken and which refused, as etcd 3.7.3 answered the same bytes. */
+/** Requests are accepted or rejected as etcd 3.7.3 does for the same bytes. */
 class HttpRequestsTest {
 
     private static final String HOST = "Host: x\r\n";
@@ -25,7 +25,7 @@ class HttpRequestsTest {
         }
     }
 
-    /** As the second request of a connection, since the first line of all decides about the protocol too. */
+    /** Sends it as the connection's second request, since the very first line also selects the protocol. */
     private void refuses(String sent, String status) throws IOException {
         assertThat(talk("GET /first HTTP/1.1\r\n" + HOST + "\r\n" + sent))
                 .as(sent.substring(0, Math.min(99, sent.length())))

@@ -16,8 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** HTTP/1.x on the common port, byte by byte; the Date header is cut out. */
-@SuppressWarnings("StringConcatToTextBlock") // the ends of lines matter here, and differ from a text block's
+/** Checks HTTP/1.x on the shared port byte for byte, with the Date header removed. */
+@SuppressWarnings("StringConcatToTextBlock") // line endings matter here and differ from a text block's
 class HttpTest {
 
     private final CompletableFuture<Boolean> gone = new CompletableFuture<>();

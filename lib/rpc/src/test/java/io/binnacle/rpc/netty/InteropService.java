@@ -26,7 +26,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** grpc's interop test service (grpc/doc/interop-test-descriptions.md) on our ports. */
+/** gRPC's interop test service, implemented on our interfaces. */
 final class InteropService {
 
     private static final String NAME = "grpc.testing.TestService";
@@ -118,7 +118,7 @@ final class InteropService {
         };
     }
 
-    /** Sends what requests ask for, in order, after their delays, while the client takes it. */
+    /** Sends the requested responses in order, each after its delay, while the call is writable. */
     private static final class Output implements CallReceiver {
         private final Call call;
         private final ArrayDeque<ResponseParameters> queue = new ArrayDeque<>();

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The cases of grpc's interop-test-descriptions.md with grpc-java's client and published stubs. */
+/** Runs gRPC's standard interop test cases with grpc-java's client and published stubs. */
 class InteropTest {
 
     private TestServer server;

@@ -10,7 +10,7 @@ import io.binnacle.rpc.Status;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a client hears of a path that is no method; recorded from a server in Go. */
+/** The status returned for an unknown method path, as recorded from a Go server. */
 class MethodTableTest {
 
     private final MethodTable table = new MethodTable(
@@ -35,7 +35,7 @@ class MethodTableTest {
         assertUnknown("", "malformed method name: \"\"");
     }
 
-    /** Whoever guards paths in front of a server would be passed by otherwise. */
+    /** Otherwise, path-based access control in front of the server could be bypassed. */
     @Test
     void onlyTheWholePathReachesAMethod() {
         for (String almost : List.of(

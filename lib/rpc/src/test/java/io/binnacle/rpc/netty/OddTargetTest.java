@@ -16,7 +16,10 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Clients say where members are: whatever that is, the request fails and the loop goes on. Nobody is dialled here. */
+/**
+ * Member addresses come from clients and may be arbitrary. The request must fail and the loop must keep running.
+ * Nothing is actually dialled.
+ */
 class OddTargetTest {
 
     private static final List<String> HOSTS =

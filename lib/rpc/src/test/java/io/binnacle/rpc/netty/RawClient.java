@@ -19,7 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** An HTTP/2 client that sends exactly what it is told, frame by frame, on a blocking socket. */
+/** A frame-level HTTP/2 client on a blocking socket that sends exactly the frames it is given. */
 final class RawClient implements AutoCloseable {
 
     static final int DATA = 0;
@@ -53,7 +53,7 @@ final class RawClient implements AutoCloseable {
         }
     }
 
-    /** A whole answer. */
+    /** A complete response. */
     @SuppressWarnings("ArrayRecordComponent") // read once, never compared
     record Answer(Map<String, String> headers, Map<String, String> trailers, byte[] body) {}
 
@@ -65,7 +65,7 @@ final class RawClient implements AutoCloseable {
         in = new DataInputStream(new java.io.BufferedInputStream(socket.getInputStream()));
     }
 
-    /** Preface, empty settings; reads the server's settings and both acknowledgements' worth. */
+    /** Sends the preface and empty settings, then reads the server's settings and handles both acknowledgements. */
     static RawClient open(int port) throws IOException {
         RawClient client = new RawClient(port);
         client.bytes(PREFACE.getBytes(StandardCharsets.US_ASCII));
@@ -94,7 +94,7 @@ final class RawClient implements AutoCloseable {
         out.flush();
     }
 
-    /** Headers as literals without indexing; names and values in turn. */
+    /** Encodes alternating names and values as literal headers without indexing. */
     static byte[] block(String... fields) {
         ByteArrayOutputStream block = new ByteArrayOutputStream();
         for (int at = 0; at < fields.length; at += 2) {
@@ -168,7 +168,7 @@ final class RawClient implements AutoCloseable {
         }
     }
 
-    /** The next frame of a connection that is still open. */
+    /** Reads the next frame, failing if the connection has closed. */
     Frame must() throws IOException {
         Frame frame = next();
         if (frame == null) throw new EOFException("closed by the server");
@@ -196,7 +196,7 @@ final class RawClient implements AutoCloseable {
         }
     }
 
-    /** Reads one stream's answer to its end; opens windows as it goes. */
+    /** Reads a stream's entire response, sending window updates as it goes. */
     Answer answer(int stream) throws IOException {
         Map<String, String> head = Map.of();
         ByteArrayOutputStream body = new ByteArrayOutputStream();

@@ -4,12 +4,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Assumptions;
 
-/** The folder of recorded data beside the repository. */
+/** The directory of recorded data next to the repository. */
 final class SharedFolder {
 
     private SharedFolder() {}
 
-    /** A file in it; skips the test where the folder is absent, except in continuous integration. */
+    /** Resolves a file in the directory. Skips the test if the directory is missing, except in CI. */
     static Path file(String path) {
         Path folder = folder();
         boolean there = Files.exists(folder.resolve(path));

@@ -9,7 +9,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
-/** A client that shows the certificate it has, whatever authorities the server names. */
+/** A client key manager that always presents its certificate, regardless of the CAs the server advertises. */
 final class ShowsAlways extends X509ExtendedKeyManager {
 
     private final X509ExtendedKeyManager keys;

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiConsumer;
 
-/** A server on a free port of loopback, with what its services threw. */
+/** A server on a free loopback port that records the exceptions its services throw. */
 final class TestServer implements AutoCloseable {
 
     final ConcurrentLinkedQueue<Throwable> failures = new ConcurrentLinkedQueue<>();
@@ -34,7 +34,7 @@ final class TestServer implements AutoCloseable {
         this(RpcConfig.defaults(), exchange -> exchange.abort(), methods);
     }
 
-    /** A handler that answers each message by itself. */
+    /** A handler that responds to each message independently. */
     static CallHandler onMessage(BiConsumer<Call, Bytes> answer) {
         return call -> new CallReceiver() {
             @Override

@@ -32,7 +32,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** TLS between two servers of this room: who dials knows whom, who listens knows from where, and both say why not. */
+/**
+ * TLS between two of this module's servers: the dialler verifies the server's identity, the listener verifies the
+ * client's address, and both report why verification failed.
+ */
 class TlsDiallingTest {
 
     private static final List<String> BOTH = List.of("TLSv1.2", "TLSv1.3");
@@ -123,7 +126,7 @@ class TlsDiallingTest {
                 BOTH);
     }
 
-    /** What an answer says, or why there is none. */
+    /** Returns the response, or the error message if the request failed. */
     private String get(TlsDialSettings settings, int port) throws Exception {
         NettyHttpClient client = new NettyHttpClient(loops, Thread::startVirtualThread, new TlsDialling(settings));
         CompletableFuture<String> outcome = new CompletableFuture<>();

@@ -53,7 +53,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** TLS as recorded of etcd (golden/server/tls.jsonl), seen by the JDK's own client. */
+/** Uses the JDK's client to check TLS behaviour against recordings of etcd. */
 class TlsTest {
 
     private static final List<String> BOTH = List.of("TLSv1.2", "TLSv1.3");
@@ -143,7 +143,7 @@ class TlsTest {
         started.serve();
     }
 
-    /** What an HTTP request over TLS comes back with, or the end of the client's complaint. */
+    /** Returns the response to an HTTP request over TLS, or the end of the client's error message. */
     private String ask(@Nullable Made client, String... versions) throws Exception {
         try (SSLSocket socket = connect(client)) {
             if (versions.length > 0) socket.setEnabledProtocols(versions);
@@ -153,7 +153,10 @@ class TlsTest {
         }
     }
 
-    /** The alert that a client gets once it has done its part, without having sent anything that could cross it. */
+    /**
+     * Returns the alert a client receives after its part of the handshake, without sending anything that could race
+     * with the alert.
+     */
     private String complaint(@Nullable Made client, String... versions) throws Exception {
         try (SSLSocket socket = connect(client)) {
             socket.setSoTimeout(10_000);
@@ -191,7 +194,7 @@ class TlsTest {
         }
         keys.init(own, new char[0]);
         SSLContext context = SSLContext.getInstance("TLS");
-        // a key manager that shows its certificate whatever authorities the server names
+        // a key manager that presents its certificate regardless of the CAs the server advertises
         context.init(new KeyManager[] {new ShowsAlways(keys)}, trust.getTrustManagers(), null);
         return context;
     }
@@ -238,7 +241,7 @@ class TlsTest {
 
         assertThat(complaint(null, "TLSv1.3")).contains("certificate_required");
         assertThat(refusal()).isEqualTo("tls: client didn't provide a certificate");
-        assertThat(complaint(null, "TLSv1.2")) // the client may still be writing when the alert comes
+        assertThat(complaint(null, "TLSv1.2")) // the client may still be writing when the alert arrives
                 .containsAnyOf("handshake_failure", "Broken pipe", "Connection reset");
         assertThat(refusal()).isEqualTo("tls: client didn't provide a certificate");
         assertThat(complaint(make(ALICE, stranger))).contains("unknown_ca");
@@ -390,7 +393,10 @@ class TlsTest {
         assertThat(refusal()).isEqualTo("tls: client offered only unsupported versions: [304]");
     }
 
-    /** Serial numbers that are revoked, as DER: an issuer and dates are there because they must be. */
+    /**
+     * Writes a DER revocation list of these certificates' serial numbers. The issuer and dates are present only because
+     * they are mandatory.
+     */
     private Path revoking(X509Certificate... certificates) throws IOException {
         List<byte[]> revoked = new ArrayList<>();
         for (X509Certificate each : certificates) {
@@ -417,7 +423,7 @@ class TlsTest {
         serve(settings(true, revoking(other.certificate()), List.of()));
         for (String version : BOTH) {
             revoking(other.certificate());
-            SSLContext context = context(alice); // remembers its sessions
+            SSLContext context = context(alice); // caches its sessions
             assertThat(resumed(context, version)).as(version).isEqualTo("secure 1");
             assertThat(resumed(context, version)).as(version).isEqualTo("secure 1");
 
@@ -481,7 +487,7 @@ class TlsTest {
         assertThat(ask((Made) null)).isEqualTo("secure 0");
     }
 
-    /** What the JDK's client says first. */
+    /** The ClientHello that the JDK's client sends. */
     private static byte[] hello() throws Exception {
         SSLEngine engine = context(null).createSSLEngine();
         engine.setUseClientMode(true);

@@ -17,12 +17,12 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /**
- * What clients send over a distance: windows make nobody wait for round trips, and what is received in part is
- * accounted for.
+ * Uploads over a high-latency link: flow control does not make clients wait for round trips, and partially received
+ * data is accounted for.
  */
 class UploadTest {
 
-    private static final int ROUND_TRIP_MILLIS = 400; // long beside what a busy machine adds
+    private static final int ROUND_TRIP_MILLIS = 400; // large compared with delays on a busy machine
     private static final int ATTEMPTS = 3; // one undisturbed attempt shows what the windows allow
     private static final RpcMethod NEVER_READ =
             new RpcMethod("test.Test", "NeverRead", CallKind.CLIENT_STREAM, TestServer.onMessage((_, _) -> {}));
@@ -35,7 +35,7 @@ class UploadTest {
                 .build();
     }
 
-    /** How long it takes at best, in round trips. */
+    /** The best-case duration of the action, in round trips. */
     private static double roundTrips(Action action) throws Exception {
         long best = Long.MAX_VALUE;
         for (int attempt = 0;
@@ -96,7 +96,7 @@ class UploadTest {
         return loop.eventLoop().submit(() -> loop.outflow().heldBytes()).get();
     }
 
-    /** Until the server has taken all that was sent. */
+    /** Waits until the server has processed everything sent so far. */
     private static void settle(RawClient client) throws IOException {
         client.send(RawClient.PING, 0, 0, new byte[8]);
         client.flush();
@@ -119,7 +119,7 @@ class UploadTest {
                 settle(client);
                 assertThat(heldBytes(server)).isEqualTo(40 * 6 * 10_005L);
 
-                byte[] begun = {0, 0, 0x10, 0, 0, 1, 2, 3}; // of a megabyte
+                byte[] begun = {0, 0, 0x10, 0, 0, 1, 2, 3}; // start of a one-megabyte message
                 client.send(RawClient.HEADERS, RawClient.END_HEADERS, 81, RawClient.grpcHeaders("/test.Test/Never"));
                 client.send(RawClient.DATA, 0, 81, begun);
                 settle(client);

@@ -12,15 +12,17 @@ import java.io.ByteArrayOutputStream;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** What waits for clients that do not read lies on the heap, in bounds; only a piece of it is with the socket. */
-@SuppressWarnings("FutureReturnValueIgnored") // what counts is what the channel has
+/**
+ * Output for clients that do not read is buffered on the heap, within limits; only one chunk is handed to the socket.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // only the channel's state matters
 class WriteGateTest {
 
     private static final int PIECE = 64 * 1024;
-    private static final int ENTRY_BYTES = 100; // what Netty counts for a buffer besides its content
+    private static final int ENTRY_BYTES = 100; // Netty's accounting overhead per buffer
     private static final long PLENTY = 1L << 40;
 
-    /** A channel whose socket takes as much as it is told to. */
+    /** A channel whose socket accepts only as many bytes as the test allows. */
     private static final class SlowChannel extends EmbeddedChannel {
         private final ByteArrayOutputStream taken = new ByteArrayOutputStream();
         private int room;

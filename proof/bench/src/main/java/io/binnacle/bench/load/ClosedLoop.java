@@ -6,8 +6,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A fixed number of requests in flight: each answer sends the next. Keys are drawn from a seed, uniformly, or count up.
- * One server only: connections are made with the first run.
+ * Keeps a fixed number of requests in flight: each response triggers the next request. Keys are either sequential or
+ * drawn uniformly from a seed. Works with one server only, since connections are opened on the first run.
  */
 public final class ClosedLoop implements Load {
 
@@ -17,7 +17,7 @@ public final class ClosedLoop implements Load {
     private final Connections connections;
     private final int streams;
     private final Request request;
-    /** Keys drawn from; 0: count up from zero. */
+    /** The number of keys to draw from; 0 for sequential keys from zero. */
     private final long keySpace;
 
     private final AtomicLong draws = new AtomicLong();
@@ -50,7 +50,7 @@ public final class ClosedLoop implements Load {
         long lanes = Math.min(requests, (long) connections.count() * streams);
         for (long lane = 0; lane < lanes; lane++) run.next(connections.of(lane));
         boolean all = run.pending.await(SECONDS_MAX, TimeUnit.SECONDS);
-        run.unsent.set(0); // lanes still running end with their next answer
+        run.unsent.set(0); // active lanes stop after their next response
         return run.tally.result(all ? 0 : requests - run.ended.get());
     }
 

@@ -17,12 +17,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** One HTTP/2 connection to a server on loopback. Any thread. */
+/** One HTTP/2 connection to a server on loopback. Thread-safe. */
 public final class Connection implements AutoCloseable {
 
-    /** One loop for all connections that make load: they take one processor at most. */
+    /** One event loop shared by all load connections, so that they use at most one CPU. */
     private static final EventLoopGroup LOOP = loop("load");
-    /** Those whose latency is the figure never wait for what the others take in. */
+    /** A separate loop, so that connections whose latency is measured never wait for the others' incoming data. */
     private static final EventLoopGroup PACED = loop("paced");
 
     private static final int MESSAGE_BYTES_MAX = 1 << 30;
@@ -43,17 +43,17 @@ public final class Connection implements AutoCloseable {
                 1, Thread.ofPlatform().daemon().name(name).factory(), EpollIoHandler.newFactory());
     }
 
-    /** A connection, made with the first call. */
+    /** A connection that is opened on the first call. */
     public static Connection to(int port) {
         return new Connection(builder(port, LOOP).build(), "");
     }
 
-    /** One for a paced load, of somebody who has logged in; an empty token for nobody. */
+    /** A connection for a paced load, with a logged-in user's token, or an empty token for anonymous access. */
     static Connection paced(int port, String token) {
         return new Connection(builder(port, PACED).build(), token);
     }
 
-    /** A connection that lets the server send no more than 64 KiB ahead of what has arrived. */
+    /** A connection whose flow-control window limits the server to 64 KiB in flight. */
     public static Connection withSmallWindow(int port) {
         return new Connection(builder(port, LOOP).flowControlWindow(64 << 10).build(), "");
     }
@@ -67,14 +67,14 @@ public final class Connection implements AutoCloseable {
                 .maxInboundMessageSize(MESSAGE_BYTES_MAX);
     }
 
-    /** Takes the outcome of a call, on the event loop: must not block. */
+    /** Receives a call's outcome on the event loop. Must not block. */
     @FunctionalInterface
     interface Answer {
         /** The response is null unless the status is OK. */
         void ended(Status status, byte @Nullable [] response);
     }
 
-    /** Begins a unary call. */
+    /** Starts a unary call. */
     void call(Method method, byte[] message, Answer answer) {
         ClientCall<byte[], byte[]> call = channel.newCall(method.descriptor(), CallOptions.DEFAULT);
         call.start(
@@ -92,7 +92,7 @@ public final class Connection implements AutoCloseable {
                     }
                 },
                 metadata());
-        call.request(2); // one would do, the second asks for the half-close at once
+        call.request(2); // one would do; two also requests the half-close right away
         call.sendMessage(message);
         call.halfClose();
     }
@@ -103,7 +103,7 @@ public final class Connection implements AutoCloseable {
         return metadata;
     }
 
-    /** A call whose messages the caller takes itself. */
+    /** Creates a call whose messages the caller handles directly. */
     ClientCall<byte[], byte[]> stream(Method method) {
         return channel.newCall(method.descriptor(), CallOptions.DEFAULT);
     }
@@ -111,7 +111,7 @@ public final class Connection implements AutoCloseable {
     /**
      * Makes a unary call and waits for its response.
      *
-     * @throws IOException if it fails or takes longer; the message holds the status
+     * @throws IOException if it fails or times out; the message contains the status
      */
     public byte[] await(Request request, long secondsMax) throws IOException, InterruptedException {
         CompletableFuture<byte[]> done = new CompletableFuture<>();
@@ -125,7 +125,7 @@ public final class Connection implements AutoCloseable {
         return get(done, secondsMax);
     }
 
-    /** Reads a server's stream to its end and answers the bytes of its messages. */
+    /** Reads a server stream to its end and returns the total size of its messages in bytes. */
     public long drain(Request request, long secondsMax) throws IOException, InterruptedException {
         CompletableFuture<Long> done = new CompletableFuture<>();
         ClientCall<byte[], byte[]> call = stream(request.method());

@@ -18,7 +18,7 @@ public final class Connections implements AutoCloseable {
         return of(count, () -> Connection.to(port));
     }
 
-    /** The same for a paced load, of somebody who has logged in; an empty token for nobody. */
+    /** Connections for a paced load, with a logged-in user's token, or an empty token for anonymous access. */
     static Connections paced(int port, int count, String token) {
         return of(count, () -> Connection.paced(port, token));
     }
@@ -27,12 +27,12 @@ public final class Connections implements AutoCloseable {
         return new Connections(Stream.generate(next).limit(count).toList());
     }
 
-    /** How many there are. */
+    /** The number of connections. */
     public int count() {
         return all.size();
     }
 
-    /** The connection of a number, whatever it is. */
+    /** The connection for any number, modulo the connection count. */
     public Connection of(long number) {
         return all.get((int) Math.floorMod(number, (long) all.size()));
     }

@@ -16,7 +16,7 @@ public final class EtcdBenchmark implements Load {
     private static final Pattern TOTAL = Pattern.compile("Total:\\s+([0-9.]+) secs");
     private static final Pattern SLOWEST = Pattern.compile("Slowest:\\s+([0-9.]+) secs");
     private static final Pattern PERCENT = Pattern.compile("([0-9.]+)% in ([0-9.]+) secs");
-    /** A bar of its histogram: the upper bound, and how many. */
+    /** A histogram bar: its upper bound and count. */
     private static final Pattern BAR = Pattern.compile("(?m)^\\s+[0-9.]+ \\[(\\d+)]\\s+\\|");
 
     private static final Pattern ERROR = Pattern.compile("(?s)Error distribution:\\s*(\\S.*)");
@@ -28,8 +28,8 @@ public final class EtcdBenchmark implements Load {
 
     /**
      * @param program the binary
-     * @param method what its command calls
-     * @param arguments its command and flags, without total and endpoint
+     * @param method the method that its command calls
+     * @param arguments its command and flags, excluding total and endpoint
      */
     public EtcdBenchmark(Path program, Method method, List<String> arguments) {
         this.program = program;

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import org.HdrHistogram.Histogram;
 
 /**
- * nghttp2's load generator: the cheapest client there is, but every request is the same bytes. It counts a call that
- * ended with a gRPC error as answered, so whoever uses it checks with the server's own counts.
+ * nghttp2's load generator. It has the lowest overhead of any client, but sends identical bytes in every request. It
+ * counts calls that end with a gRPC error as successful, so callers must cross-check with the server's own counters.
  */
 public final class H2Load implements Load {
 
@@ -20,7 +20,7 @@ public final class H2Load implements Load {
     private static final Pattern REQUESTS =
             Pattern.compile("(\\d+) succeeded, (\\d+) failed, (\\d+) errored, (\\d+) timeout");
     private static final long SECONDS_MAX = 600;
-    /** One thread makes some 40,000 gets a second at most, which is less than a server can answer. */
+    /** One thread manages at most about 40,000 gets per second, fewer than a server can handle. */
     private static final int THREADS = 2;
 
     private final Request request;
@@ -75,7 +75,9 @@ public final class H2Load implements Load {
         }
     }
 
-    /** One line a request: start, HTTP status and duration, in microseconds. */
+    /**
+     * Parses the log, which has one line per request: start time, HTTP status and duration, with times in microseconds.
+     */
     private static Histogram latencies(Path log) throws IOException {
         Histogram latencies = new Histogram(3);
         try (var lines = Files.lines(log)) {

@@ -3,10 +3,10 @@ package io.binnacle.bench.load;
 import io.binnacle.bench.process.ServerProcess;
 import java.io.IOException;
 
-/** A way to send one kind of request many times. Closed by whoever made it. */
+/** Sends one kind of request many times. Its creator must close it. */
 public interface Load extends AutoCloseable {
 
-    /** Sends a number of requests and waits for the answers; bounded in time. */
+    /** Sends the given number of requests and waits a bounded time for the responses. */
     LoadResult run(ServerProcess server, long requests) throws IOException, InterruptedException;
 
     /** The method of its requests. */

@@ -4,22 +4,22 @@ import java.util.function.DoubleUnaryOperator;
 import org.HdrHistogram.AbstractHistogram;
 
 /**
- * What became of a load.
+ * The result of a load.
  *
- * @param answered requests answered well
- * @param failed requests answered otherwise, or not at all
- * @param nanos from the first request to the last answer
- * @param latencies the milliseconds that so many percent of the good answers do not exceed; 100 asks for the worst
- * @param firstFailure what the first failed one said; empty if there is none
+ * @param answered the number of successful requests
+ * @param failed the number of requests that failed or got no response
+ * @param nanos the time from the first request to the last response
+ * @param latencies maps a percentile to the latency of successful requests in milliseconds; 100 gives the maximum
+ * @param firstFailure the first failure's message; empty if nothing failed
  */
 public record LoadResult(long answered, long failed, long nanos, DoubleUnaryOperator latencies, String firstFailure) {
 
-    /** Of a histogram in nanoseconds, which must not change any more. */
+    /** Wraps a histogram of nanoseconds, which must not be modified afterwards. */
     static DoubleUnaryOperator latencies(AbstractHistogram histogram) {
         return percent -> histogram.getTotalCount() == 0 ? Double.NaN : histogram.getValueAtPercentile(percent) / 1e6;
     }
 
-    /** Requests answered well per second. */
+    /** Successful requests per second. */
     public double perSecond() {
         return answered * 1e9 / nanos;
     }

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 
-/** The calls that loads make. Messages are bytes. */
+/** The methods that loads call. Messages are raw bytes. */
 public enum Method {
     /** KV.Range. */
     RANGE("etcdserverpb.KV/Range", MethodDescriptor.MethodType.UNARY),
@@ -35,7 +35,7 @@ public enum Method {
 
     private final String path;
 
-    @SuppressWarnings("ImmutableEnumChecker") // it is immutable, only not annotated
+    @SuppressWarnings("ImmutableEnumChecker") // immutable, just not annotated
     private final MethodDescriptor<byte[], byte[]> descriptor;
 
     Method(String path, MethodDescriptor.MethodType type) {

@@ -6,8 +6,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Requests at a fixed rate, from a thread of its own, until closed. A latency counts from the moment its request was
- * due, so a stall is felt by all that were due in it. At most {@value #OUTSTANDING_MAX} are unanswered.
+ * Sends requests at a fixed rate from a dedicated thread until closed. Latency is measured from when a request was due,
+ * so a stall affects every request due during it. At most {@value #OUTSTANDING_MAX} requests are outstanding.
  */
 public final class PacedLoop implements AutoCloseable {
 
@@ -24,12 +24,12 @@ public final class PacedLoop implements AutoCloseable {
     private Phase phase = new Phase();
     private volatile boolean closed;
 
-    /** Begins at once; keys 0 to {@code keys - 1} in turn. */
+    /** Starts immediately, cycling through keys 0 to {@code keys - 1}. */
     public PacedLoop(int port, Request request, long keys, int perSecond) {
         this(port, "", request, keys, perSecond);
     }
 
-    /** The same for somebody who has logged in; an empty token for nobody. */
+    /** Starts immediately with a logged-in user's token, or an empty token for anonymous access. */
     public PacedLoop(int port, String token, Request request, long keys, int perSecond) {
         this.connections = Connections.paced(port, 4, token);
         this.request = request;
@@ -43,7 +43,7 @@ public final class PacedLoop implements AutoCloseable {
         for (long number = 0; !closed && number * intervalNanos < TimeUnit.SECONDS.toNanos(RUN_SECONDS_MAX); number++) {
             long dueNanos = startNanos + number * intervalNanos;
             for (long early; (early = dueNanos - System.nanoTime()) > 0 && !closed; ) LockSupport.parkNanos(early);
-            room.acquireUninterruptibly(); // a stalled server ends calls when it is stopped, so this ends too
+            room.acquireUninterruptibly(); // cannot hang: stopping a stalled server ends its calls
             Phase mine = current();
             connections.of(number).call(request.method(), request.message(number % keys), (status, _) -> {
                 mine.ended(status, dueNanos);
@@ -64,8 +64,8 @@ public final class PacedLoop implements AutoCloseable {
     }
 
     /**
-     * Ends a phase, waits until all its requests are answered (two minutes at most), and answers what became of them.
-     * The next phase has begun meanwhile.
+     * Ends the current phase, waits up to two minutes for its requests to complete, and returns their result. The next
+     * phase starts immediately.
      */
     public LoadResult phase() throws InterruptedException {
         return swap().settled();
@@ -89,7 +89,7 @@ public final class PacedLoop implements AutoCloseable {
             }
         }
 
-        /** Only when nothing begins any more. */
+        /** Call only after the phase's last request has started. */
         synchronized LoadResult settled() throws InterruptedException {
             long giveUpNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(SETTLE_SECONDS_MAX);
             for (long left; ended < begun && (left = giveUpNanos - System.nanoTime()) > 0; ) {

@@ -10,8 +10,8 @@ import io.binnacle.base.Bytes;
 import java.util.List;
 
 /**
- * A request as bytes, with a number within its key that may be varied: a prefix of the caller's and {@value
- * #DIGITS} decimal digits. Immutable.
+ * An encoded request whose key contains a variable number: a caller-supplied prefix followed by {@value #DIGITS}
+ * decimal digits. Immutable.
  */
 public final class Request {
 
@@ -22,7 +22,7 @@ public final class Request {
 
     private final Method method;
     private final byte[] message;
-    /** Where the digits stand; -1 if there are none. */
+    /** The offset of the digits; -1 if the request has none. */
     private final int digitsAt;
 
     private Request(Method method, Bytes message, int digitsAt) {
@@ -41,17 +41,17 @@ public final class Request {
         return withNumber(Method.RANGE, range(key(prefix, 0), Bytes.EMPTY, serializable, false), prefix);
     }
 
-    /** Every pair below the prefix in one answer. */
+    /** Reads every pair under the prefix in one response. */
     public static Request list(String prefix) {
         return fixed(Method.RANGE, range(Bytes.utf8(prefix), Range.prefixEnd(Bytes.utf8(prefix)), false, false));
     }
 
-    /** The least answer: the count of one absent key; its header tells the revision. */
+    /** Counts one absent key, which gives the smallest possible response. Its header carries the revision. */
     public static Request probe() {
         return fixed(Method.RANGE, range(Bytes.utf8("\u0001"), Bytes.EMPTY, false, true));
     }
 
-    /** What Kubernetes does to update: if the prefix's key 0 exists, put it, else read it. */
+    /** A Kubernetes-style update: puts the prefix's key 0 if it exists, and otherwise reads it. */
     public static Request guardedUpdate(String prefix, int valueBytes) {
         Bytes key = key(prefix, 0);
         Compare exists =
@@ -64,7 +64,7 @@ public final class Request {
                         List.of(range(key, Bytes.EMPTY, false, false))));
     }
 
-    /** A compaction that answers when the old revisions are deleted. */
+    /** A compaction that responds only after the old revisions are deleted. */
     public static Request physicalCompaction(long revision) {
         ProtoWriter writer = new ProtoWriter(16);
         writer.varintField(1, revision);
@@ -77,14 +77,14 @@ public final class Request {
         return new Request(method, Bytes.EMPTY, -1);
     }
 
-    /** A request whose first fields are texts, such as a name and a password. */
+    /** A request whose first fields are strings, such as a name and a password. */
     public static Request ofTexts(Method method, String... texts) {
         ProtoWriter writer = new ProtoWriter(64);
         for (int at = 0; at < texts.length; at++) writer.bytesField(at + 1, Bytes.utf8(texts[at]));
         return new Request(method, writer.take(), -1);
     }
 
-    /** Makes a watcher of all keys below the prefix. */
+    /** Creates a watcher on all keys under the prefix. */
     public static Request watch(String prefix) {
         ProtoWriter writer = new ProtoWriter(64);
         int create = writer.begin(1);
@@ -94,17 +94,19 @@ public final class Request {
         return new Request(Method.WATCH, writer.take(), -1);
     }
 
-    /** The call it is for. */
+    /** The method to call. */
     public Method method() {
         return method;
     }
 
-    /** The message as it is; not to be changed. */
+    /** The encoded message. Must not be modified. */
     byte[] message() {
         return message;
     }
 
-    /** The message with another number in its key, 0 to 10^10 - 1; the message itself if it has none. */
+    /**
+     * The message with the given number, 0 to 10^10 - 1, in its key; the original message if it has no numbered key.
+     */
     byte[] message(long number) {
         if (digitsAt < 0) return message;
         byte[] copy = message.clone();
@@ -116,7 +118,7 @@ public final class Request {
         return copy;
     }
 
-    /** The message as gRPC frames it: a zero byte and its length in four. */
+    /** The message with gRPC framing: a zero byte and a four-byte length. */
     byte[] framed() {
         java.nio.ByteBuffer frame = java.nio.ByteBuffer.allocate(5 + message.length);
         return frame.put((byte) 0).putInt(message.length).put(message).array();
@@ -126,7 +128,7 @@ public final class Request {
         return new Request(method, op.encoded(), -1);
     }
 
-    /** Put and Range alike begin with the key: one byte of tag, one of length. */
+    /** Both Put and Range start with the key, after one tag byte and one length byte. */
     private static Request withNumber(Method method, Op op, String prefix) {
         return new Request(method, op.encoded(), 2 + prefix.length());
     }
@@ -139,7 +141,7 @@ public final class Request {
         return Bytes.utf8(prefix + String.format("%0" + DIGITS + "d", number));
     }
 
-    /** Bytes that do not compress to nothing, the same in every run. */
+    /** Bytes that do not compress away and are the same in every run. */
     private static Bytes value(int bytes) {
         byte[] value = new byte[bytes];
         new java.util.Random(bytes).nextBytes(value);

@@ -4,7 +4,7 @@ import io.grpc.Status;
 import java.util.concurrent.atomic.AtomicLong;
 import org.HdrHistogram.ConcurrentHistogram;
 
-/** Counts answers. Any thread. */
+/** Counts responses. Thread-safe. */
 final class Tally {
 
     private static final long LATENCY_NANOS_MAX = 600_000_000_000L;
@@ -25,7 +25,7 @@ final class Tally {
         }
     }
 
-    /** The outcome up to now; {@code unanswered} count as failed. */
+    /** The result so far; {@code unanswered} requests count as failed. */
     LoadResult result(long unanswered) {
         if (unanswered > 0) note(unanswered + " without an answer");
         return new LoadResult(

@@ -10,8 +10,8 @@ import java.net.Socket;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A slow network on loopback: one TCP connection to a server through which its answers come at a fixed number of bytes
- * a second, with little buffered on the way. Requests pass at full speed.
+ * Simulates a slow network on loopback: one TCP connection that delivers a server's responses at a fixed number of
+ * bytes per second, with little buffering. Requests pass at full speed.
  */
 public final class ThrottledLink implements AutoCloseable {
 
@@ -32,7 +32,7 @@ public final class ThrottledLink implements AutoCloseable {
         Thread.ofPlatform().name("link").daemon().start(this::serve);
     }
 
-    /** Where the client connects. */
+    /** The port that the client connects to. */
     public int port() {
         return listener.getLocalPort();
     }
@@ -44,10 +44,10 @@ public final class ThrottledLink implements AutoCloseable {
             Thread up =
                     Thread.ofPlatform().name("link-up").daemon().start(() -> copy(client, toServer, Long.MAX_VALUE));
             copy(toServer, client, bytesPerSecond);
-            client.shutdownInput(); // ends the way up
+            client.shutdownInput(); // stops the upstream copy
             up.join();
         } catch (IOException | InterruptedException end) {
-            closed = true; // the client sees its connection end, and says so
+            closed = true; // the client sees and reports the closed connection
         }
     }
 

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Many watchers of one prefix. They count what they get. */
+/** Many watchers on one prefix, which count the events they receive. */
 public final class WatchCrowd implements AutoCloseable {
 
     private static final int CREATED = 3 << 3;
@@ -24,9 +24,9 @@ public final class WatchCrowd implements AutoCloseable {
     private long events;
 
     /**
-     * Makes the watchers and waits until the server has.
+     * Creates the watchers and waits for the server to confirm them.
      *
-     * @throws IOException if it does not within so many seconds
+     * @throws IOException if it does not within the given number of seconds
      */
     public WatchCrowd(int port, String prefix, int streams, int watchersPerStream, long secondsMax)
             throws IOException, InterruptedException {
@@ -80,12 +80,12 @@ public final class WatchCrowd implements AutoCloseable {
         notifyAll();
     }
 
-    /** Events that have arrived. */
+    /** The number of events received. */
     public synchronized long events() {
         return events;
     }
 
-    /** Waits until this number of events has arrived; false if they do not within the time. */
+    /** Waits until the given number of events has arrived; false on timeout. */
     public boolean awaitEvents(long wanted, long secondsMax) throws InterruptedException {
         return await(secondsMax, () -> events >= wanted);
     }

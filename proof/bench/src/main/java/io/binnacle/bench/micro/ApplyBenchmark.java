@@ -37,9 +37,9 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * One entry through the store: decoded, written to index and backend, with a view after every {@value #BATCH} entries,
- * while the committer writes pages on its own thread. The apply loop waits for it where the backend is full, as in a
- * member, so a long run measures the slower of the two.
+ * Measures applying one entry to the store: decoding it and writing to the index and backend, with a new view every
+ * {@value #BATCH} entries, while the committer writes pages on its own thread. As in a member, the apply loop waits for
+ * the committer when the backend is full, so a long run measures the slower of the two.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
@@ -59,7 +59,7 @@ public class ApplyBenchmark {
     private final SplittableRandom random = new SplittableRandom(1);
     private @Nullable Store opened;
 
-    /** Opens the store and makes the entries. */
+    /** Opens the store and builds the entries. */
     @Setup(Level.Trial)
     public void open() throws IOException, InterruptedException {
         entries = new Bytes[KEYS];
@@ -71,7 +71,7 @@ public class ApplyBenchmark {
         opened = new Store(Files.createTempDirectory("bench-apply"));
     }
 
-    /** A put of 256 bytes to a random key of 100,000. */
+    /** Puts 256 bytes to one of 100,000 keys at random. */
     @Benchmark
     public Outcome put() {
         Store store = opened;
@@ -79,7 +79,7 @@ public class ApplyBenchmark {
         return store.apply(RaftRequest.decode(entries[random.nextInt(KEYS)]));
     }
 
-    /** Ends the committer and deletes the file. */
+    /** Stops the committer and deletes the file. */
     @TearDown(Level.Trial)
     public void close() throws IOException {
         Store store = opened;
@@ -123,7 +123,8 @@ public class ApplyBenchmark {
         }
 
         Outcome apply(RaftRequest entry) {
-            while (backend.full()) LockSupport.parkNanos(FULL_PAUSE_NANOS); // ends: the committer goes on or throws
+            // terminates: the committer progresses or throws
+            while (backend.full()) LockSupport.parkNanos(FULL_PAUSE_NANOS);
             Outcome outcome = executor.put(Put.decode(entry.request()));
             backend.entryApplied(++index, 1);
             if (index % BATCH == 0) {
@@ -143,7 +144,7 @@ public class ApplyBenchmark {
         }
     }
 
-    /** No put here names a lease. */
+    /** A stub, since no put here uses a lease. */
     private static final class NoLeases implements LeaseBook {
         @Override
         public boolean exists(long leaseId) {

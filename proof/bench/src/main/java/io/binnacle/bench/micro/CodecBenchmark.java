@@ -18,7 +18,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** What a put of 256 bytes costs in codecs on its way through a member. */
+/** Measures the codec cost of a 256-byte put on its way through a member. */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -34,31 +34,31 @@ public class CodecBenchmark {
     private final Bytes envelope = RaftRequest.encode(RaftRequest.Kind.PUT, request, header);
     private final KeyValue pair = new KeyValue(put.key(), 1_000, 2_000, 3, put.value(), 0);
 
-    /** The judgement whether a request may enter the log. */
+    /** Validates whether a request may enter the log. */
     @Benchmark
     public StrictWalk.Verdict strictWalk() {
         return walk.judge(request);
     }
 
-    /** The request as a record. */
+    /** Decodes the request into a record. */
     @Benchmark
     public Put decodePut() {
         return Put.decode(request);
     }
 
-    /** The entry's bytes around the request's. */
+    /** Wraps the request bytes in an entry. */
     @Benchmark
     public Bytes encodeEnvelope() {
         return RaftRequest.encode(RaftRequest.Kind.PUT, request, header);
     }
 
-    /** The entry's bytes taken apart. */
+    /** Decodes the entry. */
     @Benchmark
     public RaftRequest decodeEnvelope() {
         return RaftRequest.decode(envelope);
     }
 
-    /** The stored pair. */
+    /** Encodes the stored key-value pair. */
     @Benchmark
     public Bytes encodePair() {
         return pair.encoded();

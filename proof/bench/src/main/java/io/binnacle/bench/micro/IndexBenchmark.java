@@ -19,7 +19,10 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** The key index in its two extremes: a million keys of one revision, and one key of a million. */
+/**
+ * Measures the key index at its two extremes: a million keys with one revision each, and one key with a million
+ * revisions.
+ */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -30,11 +33,11 @@ public class IndexBenchmark {
 
     private static final int REVISION_LENGTH = 300;
 
-    /** Keys; the revisions are a million in all. */
+    /** The number of keys. There are always a million revisions in total. */
     @Param({"1000000", "1"})
     public int keys;
 
-    /** Puts between two views, that is entries applied in one batch. */
+    /** The number of puts between two views, that is, entries applied in one batch. */
     @Param({"1", "64"})
     public int batch;
 
@@ -47,7 +50,7 @@ public class IndexBenchmark {
     private SplittableRandom random = new SplittableRandom(1);
     private long revision;
 
-    /** Anew for each iteration, since puts make it grow. */
+    /** Rebuilds the index for each iteration, since puts make it grow. */
     @Setup(Level.Iteration)
     public void fill() {
         if (names.length != keys) names = Keys.first(keys);
@@ -57,7 +60,7 @@ public class IndexBenchmark {
         view = index.view();
     }
 
-    /** An overwrite of a random key. */
+    /** Overwrites a random key. */
     @Benchmark
     public IndexView put() {
         add(names[random.nextInt(keys)]);
@@ -65,13 +68,13 @@ public class IndexBenchmark {
         return view;
     }
 
-    /** The newest revision of a random key. */
+    /** Looks up the latest revision of a random key. */
     @Benchmark
     public boolean findNewest() {
         return view.findLive(names[random.nextInt(keys)], Long.MAX_VALUE, cell);
     }
 
-    /** A random key at a random revision of the past. */
+    /** Looks up a random key at a random past revision. */
     @Benchmark
     public boolean findPast() {
         return view.findLive(names[random.nextInt(keys)], 2 + random.nextInt(REVISIONS), cell);

@@ -4,7 +4,7 @@ import io.binnacle.base.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
-/** The keys of a store: 20 bytes, ascending with their number. */
+/** Benchmark keys: 20 bytes each, sorting in numeric order. */
 final class Keys {
 
     private Keys() {}

@@ -27,7 +27,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** Look-ups in a bbolt file of 200,000 keys of 20 bytes with values of 256, all in the page cache. */
+/** Measures lookups in a bbolt file with 200,000 20-byte keys and 256-byte values, all in the page cache. */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -39,7 +39,7 @@ public class PageSearchBenchmark {
     private static final int KEYS = 200_000;
     private static final Bytes BUCKET = Bytes.utf8("key");
 
-    /** What a look-up needs; made at once, since none of it can be missing. */
+    /** The resources for a lookup, created together since all of them are required. */
     private record Opened(Path directory, BoltFile file, BoltSnapshot snapshot, BoltBucket bucket) {}
 
     private final Bytes[] names = Keys.first(KEYS);
@@ -65,13 +65,13 @@ public class PageSearchBenchmark {
         opened = new Opened(directory, file, snapshot, bucket);
     }
 
-    /** A value in place. */
+    /** Looks up a value without copying it. */
     @Benchmark
     public @Nullable MemorySegment find() {
         return bucket().getSegment(names[random.nextInt(KEYS)]);
     }
 
-    /** A value copied out. */
+    /** Looks up a value and copies it out. */
     @Benchmark
     public @Nullable Bytes get() {
         return bucket().get(names[random.nextInt(KEYS)]);

@@ -1,8 +1,8 @@
 /**
- * JMH on the hot paths: codec, index, page search, apply. Run by {@code bin/bench micro [ARGUMENTS]}; add {@code -prof
- * gc} for bytes allocated per operation.
+ * JMH benchmarks for the hot paths: codec, index, page search and apply. Run with {@code bin/bench micro [ARGUMENTS]};
+ * add {@code -prof gc} for bytes allocated per operation.
  *
- * <p>Entry points: each class is a benchmark of its own. One thread each. Knows the rooms it measures and nothing of
+ * <p>Entry points: each class is a separate, single-threaded benchmark. Depends on the modules it measures, but not on
  * the rest of this module.
  */
 @NullMarked

@@ -6,7 +6,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** HTTP/1.1 GET of short texts, one connection each: cheap enough to ask every few milliseconds. */
+/** Fetches short texts with HTTP/1.1 GET, one connection per request. Cheap enough to poll every few milliseconds. */
 final class LoopbackHttp {
 
     private static final int TIMEOUT_MILLIS = 10_000;
@@ -15,9 +15,9 @@ final class LoopbackHttp {
     private LoopbackHttp() {}
 
     /**
-     * The whole answer, status line first.
+     * Returns the complete response, starting with the status line.
      *
-     * @throws IOException if nobody listens, or the answer takes longer than 10 s
+     * @throws IOException if nothing is listening or the response takes longer than 10 s
      */
     static String get(int port, String path) throws IOException {
         try (Socket socket = new Socket()) {

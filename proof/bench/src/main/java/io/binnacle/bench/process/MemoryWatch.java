@@ -3,7 +3,7 @@ package io.binnacle.bench.process;
 import java.io.IOException;
 import java.util.concurrent.locks.LockSupport;
 
-/** Follows the anonymous memory of a process from a thread of its own, since the kernel keeps no peak of it. */
+/** Samples a process's anonymous memory from a dedicated thread, since the kernel does not track its peak. */
 public final class MemoryWatch implements AutoCloseable {
 
     private static final long PERIOD_NANOS = 20_000_000;
@@ -21,13 +21,13 @@ public final class MemoryWatch implements AutoCloseable {
             try {
                 peakBytes = Math.max(peakBytes, ProcReading.anonymousBytes(pid));
             } catch (IOException ended) {
-                return; // the peak so far stands
+                return; // keep the peak so far
             }
             LockSupport.parkNanos(PERIOD_NANOS);
         }
     }
 
-    /** The most that was seen, every 20 ms. */
+    /** The peak value, sampled every 20 ms. */
     public long peakBytes() {
         return peakBytes;
     }

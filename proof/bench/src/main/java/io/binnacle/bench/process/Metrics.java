@@ -5,7 +5,7 @@ import java.util.List;
 /** One reading of a server's {@code /metrics}, in the Prometheus text format. Immutable. */
 public final class Metrics {
 
-    /** The first of these that a server shows counts its syncs of the log: ours, then etcd's. */
+    /** Metrics that count log syncs: ours, then etcd's. The first one that a server exposes is used. */
     private static final List<String> SYNCS =
             List.of("binnacle_wal_syncs_total", "etcd_disk_wal_fsync_duration_seconds_count");
 
@@ -15,7 +15,7 @@ public final class Metrics {
         lines = text.lines().filter(line -> !line.startsWith("#")).toList();
     }
 
-    /** The number of syncs of the log so far. */
+    /** The number of log syncs so far. */
     public double syncs() {
         for (String name : SYNCS) {
             if (lines.stream().anyMatch(line -> isSeries(line, name))) return sum(name);
@@ -23,12 +23,12 @@ public final class Metrics {
         return Double.NaN;
     }
 
-    /** Unary calls of a method that ended well so far. */
+    /** The number of successful unary calls to a method so far. */
     public double okCalls(String method) {
         return sum("grpc_server_handled_total", "grpc_code=\"OK\"", "grpc_method=\"" + method + "\"");
     }
 
-    /** The sum of all series of a name that have all the labels; 0 if there is none. */
+    /** The sum of all series with this name and all the given labels; 0 if none match. */
     public double sum(String name, String... labels) {
         double sum = 0;
         for (String line : lines) {

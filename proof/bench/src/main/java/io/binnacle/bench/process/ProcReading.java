@@ -8,23 +8,23 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What Linux says of a process, proc(5).
+ * A process's statistics as reported by Linux; see proc(5).
  *
- * @param cpuNanos user and system time of all threads, ended ones included; moves in steps of 10 ms
- * @param anonymousBytes resident memory that no file backs ({@code RssAnon})
- * @param residentBytes all resident memory ({@code VmRSS})
- * @param voluntarySwitches how often a living thread gave up its processor to wait
+ * @param cpuNanos user and system time of all threads, including exited ones, with 10 ms resolution
+ * @param anonymousBytes resident memory not backed by a file ({@code RssAnon})
+ * @param residentBytes total resident memory ({@code VmRSS})
+ * @param voluntarySwitches voluntary context switches by live threads
  */
 public record ProcReading(long cpuNanos, long anonymousBytes, long residentBytes, long voluntarySwitches) {
 
-    /** Linux shows times to user space in hundredths of a second on every architecture. */
+    /** Linux reports times to user space in hundredths of a second on every architecture. */
     private static final long NANOS_PER_TICK = 10_000_000;
 
-    /** Reads them now. */
+    /** Reads the current values. */
     public static ProcReading of(long pid) throws IOException {
         Path proc = Path.of("/proc", Long.toString(pid));
         String stat = Files.readString(proc.resolve("stat"));
-        String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1); // from field 3, the state
+        String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1); // starts at field 3, the state
         long ticks = Long.parseLong(fields[11]) + Long.parseLong(fields[12]);
         String status = Files.readString(proc.resolve("status"));
         return new ProcReading(
@@ -34,7 +34,7 @@ public record ProcReading(long cpuNanos, long anonymousBytes, long residentBytes
                 voluntarySwitches(proc.resolve("task")));
     }
 
-    /** What these processes use together now. */
+    /** The combined current usage of these processes. */
     public static ProcReading sum(List<ServerProcess> servers) throws IOException {
         ProcReading sum = new ProcReading(0, 0, 0, 0);
         for (ServerProcess server : servers) {
@@ -48,7 +48,7 @@ public record ProcReading(long cpuNanos, long anonymousBytes, long residentBytes
         return sum;
     }
 
-    /** Anonymous memory alone, for frequent reading. */
+    /** Reads only anonymous memory, for frequent sampling. */
     static long anonymousBytes(long pid) throws IOException {
         return value(Files.readString(Path.of("/proc", Long.toString(pid), "status")), "RssAnon:") << 10;
     }
@@ -60,7 +60,7 @@ public record ProcReading(long cpuNanos, long anonymousBytes, long residentBytes
                 try {
                     sum += value(Files.readString(thread.resolve("status")), "voluntary_ctxt_switches:");
                 } catch (NoSuchFileException ended) {
-                    // between the listing and the reading: not a living thread
+                    // the thread exited after it was listed
                 }
             }
         }

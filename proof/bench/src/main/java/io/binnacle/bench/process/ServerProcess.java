@@ -15,8 +15,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 /**
- * A member as a process, mostly of a cluster of one. Its output goes to {@code server.log} beside the data directory.
- * Ends with this JVM at the latest.
+ * A member process, usually in a single-member cluster. Its output goes to {@code server.log} next to the data
+ * directory. Does not outlive this JVM.
  */
 public final class ServerProcess implements AutoCloseable {
 
@@ -29,7 +29,7 @@ public final class ServerProcess implements AutoCloseable {
     private final long startNanos;
     private final Thread endWithUs;
 
-    /** How a member is started, and started again. */
+    /** The parameters for starting and restarting a member. */
     private record Launch(List<String> line, int clientPort, Path directory) {
 
         Path log() {
@@ -52,20 +52,20 @@ public final class ServerProcess implements AutoCloseable {
     /**
      * Starts a server and waits until it serves.
      *
-     * @param command program and leading arguments of an etcd-compatible server
-     * @param directory gets {@code data} and {@code server.log}; may hold {@code data} of an earlier run
+     * @param command the program and leading arguments of an etcd-compatible server
+     * @param directory receives {@code data} and {@code server.log}; may hold {@code data} from an earlier run
      * @throws IOException if it does not serve within two minutes
      */
     public static ServerProcess start(List<String> command, Path directory) throws IOException {
         return start(command, List.of(directory)).getFirst();
     }
 
-    /** Where a server that is started on this directory has its data. */
+    /** The data directory of a server started in this directory. */
     public static Path dataOf(Path directory) {
         return directory.resolve("data");
     }
 
-    /** Starts a cluster, a member in each directory, and waits until all serve. */
+    /** Starts a cluster with one member per directory and waits until all are serving. */
     public static List<ServerProcess> start(List<String> command, List<Path> directories) throws IOException {
         int[] ports = freePorts(2 * directories.size());
         String cluster = IntStream.range(0, directories.size())
@@ -105,7 +105,9 @@ public final class ServerProcess implements AutoCloseable {
         }
     }
 
-    /** Starts the same member on its directory and ports, after this process was closed, and waits until it serves. */
+    /**
+     * Restarts the member on the same directory and ports, and waits until it serves. Call after closing this process.
+     */
     public ServerProcess again() throws IOException {
         ServerProcess next = new ServerProcess(launch);
         try {
@@ -140,7 +142,10 @@ public final class ServerProcess implements AutoCloseable {
         return String.join("\n", lines.subList(Math.max(0, lines.size() - 15), lines.size()));
     }
 
-    /** From the start of the process to the first good answer of {@code /health}, which is a linearizable read. */
+    /**
+     * The time from process start to the first successful response from {@code /health}, which performs a linearizable
+     * read.
+     */
     public long servingNanos() {
         return servingNanos;
     }
@@ -150,22 +155,22 @@ public final class ServerProcess implements AutoCloseable {
         return launch.clientPort();
     }
 
-    /** What {@code /metrics} says now. */
+    /** Scrapes {@code /metrics}. */
     public Metrics metrics() throws IOException {
         return new Metrics(LoopbackHttp.get(clientPort(), "/metrics"));
     }
 
-    /** What Linux says now. */
+    /** Reads the process's current statistics from Linux. */
     public ProcReading reading() throws IOException {
         return ProcReading.of(process.pid());
     }
 
-    /** Begins to follow the memory. */
+    /** Starts sampling memory use. */
     public MemoryWatch watchMemory() {
         return new MemoryWatch(process.pid());
     }
 
-    /** Asks it to end, and ends it after a minute. */
+    /** Asks the process to stop, and kills it after a minute. */
     @Override
     public void close() {
         process.destroy();

@@ -6,23 +6,23 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A program that runs to its end within a time. */
+/** Runs a program to completion with a timeout. */
 public final class Tool {
 
     /**
-     * What a run took.
+     * The cost of a run.
      *
-     * @param nanos from the start to the end of the process
-     * @param peakBytes the most anonymous memory that it had
+     * @param nanos the time from process start to exit
+     * @param peakBytes peak anonymous memory
      */
     public record Cost(long nanos, long peakBytes) {}
 
     private Tool() {}
 
     /**
-     * Runs it and answers its output, both kinds.
+     * Runs the program and returns its combined standard output and error.
      *
-     * @throws IOException if it fails, or takes longer; the message holds the output's end
+     * @throws IOException if it fails or times out; the message contains the tail of the output
      */
     public static String run(List<String> command, long secondsMax) throws IOException, InterruptedException {
         Path output = Files.createTempFile("bench-tool", ".txt");
@@ -35,7 +35,7 @@ public final class Tool {
     }
 
     /**
-     * Runs it and answers what that took.
+     * Runs the program and returns the cost of the run.
      *
      * @throws IOException as {@link #run} does
      */

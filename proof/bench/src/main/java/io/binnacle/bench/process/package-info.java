@@ -1,9 +1,9 @@
 /**
- * The servers under test as processes of this machine: started on loopback ports that the system chose, read through
- * {@code /proc} and {@code /metrics}, ended by process id.
+ * The servers under test as local processes: started on ephemeral loopback ports, observed through {@code /proc} and
+ * {@code /metrics}, and stopped by process id.
  *
- * <p>Entry point: {@link io.binnacle.bench.process.ServerProcess}. Any thread. Knows nothing of loads and scenarios,
- * nor which server it runs.
+ * <p>Entry point: {@link io.binnacle.bench.process.ServerProcess}. Thread-safe. Does not depend on loads, scenarios, or
+ * which server it runs.
  */
 @NullMarked
 package io.binnacle.bench.process;

@@ -18,12 +18,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a scenario runs: a server's command, a directory, a scale. One thread.
+ * A scenario's test bed: a server command, a directory and a scale. Not thread-safe.
  *
  * @param command starts the server
- * @param directory what is below it belongs to the runs of this server
- * @param scale how much to do
- * @param etcdBenchmark etcd's load generator, null if it is absent
+ * @param directory reserved for this server's runs
+ * @param scale the workload size
+ * @param etcdBenchmark etcd's load generator; null if it is absent
  */
 public record Bed(
         List<String> command,
@@ -36,7 +36,7 @@ public record Bed(
     interface Seeding {
         void fill(ServerProcess server) throws IOException, InterruptedException;
 
-        /** Puts a number of keys in ascending order, and fails unless all are taken. */
+        /** Puts the given number of keys in ascending order, and fails unless every put succeeds. */
         static Seeding of(Request put, long keys) {
             return server -> {
                 try (ClosedLoop load = ClosedLoop.ascending(server.clientPort(), 10, 100, put)) {
@@ -64,17 +64,17 @@ public record Bed(
                         .toList());
     }
 
-    /** Deletes what the last run left and answers where {@link #again} will look for data. */
+    /** Deletes the last run's files and returns the path where {@link #again} will look for data. */
     Path emptyData() throws IOException {
         return ServerProcess.dataOf(Files.createDirectories(emptyRun()));
     }
 
-    /** Starts the server on what the last {@link #fresh} or {@link #seeded} one left. */
+    /** Starts the server on the data left by the last {@link #fresh} or {@link #seeded} run. */
     ServerProcess again() throws IOException {
         return ServerProcess.start(command, directory.resolve("run"));
     }
 
-    /** Starts the server on a copy of a store that is filled the first time. */
+    /** Starts the server on a copy of a store that is populated on first use. */
     ServerProcess seeded(String name, Seeding seeding) throws IOException, InterruptedException {
         Path seed = directory.resolve("seed-" + name);
         if (!Files.exists(seed)) {
@@ -89,19 +89,19 @@ public record Bed(
         return again();
     }
 
-    /** Where the next run will be, with nothing there. */
+    /** Clears and returns the next run's directory. */
     private Path emptyRun() throws IOException {
         Path run = directory.resolve("run");
         delete(run);
         return run;
     }
 
-    /** Deletes all that the runs left. */
+    /** Deletes everything the runs left behind. */
     public void clear() throws IOException {
         delete(directory);
     }
 
-    /** Copies and syncs, so that no write-back of the copy falls into the measurement. */
+    /** Copies and syncs, so that writeback of the copy does not affect the measurement. */
     private static void copy(Path from, Path to) throws IOException {
         Files.walkFileTree(from, new SimpleFileVisitor<>() {
             @Override

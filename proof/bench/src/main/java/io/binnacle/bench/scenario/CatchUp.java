@@ -8,9 +8,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * A follower that was down while the others wrote a million entries: how long until it serves reads that know them all.
- */
+/** Measures how long a follower that was down for a million entries takes to serve reads that reflect them all. */
 final class CatchUp implements Scenario {
 
     private static final long ENTRIES = 1_000_000;

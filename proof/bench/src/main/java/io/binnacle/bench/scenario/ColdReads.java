@@ -8,8 +8,8 @@ import io.binnacle.bench.process.ServerProcess;
 import java.io.IOException;
 
 /**
- * Reads all over a large store beside paced puts. It says something where the server's command bounds its memory, so
- * that the store does not fit: how much the puts wait for pages that others miss.
+ * Reads across a large store alongside paced puts, to measure how long puts wait for other requests' page misses.
+ * Meaningful only if the server's command limits its memory so that the store does not fit.
  */
 final class ColdReads implements Scenario {
 

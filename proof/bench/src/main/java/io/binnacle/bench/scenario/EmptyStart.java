@@ -5,7 +5,7 @@ import io.binnacle.bench.process.ServerProcess;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
-/** Starts on an empty directory, and again on what that left; then idles. */
+/** Starts on an empty directory, restarts on the resulting data, then idles. */
 final class EmptyStart implements Scenario {
 
     private static final long IDLE_MILLIS = 10_000;

@@ -4,31 +4,31 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** What one run of a scenario on one server found. */
+/** The measurements from one run of a scenario on one server. */
 public final class Figures {
 
-    /** A figure: its name with unit, and whether more of it is better. */
+    /** A measurement: its name with unit, and whether higher is better. */
     public record Figure(String name, boolean moreIsBetter, double value) {}
 
     private final List<Figure> figures = new ArrayList<>();
     private final List<String> failures = new ArrayList<>();
 
-    /** Adds a figure of which less is better; NaN if it could not be had. */
+    /** Adds a measurement for which lower is better; NaN if it is unavailable. */
     void less(String name, double value) {
         figures.add(new Figure(name, false, value));
     }
 
-    /** Adds a figure of which more is better. */
+    /** Adds a measurement for which higher is better. */
     void more(String name, double value) {
         figures.add(new Figure(name, true, value));
     }
 
-    /** Notes a failure unless the claim holds. */
+    /** Records a failure unless the condition holds. */
     void check(boolean claim, String failure) {
         if (!claim) failures.add(failure);
     }
 
-    /** The middle of some values, of an even number the mean of the two in the middle; there is at least one. */
+    /** The median of a non-empty array; for an even count, the mean of the two middle values. */
     public static double median(double[] values) {
         double[] sorted = values.clone();
         Arrays.sort(sorted);
@@ -41,7 +41,7 @@ public final class Figures {
         return List.copyOf(figures);
     }
 
-    /** What was not as it must be: the run's figures mean little then. */
+    /** The failed checks. If there are any, the run's measurements are unreliable. */
     public List<String> failures() {
         return List.copyOf(failures);
     }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Puts of somebody who has logged in, while others log in: each login costs tens of milliseconds of processor for its
+ * Measures an authenticated user's puts while others log in. Each login spends tens of milliseconds of CPU on its
  * password.
  */
 final class Logins implements Scenario {
@@ -23,7 +23,7 @@ final class Logins implements Scenario {
     private static final int VALUE_BYTES = 256;
     private static final int PUTS_PER_SECOND = 500;
     private static final int LOGINS_PER_SECOND = 20;
-    /** Quiet turns and turns with logins alternate, so that a disk whose mood changes treats both alike. */
+    /** Rounds with and without logins alternate, so that varying disk performance affects both equally. */
     private static final int TURNS = 7;
 
     private static final long TURN_MILLIS = 5_000;
@@ -55,7 +55,7 @@ final class Logins implements Scenario {
                     Request.put("bench/login/", VALUE_BYTES),
                     1_000,
                     bed.scale().rate(PUTS_PER_SECOND))) {
-                TimeUnit.MILLISECONDS.sleep(3 * turnMillis); // warms the server
+                TimeUnit.MILLISECONDS.sleep(3 * turnMillis); // warm-up
                 for (int turn = 0; turn < TURNS; turn++) {
                     quiet.add(during(puts, turnMillis));
                     try (PacedLoop logins = new PacedLoop(server.clientPort(), login(), 1, LOGINS_PER_SECOND)) {
@@ -85,7 +85,7 @@ final class Logins implements Scenario {
         return Request.ofTexts(Method.AUTHENTICATE, ROOT, PASSWORD);
     }
 
-    /** Makes the one user, turns authentication on, and logs in. */
+    /** Creates the only user, enables authentication, and logs in. */
     private static String enable(ServerProcess server) throws IOException, InterruptedException {
         try (Connection connection = Connection.to(server.clientPort())) {
             connection.await(Request.ofTexts(Method.USER_ADD, ROOT, PASSWORD), ANSWER_SECONDS_MAX);

@@ -8,13 +8,14 @@ import io.binnacle.bench.process.ServerProcess;
 import java.io.IOException;
 
 /**
- * One client with one call at a time, after the server is warm from load: its latency, syncs and wakes per call.
+ * Measures latency, syncs and wake-ups per call for one client making one call at a time, after the server has been
+ * warmed up under load.
  *
- * @param name its name
- * @param about what it does
- * @param request what is sent
- * @param requests calls counted, at full scale
- * @param writes whether each call makes a revision
+ * @param name the scenario name
+ * @param about its description
+ * @param request the request to send
+ * @param requests the number of calls measured, at full scale
+ * @param writes whether each call creates a revision
  */
 record LoneStream(String name, String about, Request request, long requests, boolean writes) implements Scenario {
 

@@ -11,21 +11,21 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A store of 1.4 GB under 5,000 puts a second while it is compacted, saved and defragmented, one after the other: how
- * long the worst put takes that was due meanwhile, refused ones, and what the file's size becomes.
+ * Compacts, snapshots and defragments a 1.4 GB store in turn, under 5,000 puts per second. Measures the worst latency
+ * of the puts due during each operation, the rejected puts, and the resulting file size.
  */
 final class Maintenance implements Scenario {
 
     private static final String PREFIX = "bench/maintenance/";
     private static final int VALUE_BYTES = 1024;
-    /** Each is written twice, so that compaction has half of the store to delete. */
+    /** Each key is written twice, so that compaction has half of the store to delete. */
     private static final long KEYS = 600_000;
 
     private static final int PUTS_PER_SECOND = 5_000;
     private static final long QUIET_MILLIS = 10_000;
     private static final long OPERATION_SECONDS_MAX = 600;
 
-    /** What an operation does while puts go on. */
+    /** A maintenance operation that runs while puts continue. */
     @FunctionalInterface
     private interface Operation {
         void run(Connection connection) throws IOException, InterruptedException;
@@ -57,7 +57,7 @@ final class Maintenance implements Scenario {
                         server.clientPort(), put, keys, bed.scale().rate(PUTS_PER_SECOND))) {
             Figures figures = new Figures();
             figures.less("dbSize before MB", ServerState.dbSizeBytes(server) / 1e6);
-            TimeUnit.MILLISECONDS.sleep(bed.scale().millis(QUIET_MILLIS)); // warms the server
+            TimeUnit.MILLISECONDS.sleep(bed.scale().millis(QUIET_MILLIS)); // warm-up
             puts.phase();
             TimeUnit.MILLISECONDS.sleep(bed.scale().millis(QUIET_MILLIS));
             note(figures, "quiet", puts.phase());

@@ -10,8 +10,8 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * 16,000 watchers of one prefix on 160 streams. 500 puts/s go elsewhere and 2 a second below the prefix, so the server
- * delivers 32,000 events/s. What the puts elsewhere feel of it, and what an event costs.
+ * 16,000 watchers on one prefix over 160 streams. 2 puts/s go under the prefix and 500 puts/s elsewhere, so the server
+ * delivers 32,000 events/s. Measures the impact on the unwatched puts and the cost per event.
  */
 final class ManyWatchers implements Scenario {
 
@@ -45,7 +45,7 @@ final class ManyWatchers implements Scenario {
                         Request.put("bench/other/", 256),
                         1_000,
                         bed.scale().rate(PUTS_PER_SECOND))) {
-            TimeUnit.MILLISECONDS.sleep(phaseMillis); // warms the server
+            TimeUnit.MILLISECONDS.sleep(phaseMillis); // warm-up
             puts.phase();
             ProcReading before = server.reading();
             TimeUnit.MILLISECONDS.sleep(phaseMillis);
@@ -62,7 +62,7 @@ final class ManyWatchers implements Scenario {
         return figures;
     }
 
-    /** How many watch, how long, and the CPU that the puts alone take in that time. */
+    /** The number of watchers, the phase duration, and the CPU time that the puts alone use in that period. */
     private record Crowd(int watchers, long phaseMillis, long quietCpuNanos) {}
 
     private static void measure(ServerProcess server, PacedLoop puts, WatchCrowd crowd, Crowd size, Figures figures)

@@ -8,7 +8,7 @@ import io.binnacle.bench.process.ServerProcess;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
-/** A million keys of 1 KiB: the memory while they are written and afterwards, and the start with them. */
+/** A million 1 KiB keys: measures memory use during and after writing them, and startup with them. */
 final class MillionKeys implements Scenario {
 
     private static final long KEYS = 1_000_000;

@@ -3,13 +3,13 @@ package io.binnacle.bench.scenario;
 import io.binnacle.base.Check;
 
 /**
- * How much of the full counts is done.
+ * The fraction of the full workload to run.
  *
- * @param part 1: all of it, what claims need; N: one Nth of the requests, keys and rests
+ * @param part 1 for the full workload, which performance claims require; N for one Nth of the requests, keys and pauses
  */
 public record Scale(int part) {
 
-    /** The smallest: rates and numbers of watchers are smaller too from here on, and the figures mean nothing. */
+    /** The smallest scale. Rates and watcher counts are reduced too, and the measurements are meaningless. */
     public static final int QUICK_PART = 100;
 
     private static final int QUICK_RATE_PART = 10;
@@ -19,22 +19,22 @@ public record Scale(int part) {
         Check.that(part >= 1 && part <= QUICK_PART, "a part of 1 to %d, not %d", QUICK_PART, part);
     }
 
-    /** A count of requests or keys. */
+    /** Scales a request or key count. */
     long count(long full) {
         return Math.max(20, full / part);
     }
 
-    /** Requests per second. */
+    /** Scales a rate in requests per second. */
     int rate(int full) {
         return isQuick() ? Math.max(1, full / QUICK_RATE_PART) : full;
     }
 
-    /** A duration. */
+    /** Scales a duration. */
     long millis(long full) {
         return Math.max(300, full / part);
     }
 
-    /** Whether this is but a look whether everything works. */
+    /** Whether this is just a smoke test. */
     boolean isQuick() {
         return part == QUICK_PART;
     }

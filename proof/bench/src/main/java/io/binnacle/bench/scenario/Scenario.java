@@ -8,7 +8,7 @@ public interface Scenario {
     /** Its name on the command line. */
     String name();
 
-    /** What it does, in one sentence. */
+    /** A one-sentence description. */
     String about();
 
     /** Runs it once. */

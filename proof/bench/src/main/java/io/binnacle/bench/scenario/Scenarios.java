@@ -19,7 +19,7 @@ public final class Scenarios {
 
     private Scenarios() {}
 
-    /** The list. */
+    /** Returns all scenarios. */
     public static List<Scenario> all() {
         Request put = Request.put(ONE, VALUE_BYTES);
         Request get = Request.get(ONE, false);

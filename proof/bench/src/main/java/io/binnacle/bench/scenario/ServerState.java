@@ -8,7 +8,7 @@ import io.binnacle.bench.load.Request;
 import io.binnacle.bench.process.ServerProcess;
 import java.io.IOException;
 
-/** Numbers that a server answers about itself. */
+/** Values that a server reports about itself. */
 final class ServerState {
 
     private static final int HEADER = 1 << 3 | 2;
@@ -30,7 +30,7 @@ final class ServerState {
         return ask(server, Request.empty(Method.STATUS), false);
     }
 
-    /** Whether it leads its cluster. */
+    /** Whether the server is its cluster's leader. */
     static boolean leads(ServerProcess server) throws IOException, InterruptedException {
         byte[] status = answer(server, Request.empty(Method.STATUS));
         return varint(new ProtoReader(Bytes.of(status)), LEADER)

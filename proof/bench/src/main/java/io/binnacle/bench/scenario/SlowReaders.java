@@ -17,7 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** Five clients that read a list of 100,000 keys in one answer each at 1 MB/s, while others put. */
+/** Five clients each read a 100,000-key list in a single response at 1 MB/s, while other clients put. */
 final class SlowReaders implements Scenario {
 
     private static final String PREFIX = "bench/list/";
@@ -53,7 +53,7 @@ final class SlowReaders implements Scenario {
             Request put = Request.put("bench/other/", VALUE_BYTES);
             try (PacedLoop puts =
                     new PacedLoop(server.clientPort(), put, 1_000, bed.scale().rate(PUTS_PER_SECOND))) {
-                TimeUnit.MILLISECONDS.sleep(bed.scale().millis(QUIET_MILLIS)); // warms the server
+                TimeUnit.MILLISECONDS.sleep(bed.scale().millis(QUIET_MILLIS)); // warm-up
                 puts.phase();
                 TimeUnit.MILLISECONDS.sleep(bed.scale().millis(QUIET_MILLIS));
                 note(figures, "quiet", puts.phase());
@@ -71,7 +71,7 @@ final class SlowReaders implements Scenario {
         return figures;
     }
 
-    /** The bytes of the shortest answer. */
+    /** Runs the readers and returns the size of the smallest response in bytes. */
     private static long readAll(ServerProcess server) throws IOException, InterruptedException {
         List<Future<Integer>> readers = new ArrayList<>();
         try (ExecutorService threads = Executors.newFixedThreadPool(READERS)) {

@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What an operator waits for: a store of 2 GB saved by etcdctl, and restored by etcdutl. The tools are those beside the
- * server.
+ * Measures how long an operator waits to save a 2 GB store with etcdctl and restore it with etcdutl. Uses the tools
+ * located next to the server.
  */
 final class Snapshots implements Scenario {
 
@@ -33,7 +33,7 @@ final class Snapshots implements Scenario {
         Path etcdctl = tool(bed, "etcdctl");
         Path etcdutl = tool(bed, "etcdutl");
         Path snapshot = bed.directory().resolve("snapshot.db");
-        Files.deleteIfExists(snapshot); // of the run before: replacing it would take the save's time
+        Files.deleteIfExists(snapshot); // replacing the previous run's file would inflate the save time
         Bed.Seeding seeding = Bed.Seeding.of(
                 Request.put("bench/snapshots/", VALUE_BYTES), bed.scale().count(KEYS));
         Figures figures = new Figures();

@@ -8,13 +8,13 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * As many requests as one member of a cluster of three answers, all of them on this machine.
+ * Measures maximum throughput through one member of a three-member cluster that runs entirely on this machine.
  *
- * @param name its name
- * @param about what it does
- * @param request what is sent
- * @param writes whether each request makes a revision
- * @param toLeader whether the leader is asked, or a follower
+ * @param name the scenario name
+ * @param about its description
+ * @param request the request to send
+ * @param writes whether each request creates a revision
+ * @param toLeader whether requests go to the leader rather than a follower
  */
 record ThreeMembers(String name, String about, Request request, boolean writes, boolean toLeader) implements Scenario {
 
@@ -27,7 +27,8 @@ record ThreeMembers(String name, String about, Request request, boolean writes, 
         List<ServerProcess> cluster = bed.cluster(MEMBERS);
         try {
             ServerProcess asked = member(cluster, toLeader);
-            new H2Load(Request.put(Throughput.EXISTING, Throughput.VALUE_BYTES), 1, 1).run(asked, 1); // gets find it
+            // creates the key for the reads
+            new H2Load(Request.put(Throughput.EXISTING, Throughput.VALUE_BYTES), 1, 1).run(asked, 1);
             Load load = new H2Load(request, 10, 100);
             load.run(asked, bed.scale().count(WARM_UP));
             Figures figures =
@@ -39,7 +40,7 @@ record ThreeMembers(String name, String about, Request request, boolean writes, 
         }
     }
 
-    /** The leader, or one that is not. */
+    /** Returns the leader or a follower, as requested. */
     static ServerProcess member(List<ServerProcess> cluster, boolean leader) throws IOException, InterruptedException {
         for (ServerProcess member : cluster) {
             if (ServerState.leads(member) == leader) return member;

@@ -13,24 +13,24 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * As many requests as the server answers: rate, server CPU and syncs per request.
+ * Measures maximum throughput: the request rate, and server CPU time and syncs per request.
  *
- * @param name its name
- * @param about what it does
- * @param warmUp requests before counting begins, at full scale
- * @param requests requests counted, at full scale
- * @param writes whether each request makes a revision
- * @param source makes the load for a server
+ * @param name the scenario name
+ * @param about its description
+ * @param warmUp the number of warm-up requests, at full scale
+ * @param requests the number of requests measured, at full scale
+ * @param writes whether each request creates a revision
+ * @param source creates the load for a server
  */
 record Throughput(String name, String about, long warmUp, long requests, boolean writes, Source source)
         implements Scenario {
 
-    /** What {@code get} and {@code txn} find. */
+    /** The prefix of the existing key that {@code get} and {@code txn} read. */
     static final String EXISTING = "bench/one/";
 
     static final int VALUE_BYTES = 256;
 
-    /** Makes a load. */
+    /** Creates a load. */
     @FunctionalInterface
     interface Source {
         Load of(Bed bed, ServerProcess server) throws IOException;
@@ -51,15 +51,14 @@ record Throughput(String name, String about, long warmUp, long requests, boolean
         }
     }
 
-    /** Runs a load on a server alone between two readings of everything. */
+    /** Runs a load on a standalone server, reading all counters before and after. */
     static Figures measure(ServerProcess server, Load load, long requests, boolean writes)
             throws IOException, InterruptedException {
         return measure(List.of(server), server, load, requests, writes);
     }
 
     /**
-     * Runs a load on one member of a cluster between two readings of everything; the processor time is that of all
-     * members.
+     * Runs a load on one cluster member, reading all counters before and after. CPU time is summed over all members.
      */
     static Figures measure(List<ServerProcess> cluster, ServerProcess server, Load load, long requests, boolean writes)
             throws IOException, InterruptedException {
@@ -86,7 +85,7 @@ record Throughput(String name, String about, long warmUp, long requests, boolean
         figures.check(result.failed() == 0, result.failed() + " failed, " + result.firstFailure());
         long expected = writes ? result.answered() : 0;
         figures.check(grown == expected, "revision grew by " + grown + ", acknowledged were " + expected);
-        // The revision is asked for once within the two readings of the metrics only if ranges are what is counted.
+        // If ranges are being counted, allow for one revision probe being counted between the two metrics readings.
         long ownProbes = load.method() == Method.RANGE ? 1 : 0;
         figures.check(
                 okCalls >= result.answered() && okCalls <= result.answered() + ownProbes,

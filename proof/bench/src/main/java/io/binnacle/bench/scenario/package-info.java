@@ -1,9 +1,10 @@
 /**
- * What is measured: one class for each kind of scenario, and {@link io.binnacle.bench.scenario.Scenarios} with their
- * names and sizes.
+ * The benchmark scenarios: one class per kind, with their names and sizes in
+ * {@link io.binnacle.bench.scenario.Scenarios}.
  *
- * <p>A scenario runs on the caller's thread against one server at a time and answers {@link
- * io.binnacle.bench.scenario.Figures}. It does not know which server it is, nor how figures are compared.
+ * <p>A scenario runs on the caller's thread against one server at a time and returns
+ * {@link io.binnacle.bench.scenario.Figures}. It does not depend on which server that is or on how the results are
+ * compared.
  */
 @NullMarked
 package io.binnacle.bench.scenario;

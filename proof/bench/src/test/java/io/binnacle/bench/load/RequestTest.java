@@ -10,7 +10,7 @@ import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.WatchRequest;
 import org.junit.jupiter.api.Test;
 
-/** Requests as protobuf's own decoder reads them. */
+/** Checks requests against protobuf's own decoder. */
 class RequestTest {
 
     @Test

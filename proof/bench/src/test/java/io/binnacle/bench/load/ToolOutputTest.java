@@ -7,7 +7,10 @@ import java.io.IOException;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 
-/** What the two foreign load generators print, as recorded from nghttp2 1.52 and etcd's benchmark of 3.7. */
+/**
+ * Tests parsing the output of the two third-party load generators, as recorded from nghttp2 1.52 and etcd 3.7's
+ * benchmark tool.
+ */
 class ToolOutputTest {
 
     private static final String H2LOAD = """

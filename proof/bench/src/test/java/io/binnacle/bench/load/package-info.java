@@ -1,4 +1,4 @@
-/** Tests of the package of the same name; one class each for what can be judged without a server. */
+/** Tests for this package, with one class for each part that can be tested without a server. */
 @NullMarked
 package io.binnacle.bench.load;
 

@@ -30,7 +30,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 
-/** Does the preparations and steps of a case. One thread. */
+/** Executes a case's setup actions and steps. Not thread-safe. */
 final class CaseActions {
     private static final Duration STEP_MAX = Duration.ofSeconds(60);
 
@@ -39,7 +39,7 @@ final class CaseActions {
     private final Path files;
     private final Map<String, Tool> tools;
 
-    /** {@code tools} by program name; {@code files} is the folder that cases copy from. */
+    /** {@code tools} is keyed by program name; {@code files} is the directory that cases copy from. */
     CaseActions(CaseBed bed, Path directory, Path files, Map<String, Tool> tools) {
         this.bed = bed;
         this.directory = directory;
@@ -75,7 +75,7 @@ final class CaseActions {
             case "addlearner" -> bed.id("added", bed.add(rest));
             case "mirror" -> mirror(rest);
             case "settled" -> bed.settled();
-            // nothing tells for how long a peer has been active
+            // there is no way to query how long a peer has been active
             case "healthy" -> Waiting.pause(Duration.ofMillis(5_500));
             case "stop" -> bed.stop();
             case "kill" -> bed.kill();

@@ -27,10 +27,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 
-/** The servers that one case runs against, and the values of its variables. One thread. */
+/** The servers that one case runs against, and the values of its variables. Not thread-safe. */
 final class CaseBed implements AutoCloseable {
     private static final Duration WAIT_MAX = Duration.ofSeconds(60);
-    private static final Duration START_MAX = Duration.ofMinutes(2); // a busy machine is not a stuck server
+    private static final Duration START_MAX = Duration.ofMinutes(2); // generous, to allow for a busy machine
     private static final int PORT_TRIES_MAX = 100;
 
     private final CaseServers servers;
@@ -46,7 +46,7 @@ final class CaseBed implements AutoCloseable {
         variables.put("dead", "127.0.0.1:" + ServerSetup.freePort());
     }
 
-    /** Starts what a case asks for. */
+    /** Starts the servers that a case requires. */
     void start(List<String> kind) throws StartFailure {
         List<String> flags = new ArrayList<>(kind.subList(1, kind.size()));
         switch (kind.getFirst()) {
@@ -168,7 +168,7 @@ final class CaseBed implements AutoCloseable {
         }
     }
 
-    /** A port whose ids have 16 digits and leave room for a learner with a greater one. */
+    /** Picks a peer port whose derived ids have 16 digits and leave room for a learner with a higher id. */
     private static String freePeer() {
         for (int tries = 0; tries < PORT_TRIES_MAX; tries++) {
             String peer = "http://127.0.0.1:" + ServerSetup.freePort();
@@ -189,12 +189,12 @@ final class CaseBed implements AutoCloseable {
                                 MemberRemoveResponse.parser())
                         .orThrow();
             }
-            Waiting.pause(Duration.ofMillis(1_050)); // the id is drawn from the second
+            Waiting.pause(Duration.ofMillis(1_050)); // the id depends on the current second
         }
         throw new IllegalStateException("no learner with a greater id");
     }
 
-    /** Adds a learner that is not started. */
+    /** Adds a learner without starting it. */
     long add(String url) {
         try (EtcdClient client = client(0)) {
             MemberAddRequest request = MemberAddRequest.newBuilder()
@@ -258,11 +258,11 @@ final class CaseBed implements AutoCloseable {
             }
             return true;
         });
-        // the value is told before its transaction is committed, and a stop drops it
+        // the value is reported before it is committed, and a stop would lose it
         Waiting.pause(Duration.ofMillis(300));
     }
 
-    /** A client of a member, without credentials. */
+    /** A client for a member, without credentials. */
     EtcdClient client(int member) {
         return new EtcdClient(setups.get(member).clientAddress(), "");
     }
@@ -300,7 +300,7 @@ final class CaseBed implements AutoCloseable {
         return value;
     }
 
-    /** A text with values in place of its variables. */
+    /** Substitutes values for the variables in the text. */
     String filled(String text) {
         String result = text;
         for (Map.Entry<String, String> variable : variables.entrySet()) {

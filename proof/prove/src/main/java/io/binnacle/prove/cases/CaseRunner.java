@@ -17,18 +17,21 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replays recorded runs, each in an empty directory against servers of its own. One thread; several runners may run
- * side by side.
+ * Replays recorded runs, each in an empty directory against its own servers. Not thread-safe, but several runners may
+ * run in parallel.
  */
 public final class CaseRunner {
     private static final Pattern OWN_BUILD =
             Pattern.compile("(?<=API version: 3\\.7\n)Binnacle: \\S+ \\(commit \\w+\\)\n\\z");
     private static final int DRAWS_MAX = 20;
-    /** A busy machine may miss a deadline of some hundred milliseconds, though hardly so often in a row. */
+    /**
+     * A busy machine may miss a deadline of a few hundred milliseconds, but is unlikely to do so this many times in a
+     * row.
+     */
     private static final int LATE_MAX = 5;
 
     private static final Pattern SHORT_DEADLINE = Pattern.compile("--command-timeout=[0-9]+ms");
-    /** Ids of members change with the second. */
+    /** Generated member ids change every second. */
     private static final Duration DRAW_EVERY = Duration.ofMillis(1_010);
 
     private final CaseServers servers;
@@ -37,11 +40,11 @@ public final class CaseRunner {
     private final Map<String, Tool> helpers;
 
     /**
-     * A runner.
+     * Creates a runner.
      *
-     * @param outputs the folder of recorded cases
+     * @param outputs the directory of recorded cases
      * @param tools the tools under test, by program name
-     * @param helpers the tools that prepare cases
+     * @param helpers the tools that set up cases
      */
     public CaseRunner(CaseServers servers, Path outputs, Map<String, Tool> tools, Map<String, Tool> helpers) {
         this.servers = servers;
@@ -51,13 +54,13 @@ public final class CaseRunner {
     }
 
     /**
-     * How a run differed.
+     * How a run differed from the recording.
      *
-     * @param late whether it ran out of a short deadline that the recorded run met, so that it tells nothing
+     * @param late whether it missed a short deadline that the recorded run met, which makes it inconclusive
      */
     private record Difference(String text, boolean late) {}
 
-    /** Runs a case; the answer is null when all was as recorded, else what differs. */
+    /** Runs a case. Returns null if it matched the recording, otherwise the difference. */
     public @Nullable String run(ToolCase it) {
         for (int draw = 1; ; draw++) {
             Difference difference = once(it);
@@ -78,7 +81,7 @@ public final class CaseRunner {
     }
 
     private static boolean ranOut(String line) {
-        return !line.startsWith("{") && line.contains("deadline exceeded"); // attempts are logged as well
+        return !line.startsWith("{") && line.contains("deadline exceeded"); // skips log lines about individual attempts
     }
 
     private @Nullable Difference once(ToolCase it) {
@@ -120,7 +123,7 @@ public final class CaseRunner {
         Integer exit = run.await(Duration.ofSeconds(failedStep == null ? it.timeoutSeconds() * 2L : 1));
         StringBuilder text = new StringBuilder();
         if (failedStep != null) text.append("step: ").append(failedStep).append('\n');
-        // A tool of ours names its build in a line behind those of etcd's, which are compared as they are.
+        // Our tools print a build line after etcd's lines. Strip it and compare the rest unchanged.
         byte[] stdout = OWN_BUILD
                 .matcher(new String(run.stdout(), StandardCharsets.ISO_8859_1))
                 .replaceFirst("")

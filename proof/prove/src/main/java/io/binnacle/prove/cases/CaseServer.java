@@ -3,18 +3,18 @@ package io.binnacle.prove.cases;
 import io.binnacle.prove.process.StartFailure;
 import java.time.Duration;
 
-/** A server of a case that was started. One thread. */
+/** A server started for a case. Not thread-safe. */
 interface CaseServer extends AutoCloseable {
-    /** Waits until it lets clients in. */
+    /** Waits until it accepts clients. */
     void awaitReady(Duration most) throws StartFailure;
 
-    /** Ends it in order. */
+    /** Stops it gracefully. */
     void stop();
 
-    /** Ends it at once. */
+    /** Kills it immediately. */
     void kill();
 
-    /** Ends it in any way, if it is still there. */
+    /** Terminates it by any means if it is still running. */
     @Override
     void close();
 }

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The recorded table of all commands and flags, compared with what a tool says of itself, and with the cases that use
+ * The recorded table of all commands and flags, for comparison with a tool's help output and with the cases that use
  * them.
  */
 public final class CommandRows {
@@ -25,11 +25,11 @@ public final class CommandRows {
      * A row of the table.
      *
      * @param program {@code etcdctl} or {@code etcdutl}
-     * @param command the words of the command; {@code (global)} and {@code (root)} are none
-     * @param flag the flag with its letter, or {@code -} where the row is about the command itself
+     * @param command the command's words; {@code (global)} and {@code (root)} mean no command
+     * @param flag the flag and its short form, or {@code -} if the row describes the command itself
      * @param type the flag's type
-     * @param initial its value where it is not given
-     * @param availability in which releases there is one
+     * @param initial the flag's default value
+     * @param availability the releases that have it
      */
     public record Row(String program, String command, String flag, String type, String initial, String availability) {
         private List<String> words() {
@@ -48,7 +48,7 @@ public final class CommandRows {
 
     private CommandRows() {}
 
-    /** The rows of the table under a folder of recorded data. */
+    /** Reads the table from a directory of recorded data. */
     public static List<Row> read(Path shared) throws IOException {
         List<Row> rows = new ArrayList<>();
         List<String> lines = Files.readAllLines(shared.resolve("conformance/ctl-commands.tsv"), StandardCharsets.UTF_8);
@@ -59,12 +59,12 @@ public final class CommandRows {
         return rows;
     }
 
-    /** How the help texts of a tool differ from a row; empty where they do not. */
+    /** How a tool's help text differs from a row; empty if it matches. */
     public static String difference(Row row, Tool tool, Path directory) {
         if (row.command().startsWith("__")) return hiddenDifference(row, tool, directory);
         List<String> arguments = new ArrayList<>(row.words());
         if (row.command().equals("(every command)")) {
-            arguments.add("version"); // one of them; the recorded help texts have the others
+            arguments.add("version"); // one sample; the recorded help texts cover the rest
         }
         arguments.add(row.program().equals("etcdctl") && row.command().equals("(global)") ? "options" : "--help");
         RunningTool run = tool.start(arguments, Map.of(), directory, new byte[0], false);
@@ -77,7 +77,7 @@ public final class CommandRows {
         return row.flag().equals("-") ? "" : flagDifference(row, String.valueOf(line(row, help)));
     }
 
-    /** The commands that completion scripts ask have no help. */
+    /** The commands that completion scripts call have no help text. */
     private static String hiddenDifference(Row row, Tool tool, Path directory) {
         RunningTool run = tool.start(List.of(row.command(), "versio"), Map.of(), directory, new byte[0], false);
         Integer exit = run.await(RUN_MAX);
@@ -121,7 +121,7 @@ public final class CommandRows {
         return same ? "" : row + ": differs from " + line.strip();
     }
 
-    /** How many of these cases use what a row is about. */
+    /** The number of cases that use the row's command or flag. */
     public static long uses(Row row, List<ToolCase> cases) {
         return cases.stream()
                 .filter(it -> it.program().equals(row.program()) && uses(row, it))

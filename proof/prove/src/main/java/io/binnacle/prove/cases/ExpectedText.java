@@ -11,13 +11,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a run should have written: lines with variables and placeholders.
+ * A run's expected output: lines with variables and placeholders.
  *
  * @param lines the lines of the section
- * @param attributes words that say how to compare
+ * @param attributes keywords that control the comparison
  */
 public record ExpectedText(List<String> lines, List<String> attributes) {
-    /** Nothing at all. */
+    /** No output. */
     public static final ExpectedText NOTHING = new ExpectedText(List.of(), List.of());
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{([a-z0-9]+)}}");
@@ -43,12 +43,12 @@ public record ExpectedText(List<String> lines, List<String> attributes) {
         return attributes.contains(attribute);
     }
 
-    /** Whether a run may leave this line out: a report about one attempt of a call. */
+    /** Whether a run may omit this line, which is true of log lines about a single call attempt. */
     private static boolean optional(String line) {
         return line.contains("\"msg\":\"retrying of unary invoker failed\"");
     }
 
-    /** Whether these bytes are what was expected; {@code filled} puts values in place of variables. */
+    /** Whether the bytes match the expected output; {@code filled} substitutes values for variables. */
     public boolean matches(byte[] actual, UnaryOperator<String> filled) {
         if (has("hex")) return matchesHex(actual, filled);
         String text = new String(actual, StandardCharsets.UTF_8);

@@ -15,15 +15,16 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A tool of this project that runs inside this JVM, for runs without signals and conversation; those need a process.
+ * One of this project's tools, run inside this JVM. Runs that involve signals or interactive input need a process
+ * instead.
  *
- * @param entry what its main method calls
+ * @param entry the function that its main method calls
  */
 public record InProcessTool(Entry entry) implements Tool {
-    /** What a tool is: a function of its words and what surrounds it. */
+    /** A tool as a function of its arguments and environment. */
     @FunctionalInterface
     public interface Entry {
-        /** Runs to the end and gives the exit code. */
+        /** Runs to completion and returns the exit code. */
         int run(List<String> arguments, Console console);
     }
 

@@ -8,19 +8,22 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code check perf} found, read as if the machine had been fast: recorded were runs that passed, and a slow disk
- * or a busy machine is no difference between tools. A line is read so only where its own number bears it out, and a run
- * only where it ends as failed.
+ * The result of {@code check perf}, normalized as if the machine had been fast. The recorded runs all passed, and a
+ * slow disk or busy machine is not a difference between tools. A line is normalized only if its own number confirms the
+ * slowness, and a run only if it exited as failed.
  *
  * @param stdout its standard output
  * @param exit its exit code
  */
 record LoadVerdict(Bytes stdout, @Nullable Integer exit) {
-    /** The lines for a measure within its bound and beyond it; a number on the bound may have been rounded to it. */
+    /**
+     * The lines printed when a measurement is within and beyond its limit. A value equal to the limit may have been
+     * rounded to it.
+     */
     private record Measure(String within, String beyond, double least, double most) {}
 
     private static final List<Measure> MEASURES = List.of(
-            // nine tenths of 150, and one, as shown
+            // 90% of 150, plus one, as displayed
             new Measure("PASS: Throughput is ", "FAIL: Throughput too low: ", 136, Double.MAX_VALUE),
             new Measure("PASS: Slowest request took ", "Slowest request took too long: ", 0, 0.5),
             new Measure("PASS: Stddev is ", "Stddev too high: ", 0, 0.1));

@@ -7,7 +7,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 
-/** What a member tells over HTTP. */
+/** Reads the information that a member exposes over HTTP. */
 final class MetricsPage {
     private static final HttpClient CLIENT =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -17,7 +17,7 @@ final class MetricsPage {
         this.address = address;
     }
 
-    /** How many watchers there are. */
+    /** The number of watchers. */
     long watchers() {
         return get("/metrics")
                 .lines()
@@ -27,7 +27,7 @@ final class MetricsPage {
                 .orElse(0);
     }
 
-    /** How many watches have ever been made. */
+    /** Whether the member reports cluster version 3.7. */
     boolean clusterVersionKnown() {
         return get("/version").contains("\"etcdcluster\":\"3.7");
     }

@@ -6,7 +6,7 @@ import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.StartFailure;
 import java.time.Duration;
 
-/** A server that is a process. */
+/** A server running as a separate process. */
 record ProcessServer(ServerProcess process) implements CaseServer {
     static CaseServer launch(ServerCommand command, ServerSetup setup) {
         return new ProcessServer(ServerProcess.launch(command, setup));

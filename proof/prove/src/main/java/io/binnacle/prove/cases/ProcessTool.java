@@ -15,9 +15,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A tool that is a program of its own.
+ * A tool that runs as a separate process.
  *
- * @param command the program and words that come before all others
+ * @param command the program and its leading arguments
  */
 public record ProcessTool(List<String> command) implements Tool {
     /** Copies the list. */
@@ -45,7 +45,7 @@ public record ProcessTool(List<String> command) implements Tool {
                 process.getOutputStream().flush();
                 if (!stdinStaysOpen) process.getOutputStream().close();
             } catch (IOException e) {
-                return run; // it ended without reading; its exit code tells
+                return run; // it exited without reading; the exit code shows why
             }
             return run;
         } catch (IOException e) {
@@ -106,7 +106,7 @@ public record ProcessTool(List<String> command) implements Tool {
         }
     }
 
-    /** Collects what a process writes, on a thread that ends with it. */
+    /** Collects a process's output on a thread that ends when the process does. */
     private static final class Pump {
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         private final Thread thread;
@@ -116,7 +116,7 @@ public record ProcessTool(List<String> command) implements Tool {
                 try (in) {
                     in.transferTo(bytes);
                 } catch (IOException e) {
-                    return; // the process was killed while this read
+                    return; // the process was killed during the read
                 }
             });
         }

@@ -5,22 +5,22 @@ import org.jspecify.annotations.Nullable;
 
 /** A tool that has been started. */
 public interface RunningTool {
-    /** What it has written to standard output so far. */
+    /** Its standard output so far. */
     byte[] stdout();
 
-    /** What it has written to standard error so far. */
+    /** Its standard error output so far. */
     byte[] stderr();
 
     /** Writes to its standard input. */
     void write(String text);
 
-    /** Ends its standard input. */
+    /** Closes its standard input. */
     void endInput();
 
     /** Sends SIGINT or SIGTERM. */
     void signal(String name);
 
-    /** Its exit code, or null if it has not ended in time; then it is killed. */
+    /** Waits for the exit code. On timeout, kills the tool and returns null. */
     @Nullable
     Integer await(Duration most);
 }

@@ -6,7 +6,7 @@ import java.util.Map;
 
 /** A command line tool, however it is run. */
 public interface Tool {
-    /** Starts it in a directory with exactly these variables. */
+    /** Starts the tool in a directory with exactly these environment variables. */
     RunningTool start(
             List<String> arguments,
             Map<String, String> environment,

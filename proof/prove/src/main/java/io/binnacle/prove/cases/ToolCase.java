@@ -17,17 +17,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One recorded run. The grammar of the file is described beside the recorded files.
+ * One recorded run. The file format is documented alongside the recordings.
  *
- * @param name folder and file, as in {@code etcdctl/get/simple}
- * @param server what to start, with extra flags
- * @param before preparations, the set-ups' lines first
- * @param redraw whether chance may have to be tried again
+ * @param name directory and file, as in {@code etcdctl/get/simple}
+ * @param server the kind of server to start, with extra flags
+ * @param before setup actions, those from the referenced setups first
+ * @param redraw whether the case depends on random values and may need a retry
  * @param environment {@code NAME=value} lines
- * @param stdin standard input, or null for an empty one
- * @param arguments the words behind the program's name
- * @param steps what is done after the start
- * @param timeoutSeconds how long it may take
+ * @param stdin standard input, or null if empty
+ * @param arguments the arguments after the program name
+ * @param steps the actions performed after the tool starts
+ * @param timeoutSeconds the time limit
  * @param exit the exit code
  * @param stdout expected standard output
  * @param stderr expected standard error
@@ -56,12 +56,12 @@ public record ToolCase(
         steps = List.copyOf(steps);
     }
 
-    /** The program it is about: {@code etcdctl}, {@code etcdutl} or {@code etcd}. */
+    /** The program under test: {@code etcdctl}, {@code etcdutl} or {@code etcd}. */
     public String program() {
         return name.substring(0, name.indexOf('/'));
     }
 
-    /** The folder of the case, which is a command. */
+    /** The case's directory, which is named after a command. */
     public String folder() {
         return name.substring(0, name.lastIndexOf('/'));
     }
@@ -71,7 +71,7 @@ public record ToolCase(
         return !server.getFirst().equals("none");
     }
 
-    /** All cases of these programs under a folder, by name; set-ups are looked for under {@code outputs}. */
+    /** All cases for these programs under a directory, sorted by name. Setups are looked up under {@code outputs}. */
     public static List<ToolCase> all(Path outputs, Path root, Collection<String> programs) {
         List<ToolCase> cases = new ArrayList<>();
         for (String program : programs.stream()

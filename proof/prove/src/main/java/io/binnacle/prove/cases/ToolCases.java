@@ -25,9 +25,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** All recorded runs with one set of tools against one kind of server, some side by side, and the counts by folder. */
+/**
+ * Replays all recorded runs with one set of tools against one kind of server, several in parallel, and counts the
+ * results by directory.
+ */
 public final class ToolCases {
-    /** Most cases wait for something most of the time. */
+    /** Most cases spend most of their time waiting. */
     private static final int SIDE_BY_SIDE = Integer.getInteger("cases.parallel", 4);
 
     private final Map<String, Tool> inside;
@@ -54,7 +57,7 @@ public final class ToolCases {
         this.own = Repository.root().resolve("proof/prove/cases");
     }
 
-    /** The real tools; real ones prepare the cases too. */
+    /** Uses real etcd's tools, for case setup as well. */
     public static ToolCases real(RealEtcd etcd, ServerCommand server, Path shared) {
         Map<String, Tool> tools = Map.of(
                 "etcdctl",
@@ -67,7 +70,7 @@ public final class ToolCases {
         return new ToolCases(tools, tools, tools, servers, servers, shared);
     }
 
-    /** The tools of this project against processes of a server. */
+    /** Runs this project's tools against server processes. */
     public static ToolCases ours(ServerCommand server, Path shared) {
         CaseServers servers = CaseServers.processes(server);
         return ours(
@@ -75,14 +78,14 @@ public final class ToolCases {
     }
 
     /**
-     * The tools of this project against members inside this JVM; where that does not do, against processes of
-     * {@code server}.
+     * Runs this project's tools against members inside this JVM, or against {@code server} processes when a case needs
+     * them.
      */
     public static ToolCases oursInside(ServerCommand server, Path shared) {
         return ours(CaseServers.embedded(), CaseServers.processes(server), server.command(), shared);
     }
 
-    /** {@code bin/etcdctl} with a resident one to help it ({@code bin/.resident}), against members inside this JVM. */
+    /** Runs {@code bin/etcdctl} with a resident helper ({@code bin/.resident}) against members inside this JVM. */
     public static ToolCases resident(ServerCommand server, Path shared) {
         List<String> launcher = List.of(
                 "env",
@@ -95,7 +98,7 @@ public final class ToolCases {
         return new ToolCases(tools, tools, tools, CaseServers.embedded(), CaseServers.processes(server), shared);
     }
 
-    /** Tools run inside this JVM where a case allows it, else as processes on this JVM's class path. */
+    /** Tools run inside this JVM if the case allows it, otherwise as processes with this JVM's class path. */
     private static ToolCases ours(CaseServers servers, CaseServers processes, List<String> server, Path shared) {
         Map<String, Tool> inside = new HashMap<>(
                 Map.of("etcdctl", new InProcessTool(Etcdctl::run), "etcdutl", new InProcessTool(Etcdutl::run)));
@@ -120,7 +123,7 @@ public final class ToolCases {
                 main.getName()));
     }
 
-    /** This JVM's class path without what logs: the tools carry no logging library. */
+    /** This JVM's class path minus the logging libraries, which the tools do not ship with. */
     private static String classPath() {
         return String.join(
                 ":",
@@ -129,7 +132,10 @@ public final class ToolCases {
                         .toList());
     }
 
-    /** Whether the tool must be a process: it gets signals, is talked to, or would not end with the case. */
+    /**
+     * Whether the tool must run as a process because it receives signals or interactive input, or would outlive the
+     * case.
+     */
     private static boolean needsProcess(ToolCase it) {
         String command = it.folder().substring(it.folder().indexOf('/') + 1);
         return it.steps().stream().anyMatch(s -> s.startsWith("signal") || s.startsWith("stdin") || s.equals("eof"))
@@ -138,7 +144,7 @@ public final class ToolCases {
 
     private CaseRunner runner(ToolCase it) {
         boolean apart = needsProcess(it);
-        // runs in the background and is ended by a kill
+        // runs in the background until killed
         boolean mirrors = it.before().stream().anyMatch(a -> a.startsWith("mirror"));
         boolean killed = it.before().contains("kill") || it.steps().contains("run kill");
         return new CaseRunner(
@@ -153,8 +159,8 @@ public final class ToolCases {
     }
 
     /**
-     * What differs in a case. One that comes out otherwise than recorded may come out as the one of the same name that
-     * is ours.
+     * The difference found in a case, if any. A case that deviates from the recording may instead match our own case of
+     * the same name.
      */
     private @Nullable String difference(ToolCase it, Map<String, ToolCase> otherwise, Set<String> documented) {
         String difference = runner(it).run(it);
@@ -166,9 +172,9 @@ public final class ToolCases {
     }
 
     /**
-     * Runs the cases that are wanted.
+     * Runs the selected cases.
      *
-     * @return what differs, by case
+     * @return the differences, by case
      */
     public Map<String, String> run(Predicate<ToolCase> wanted, Consumer<String> progress) {
         EmbeddedMember.log("error");
@@ -179,7 +185,7 @@ public final class ToolCases {
         List<ToolCase> cases = all().stream().filter(wanted).toList();
         Map<String, ToolCase> otherwise = ToolCase.all(outputs, own.resolve("differences"), inside.keySet()).stream()
                 .collect(Collectors.toMap(ToolCase::name, it -> it));
-        // The long ones first, so that nobody waits for them at the end.
+        // Longest first, so that they do not hold up the end of the run.
         List<ToolCase> ordered = cases.stream()
                 .sorted(Comparator.comparingInt(it -> -it.timeoutSeconds()))
                 .toList();
@@ -207,8 +213,8 @@ public final class ToolCases {
     }
 
     /**
-     * {@code ToolCases real|ours|resident real|ours|inside [REGEX]}: tools, server, and which cases; a resident has it
-     * inside.
+     * Usage: {@code ToolCases real|ours|resident real|ours|inside [REGEX]}, selecting the tools, server and cases.
+     * Resident tools always use an in-process server.
      */
     public static void main(String[] arguments) {
         RealEtcd etcd = RealEtcd.v37().orElseThrow();

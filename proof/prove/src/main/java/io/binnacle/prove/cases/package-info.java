@@ -1,9 +1,9 @@
 /**
- * Recorded runs of the command line tools, one file a case, replayed with any tool against any server and compared byte
- * for byte.
+ * Recorded runs of the command-line tools, one file per case, replayed with any tool against any server and compared
+ * byte for byte.
  *
  * <p>Entry point: {@link io.binnacle.prove.cases.CaseRunner}. Owning thread: the caller's, unless a class says
- * otherwise. Must not know: what the commands do.
+ * otherwise. Must not depend on what the commands do.
  */
 @NullMarked
 package io.binnacle.prove.cases;

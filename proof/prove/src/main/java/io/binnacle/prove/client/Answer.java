@@ -1,7 +1,7 @@
 package io.binnacle.prove.client;
 
 /**
- * What a call gave.
+ * The result of a call.
  *
  * @param <T> the response message
  */
@@ -9,17 +9,15 @@ public sealed interface Answer<T> {
     /** The call succeeded. */
     record Done<T>(T response) implements Answer<T> {}
 
-    /** It did not; {@code code} is the gRPC status code. */
+    /** The call failed; {@code code} is the gRPC status code. */
     record Failed<T>(int code, String message) implements Answer<T> {
-        /**
-         * Whether the request may have taken effect all the same: deadline exceeded, cancelled, unavailable, unknown.
-         */
+        /** Whether the request may still have taken effect: deadline exceeded, cancelled, unavailable or unknown. */
         public boolean unknownOutcome() {
             return code == 1 || code == 2 || code == 4 || code == 14;
         }
     }
 
-    /** The response of a call that had to succeed. */
+    /** Returns the response, or throws if the call failed. */
     default T orThrow() {
         return switch (this) {
             case Done<T>(T response) -> response;

@@ -25,7 +25,7 @@ import io.binnacle.prove.wire.RawCalls;
 import java.time.Duration;
 import java.util.Map;
 
-/** Blocking calls to one member. Any number of threads. */
+/** Makes blocking calls to one member. Thread-safe. */
 public final class EtcdClient implements AutoCloseable {
     private static final Duration CALL_MAX = Duration.ofSeconds(15);
     private static final Duration STREAM_MAX = Duration.ofMinutes(10);
@@ -34,14 +34,14 @@ public final class EtcdClient implements AutoCloseable {
     private final Map<String, String> metadata;
     private final Duration callMax;
 
-    /** {@code address} is {@code host:port}; the token of an authenticated user or empty. */
+    /** {@code address} is {@code host:port}. The token is an authenticated user's, or empty. */
     public EtcdClient(String address, String token) {
         this(new RawCalls(address), token, CALL_MAX);
     }
 
     /**
-     * A client for a member that may be gone: its calls fail at once without a connection, and at the latest after the
-     * time given.
+     * A client for a member that may be down. Its calls fail immediately without a connection, and otherwise time out
+     * after the given duration.
      */
     public static EtcdClient impatient(String address, Duration callMax) {
         return new EtcdClient(new RawCalls(address, false), "", callMax);
@@ -115,7 +115,7 @@ public final class EtcdClient implements AutoCloseable {
         return call("/etcdserverpb.Maintenance/Status", StatusRequest.getDefaultInstance(), StatusResponse.parser());
     }
 
-    /** All keys with their metadata at the newest revision, linearizable. */
+    /** Reads all keys and their metadata linearizably at the latest revision. */
     public RangeResponse everything() {
         ByteString zero = ByteString.copyFrom(new byte[1]);
         return range(RangeRequest.newBuilder().setKey(zero).setRangeEnd(zero).build())

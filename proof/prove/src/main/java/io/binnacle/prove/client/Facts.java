@@ -21,14 +21,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member says about its state; two servers that hold the same data say the same.
+ * A member's reported state. Two servers with the same data report the same facts.
  *
- * @param revision the newest revision
- * @param compactRevision the compacted one
- * @param hashes HashKV by revision, above the compacted one
+ * @param revision the latest revision
+ * @param compactRevision the compact revision
+ * @param hashes HashKV by revision, above the compact revision
  * @param live every key with its metadata, as text
- * @param leases granted TTL in seconds and attached keys, by lease id in decimal
- * @param users every user with its roles, and the roles; null where the server does not implement the auth service
+ * @param leases granted TTL in seconds and attached keys, by decimal lease id
+ * @param users every user with its roles, and the roles themselves; null if the server does not implement the auth
+ *     service
  */
 public record Facts(
         long revision,
@@ -48,11 +49,12 @@ public record Facts(
         users = users == null ? null : List.copyOf(users);
     }
 
-    /** Asks a member that nobody writes to. */
+    /** Queries a member, which must not be receiving writes. */
     public static Facts of(EtcdClient client) {
         RangeResponse all = client.everything();
         long revision = all.getHeader().getRevision();
-        HashKVResponse newest = client.hashKv(revision).orThrow(); // of 0 it may be an older one, from a compaction
+        // revision 0 may return an older hash from a compaction
+        HashKVResponse newest = client.hashKv(revision).orThrow();
         long compacted = newest.getCompactRevision();
         TreeMap<Long, Integer> hashes = new TreeMap<>();
         hashes.put(revision, newest.getHash());
@@ -125,7 +127,7 @@ public record Facts(
         return hash;
     }
 
-    /** What differs between two, or nothing; users count only where both tell them. */
+    /** Lists the differences, if any. Users are compared only if both sides report them. */
     public List<String> differences(Facts later) {
         List<String> found = new ArrayList<>();
         if (revision != later.revision || compactRevision != later.compactRevision) {
@@ -141,7 +143,7 @@ public record Facts(
         return found;
     }
 
-    /** What only one of them has, or another order. */
+    /** Describes the elements found in only one collection, or a difference in order. */
     private static <T> String change(Collection<T> before, Collection<T> after) {
         List<T> gone = before.stream().filter(one -> !after.contains(one)).toList();
         List<T> come = after.stream().filter(one -> !before.contains(one)).toList();

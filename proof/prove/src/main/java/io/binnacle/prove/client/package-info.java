@@ -1,8 +1,8 @@
 /**
- * A small typed client of the API and what it tells about a member's state.
+ * A small typed API client, and the member state it can collect.
  *
  * <p>Entry point: {@link io.binnacle.prove.client.EtcdClient}. Owning thread: the caller's, unless a class says
- * otherwise. Must not know: how the server was started.
+ * otherwise. Must not depend on how the server was started.
  */
 @NullMarked
 package io.binnacle.prove.client;

@@ -22,8 +22,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Members on loopback, each a process of its own on a directory of its own. A member may be stopped, killed, and
- * started again by another server on the same directory. One thread.
+ * Members on loopback, each with its own process and directory. A member can be stopped, killed, and restarted on the
+ * same directory with a different server. Not thread-safe.
  */
 public final class Cluster implements AutoCloseable {
     private static final Duration SETTLE_MAX = Duration.ofSeconds(60);
@@ -31,7 +31,7 @@ public final class Cluster implements AutoCloseable {
 
     private final List<Node> nodes = new ArrayList<>();
 
-    /** One member: who serves it now, and the process if it runs. */
+    /** One member: its current setup, and its process if running. */
     private static final class Node {
         private ServerSetup setup;
         private final EtcdClient client;
@@ -46,15 +46,15 @@ public final class Cluster implements AutoCloseable {
     private Cluster() {}
 
     /**
-     * Founds a cluster of as many members as commands on loopback and waits until all serve.
+     * Creates a loopback cluster with one member per command and waits until all are serving.
      *
-     * @param flags for every member
+     * @param flags passed to every member
      */
     public static Cluster found(Path directory, List<ServerCommand> commands, List<String> flags) throws StartFailure {
         return found(directory, commands, Collections.nCopies(commands.size(), ServerSetup.LOOPBACK), flags);
     }
 
-    /** The same with an address for each member. */
+    /** Creates a cluster with a given address for each member. */
     public static Cluster found(Path directory, List<ServerCommand> commands, List<String> hosts, List<String> flags)
             throws StartFailure {
         Cluster cluster = new Cluster();
@@ -78,9 +78,9 @@ public final class Cluster implements AutoCloseable {
     }
 
     /**
-     * Founds a cluster of one on loopback and keeps places for others that may join it later.
+     * Creates a single-member cluster on loopback and reserves slots for members that may join later.
      *
-     * @param flags for every member
+     * @param flags passed to every member
      */
     public static Cluster foundOne(Path directory, ServerCommand command, int places, List<String> flags)
             throws StartFailure {
@@ -123,7 +123,7 @@ public final class Cluster implements AutoCloseable {
                 "--advertise-client-urls=http://" + host + ":" + clientPort);
     }
 
-    /** How many members there are, running or not. */
+    /** The number of members, running or not. */
     public int size() {
         return nodes.size();
     }
@@ -133,17 +133,17 @@ public final class Cluster implements AutoCloseable {
         return nodes.get(member).setup.clientAddress();
     }
 
-    /** The addresses of all. */
+    /** The client addresses of all members. */
     public List<String> addresses() {
         return nodes.stream().map(node -> node.setup.clientAddress()).toList();
     }
 
-    /** A client of one member that fails quickly while that member is away. It belongs to the cluster. */
+    /** A client for one member that fails fast while the member is down. Owned by the cluster. */
     public EtcdClient client(int member) {
         return nodes.get(member).client;
     }
 
-    /** The process of a member that runs. */
+    /** The process of a running member. */
     public ServerProcess process(int member) {
         ServerProcess process = nodes.get(member).process;
         if (process == null) throw new IllegalStateException("member " + member + " does not run");
@@ -156,16 +156,16 @@ public final class Cluster implements AutoCloseable {
                 + nodes.get(member).setup.host() + ":" + nodes.get(member).setup.peerPort();
     }
 
-    /** Whether a member's process was started and has not been ended by this cluster. */
+    /** Whether a member's process has been started and not since terminated by this cluster. */
     public boolean runs(int member) {
         return nodes.get(member).process != null;
     }
 
     /**
-     * Starts a member in an empty place, into a cluster that knows of it already, and waits until it serves; a learner
-     * serves too.
+     * Starts a member in an empty slot, joining a cluster to which it has already been added, and waits until it
+     * serves. Learners also serve.
      *
-     * @param members what {@code --initial-cluster} says
+     * @param members the value of {@code --initial-cluster}
      */
     public void join(int member, ServerCommand command, String members) throws StartFailure {
         Node node = nodes.get(member);
@@ -180,7 +180,7 @@ public final class Cluster implements AutoCloseable {
         start(member, command);
     }
 
-    /** Gives a member that does not run another peer port. */
+    /** Assigns a new peer port to a stopped member. */
     public void move(int member) {
         Node node = nodes.get(member);
         ServerSetup old = node.setup;
@@ -188,7 +188,7 @@ public final class Cluster implements AutoCloseable {
                 old.dataDir(), old.host(), old.clientPort(), ServerSetup.freePort(), old.identity(), old.flags());
     }
 
-    /** Starts a member that does not run with these flags besides its own, this one time. */
+    /** Starts a stopped member with additional flags, for this start only. */
     public void startWith(int member, ServerCommand command, List<String> flags) throws StartFailure {
         Node node = nodes.get(member);
         List<String> all = new ArrayList<>(node.setup.flags());
@@ -197,7 +197,7 @@ public final class Cluster implements AutoCloseable {
         node.process.requireReady(SETTLE_MAX);
     }
 
-    /** Waits for the end of a member that ends by itself, and says how. */
+    /** Waits for a member to exit on its own and returns its exit code. */
     public int awaitEnd(int member) {
         Integer exit = process(member).awaitExit(SETTLE_MAX);
         if (exit == null) {
@@ -208,32 +208,35 @@ public final class Cluster implements AutoCloseable {
         return exit;
     }
 
-    /** Forgets what a member that does not run left behind. */
+    /** Deletes a stopped member's data. */
     public void wipe(int member) throws IOException {
         Directories.delete(nodes.get(member).setup.dataDir());
     }
 
-    /** Ends a member by SIGTERM. */
+    /** Stops a member with SIGTERM. */
     public void stop(int member) {
         int exit = process(member).stop();
         nodes.get(member).process = null;
         if (exit != 0 && exit != 143) throw new IllegalStateException("member " + member + " ended with " + exit);
     }
 
-    /** Ends a member by SIGKILL. */
+    /** Kills a member with SIGKILL. */
     public void kill(int member) {
         process(member).kill();
         nodes.get(member).process = null;
     }
 
-    /** Starts a member again on what it left, by this server, and waits until it serves. */
+    /** Restarts a member on its existing data with the given server, and waits until it serves. */
     public void start(int member, ServerCommand command) throws StartFailure {
         Node node = nodes.get(member);
         node.process = ServerProcess.launch(command, node.setup);
         node.process.requireReady(SETTLE_MAX);
     }
 
-    /** Starts all members, none of which runs, and waits until all serve: none does before most of them run. */
+    /**
+     * Starts all members, which must be stopped, and only then waits for them, since none serves until a majority is
+     * running.
+     */
     public void startAll(List<ServerCommand> commands) throws StartFailure {
         for (int i = 0; i < commands.size(); i++) {
             Node node = nodes.get(i);
@@ -242,7 +245,7 @@ public final class Cluster implements AutoCloseable {
         for (int i = 0; i < commands.size(); i++) process(i).requireReady(SETTLE_MAX);
     }
 
-    /** Waits until all running members name the same leader, and says which one. */
+    /** Waits until all running members report the same leader, and returns it. */
     public int awaitLeader() {
         int[] leader = {-1};
         Waiting.until("one leader that all members know", SETTLE_MAX, () -> {
@@ -269,7 +272,7 @@ public final class Cluster implements AutoCloseable {
         return number < 0 ? Optional.empty() : Optional.of(number);
     }
 
-    /** Waits until all running members are at one revision with one hash; nobody may write meanwhile. */
+    /** Waits until all running members have the same revision and hash. There must be no concurrent writes. */
     public long awaitEqualHashes() {
         long[] hash = {0};
         Waiting.until("equal hashes on all members: " + hashes(), SETTLE_MAX, () -> {
@@ -280,7 +283,7 @@ public final class Cluster implements AutoCloseable {
         return hash[0];
     }
 
-    /** Revision and hash of each running member, empty for one that gives none. */
+    /** The revision and hash of each running member; empty for a member that does not return them. */
     public Map<String, String> hashes() {
         Map<String, String> all = new TreeMap<>();
         for (int i = 0; i < nodes.size(); i++) {

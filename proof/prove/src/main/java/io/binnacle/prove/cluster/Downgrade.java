@@ -8,13 +8,13 @@ import io.binnacle.prove.process.Waiting;
 import java.time.Duration;
 import java.util.List;
 
-/** The steps before servers of 3.7 may hand their directories to etcd 3.6. Any thread. */
+/** The steps required before 3.7 servers can hand their data directories over to etcd 3.6. Thread-safe. */
 public final class Downgrade {
     private static final Duration STEP_MAX = Duration.ofSeconds(30);
 
     private Downgrade() {}
 
-    /** Asks the cluster for it, through any member. */
+    /** Enables the downgrade through any member. */
     public static void enable(EtcdClient client) {
         DowngradeRequest enable = DowngradeRequest.newBuilder()
                 .setAction(DowngradeRequest.DowngradeAction.ENABLE)
@@ -25,8 +25,8 @@ public final class Downgrade {
     }
 
     /**
-     * Waits until a member's directory can be handed over: its storage version fell, and a snapshot holds all that came
-     * before, since 3.6 refuses entries of 3.7.
+     * Waits until a member's directory can be handed over: its storage version has been lowered, and a snapshot covers
+     * all earlier entries, since 3.6 rejects 3.7 entries.
      */
     public static void awaitReady(EtcdClient client, ServerLog log) {
         awaitStorageVersion(client, "3.6.0");
@@ -42,7 +42,7 @@ public final class Downgrade {
         return at;
     }
 
-    /** Waits until a member says this storage version. */
+    /** Waits until a member reports the given storage version. */
     public static void awaitStorageVersion(EtcdClient client, String version) {
         Waiting.until(
                 "storage version " + version,

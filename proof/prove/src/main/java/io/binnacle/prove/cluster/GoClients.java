@@ -18,12 +18,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Etcd's own Go client on all members of a cluster, as its etcdctl uses it: a watch that must hear of every write once
- * and in order, and a lease that is kept alive and must not end, whatever happens to members meanwhile. One thread.
+ * Runs etcd's own Go client, through its etcdctl, against all members of a cluster. Whatever happens to the members, a
+ * watch must receive every write once and in order, and a lease that is kept alive must not expire. Not thread-safe.
  */
 final class GoClients implements AutoCloseable {
     private static final Duration HEARD_MAX = Duration.ofSeconds(60);
-    // longer than any step keeps a member from its leader, shorter than all of them
+    // longer than any one step cuts a member off from its leader, shorter than all steps
     private static final int LEASE_SECONDS = 25;
     private static final Pattern MOD_REVISION = Pattern.compile("\"mod_revision\":(\\d+)");
     private static final Pattern LEASE = Pattern.compile("lease ([0-9a-f]+) granted");
@@ -35,7 +35,7 @@ final class GoClients implements AutoCloseable {
     private final Process keepAlive;
     private Process watch;
 
-    /** Watches a prefix from the first revision on; the directory is for what the tools print. */
+    /** Watches a prefix from the first revision. The directory receives the tools' output. */
     GoClients(RealEtcd etcd, List<String> addresses, String prefix, Path directory) {
         this.etcdctl = List.of(etcd.ctl(), "--endpoints=" + String.join(",", addresses));
         this.prefix = prefix;
@@ -70,7 +70,7 @@ final class GoClients implements AutoCloseable {
     }
 
     /**
-     * A watch of etcdctl ends when its member has lost the leader; then a script begins another behind the last event.
+     * An etcdctl watch exits when its member loses the leader, so restart it after the last event, as a script would.
      */
     private boolean heardOf(Collection<Long> written) {
         List<Long> revisions = revisions();
@@ -78,7 +78,7 @@ final class GoClients implements AutoCloseable {
         return new HashSet<>(revisions).containsAll(written);
     }
 
-    /** Waits until the watch has heard of these revisions; the answer is empty, or what it or the lease did wrong. */
+    /** Waits until the watch has received these revisions. Returns any watch or lease failure, or empty on success. */
     Optional<String> wrong(Collection<Long> written) {
         if (!tool("lease", "timetolive", lease).contains("remaining")) {
             return Optional.of("etcdctl could not keep its lease alive");

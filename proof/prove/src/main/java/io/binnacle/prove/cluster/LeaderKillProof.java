@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Kills the leader of three members under load, again and again: writes must resume within two election timeouts,
- * counted from the kill to the first acknowledgement of a put begun later, nothing acknowledged may be lost, and no
- * member may give a stale answer. One thread; used once.
+ * Repeatedly kills the leader of a three-member cluster under load. Writes must resume within two election timeouts,
+ * measured from the kill to the first acknowledgement of a put started after it. No acknowledged write may be lost, and
+ * no member may return a stale response. Not thread-safe; single use.
  */
 public final class LeaderKillProof {
     private static final int MEMBERS = 3;
     private static final int WRITERS = 6;
     private static final int WARM_PUTS = 50;
     private static final Duration TRY_MAX = Duration.ofMillis(200);
-    private static final Duration RESUME_MAX = Duration.ofSeconds(2); // two of etcd's default election timeouts
+    private static final Duration RESUME_MAX = Duration.ofSeconds(2); // twice etcd's default election timeout
     private static final Duration RESUME_WAIT = Duration.ofSeconds(30);
 
     private final ServerCommand command;
@@ -33,7 +33,7 @@ public final class LeaderKillProof {
         this.directory = directory;
     }
 
-    /** Kills that often; the answer is empty, or what went wrong. */
+    /** Performs the given number of kills. Returns a description of the failure, or empty on success. */
     public Optional<String> run(int kills) throws StartFailure {
         try (Cluster cluster = Cluster.found(directory, Collections.nCopies(MEMBERS, command), List.of());
                 SteadyWriters writers = new SteadyWriters(cluster.addresses(), WRITERS, TRY_MAX);
@@ -66,7 +66,7 @@ public final class LeaderKillProof {
         }
     }
 
-    /** How long each kill stopped the writes. */
+    /** How long writes stalled after each kill. */
     public List<Duration> gaps() {
         return List.copyOf(gaps);
     }

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Who belongs to a cluster, asked and changed by real {@code etcdctl}. One thread. */
+/** Queries and changes a cluster's membership with the real {@code etcdctl}. Not thread-safe. */
 final class Membership {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final Pattern INITIAL_CLUSTER = Pattern.compile("ETCD_INITIAL_CLUSTER=\"([^\"]*)\"");
@@ -34,7 +34,7 @@ final class Membership {
         return ToolRun.of(command);
     }
 
-    /** Repeats a change while the cluster says that it is not yet sure of its members. */
+    /** Retries a change while the cluster reports that its members are not yet known to be ready. */
     private String change(int through, String... words) {
         ToolRun[] last = new ToolRun[1];
         Waiting.until("etcdctl " + String.join(" ", words), CHANGE_MAX, () -> {
@@ -52,7 +52,7 @@ final class Membership {
         return last[0].output();
     }
 
-    /** Adds a member; what it is to be told of the cluster. */
+    /** Adds a member and returns the initial cluster setting to start it with. */
     String add(int through, int member, boolean learner) {
         List<String> words =
                 new ArrayList<>(List.of("member", "add", "m" + member, "--peer-urls=" + cluster.peerUrl(member)));
@@ -79,7 +79,7 @@ final class Membership {
         change(leader, "move-leader", id(leader, to));
     }
 
-    /** The members as this one lists them. */
+    /** The member list as reported by the given member. */
     List<JsonNode> list(int through) {
         String json = ctl(through, "member", "list", "-w", "json").output();
         try {
@@ -91,7 +91,7 @@ final class Membership {
         }
     }
 
-    /** The id of a member in hexadecimal, by its name. */
+    /** Looks up a member's hexadecimal id by its name. */
     String id(int through, int member) {
         Optional<JsonNode> found = list(through).stream()
                 .filter(node -> node.path("name").asText().equals("m" + member))

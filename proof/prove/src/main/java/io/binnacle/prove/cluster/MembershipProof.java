@@ -14,16 +14,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Members come, move and go under continuous writes: one grows to five, a learner among them; leaders are moved and
- * removed; a dead member is replaced; five shrink to one. Then quorums are lost, and a lone survivor is made a cluster
- * of its own. Nothing acknowledged is lost and all members have the same keys. All changes are made by real
- * {@code etcdctl}. One thread; used once.
+ * Adds, moves and removes members under continuous writes. The cluster grows from one member to five, including a
+ * learner; leadership is transferred and leaders are removed; a dead member is replaced; and the cluster shrinks back
+ * to one. Then quorum is lost, and a lone survivor is turned into a new cluster. No acknowledged write may be lost, and
+ * all members must have the same keys. All changes use the real {@code etcdctl}. Not thread-safe; single use.
  */
 public final class MembershipProof {
     private static final int PLACES = 5;
     private static final int WRITERS = 2;
     private static final int PUTS_BETWEEN = 30;
-    /** What a leader that is handing over, or is not a member any more, says of a put; etcd's clients see it too. */
+    /**
+     * The error for a put sent to a leader that is transferring leadership or has been removed. etcd's clients see it
+     * too.
+     */
     private static final String DROPPED = "2: raft proposal dropped";
 
     private static final Duration TRY_MAX = Duration.ofSeconds(1);
@@ -42,7 +45,7 @@ public final class MembershipProof {
         this.directory = directory;
     }
 
-    /** Runs it; the answer is empty, or what went wrong. */
+    /** Runs the proof. Returns a description of the failure, or empty on success. */
     public Optional<String> run() throws StartFailure, IOException {
         try (Cluster cluster = Cluster.foundOne(directory, server, PLACES, List.of())) {
             Membership members = new Membership(cluster, tools);
@@ -142,7 +145,9 @@ public final class MembershipProof {
         cluster.wipe(member);
     }
 
-    /** Two of three die: nothing is acknowledged and stale reads work; one comes back and all goes on. */
+    /**
+     * Two of three members die: nothing is acknowledged, but stale reads work. When one returns, the cluster recovers.
+     */
     private void loseTheQuorum(Cluster cluster, Membership members) throws StartFailure {
         int survivor = cluster.awaitLeader();
         List<Integer> others = new ArrayList<>();
@@ -180,7 +185,8 @@ public final class MembershipProof {
     }
 
     /**
-     * All but one are lost for good, and it goes on as a cluster of its own, with all that it had and under its ids.
+     * All members but one are lost permanently. The survivor continues as a single-member cluster, keeping its data and
+     * ids.
      */
     private void forceNewCluster(Cluster cluster, Membership members) throws StartFailure {
         int survivor = cluster.awaitLeader();
@@ -204,7 +210,7 @@ public final class MembershipProof {
         steps.add("m" + survivor + " made a cluster of its own");
     }
 
-    /** A member that runs, but this one. */
+    /** A running member other than the given one. */
     private static int another(Cluster cluster, int but) {
         for (int member = 0; member < cluster.size(); member++) {
             if (member != but && cluster.runs(member)) return member;
@@ -235,7 +241,7 @@ public final class MembershipProof {
         steps.add(step + ": " + writers.acknowledged() + " puts acknowledged, " + writers.retries() + " tried again");
     }
 
-    /** What was done. */
+    /** The steps performed. */
     public List<String> steps() {
         return List.copyOf(steps);
     }

@@ -13,11 +13,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A cluster of different servers: each leads once, each is away for so long that only a snapshot brings it back, each
- * is killed as the leader; after every step all members have equal hashes at one revision. One thread; used once.
+ * Runs a cluster of different server implementations. Each member leads once, stays down long enough to need a
+ * snapshot, and is killed while leader. After every step all members must have the same hash at the same revision. Not
+ * thread-safe; single use.
  */
 public final class MixedProof {
-    /** So little of the log is kept that a member that was away needs a snapshot. */
+    /** Retains so little of the log that a member that was down needs a snapshot. */
     private static final List<String> FLAGS = List.of("--snapshot-count=50", "--snapshot-catchup-entries=10");
 
     private static final int REQUESTS = 80;
@@ -30,10 +31,10 @@ public final class MixedProof {
     private final List<String> flags = new ArrayList<>(FLAGS);
 
     /**
-     * Of an empty directory.
+     * The directory must be empty.
      *
-     * @param authRecords whether all servers have the auth service
-     * @param more flags of every member
+     * @param authRecords whether all servers implement the auth service
+     * @param more additional flags for every member
      */
     public MixedProof(List<ServerCommand> commands, Path directory, long seed, boolean authRecords, List<String> more) {
         flags.addAll(more);
@@ -43,7 +44,7 @@ public final class MixedProof {
         this.authRecords = authRecords;
     }
 
-    /** Runs it; the answer is empty, or what went wrong. */
+    /** Runs the proof. Returns a description of the failure, or empty on success. */
     public Optional<String> run() throws StartFailure {
         try (Cluster cluster = Cluster.found(directory, commands, flags)) {
             for (int member = 0; member < cluster.size(); member++) {
@@ -70,7 +71,7 @@ public final class MixedProof {
         }
     }
 
-    /** A member that was away long enough gets the database from this leader. */
+    /** Keeps a member down long enough that it receives a snapshot from the given leader. */
     private void bringBack(Cluster cluster, int member, int leader) throws StartFailure {
         cluster.stop(member);
         lead(cluster, leader);

@@ -20,10 +20,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A living cluster of three moves from one server to another member by member, under continuous writes, as people do
- * it: an old member is started again in between, and one step is undone and done again. A client of an old member names
- * a role in Latin-1, one of a new member wants to read the future. Nothing acknowledged is lost, and all members have
- * equal hashes after each step. One thread; used once.
+ * Migrates a live three-member cluster from one server to another, member by member and under continuous writes, as
+ * operators would: an old member is restarted along the way, and one step is rolled back and redone. A client of an old
+ * member uses a Latin-1 role name, and a client of a new member reads a future revision. No acknowledged write may be
+ * lost, and all members must have equal hashes after each step. Not thread-safe; single use.
  */
 public final class MoveProof {
     private static final int MEMBERS = 3;
@@ -31,7 +31,7 @@ public final class MoveProof {
     private static final int PUTS_BETWEEN = 50;
     private static final Duration TRY_MAX = Duration.ofSeconds(1);
     private static final Duration PROGRESS_MAX = Duration.ofSeconds(30);
-    /** A role's name in field 1, where the request has it, but with any bytes. */
+    /** Carries the role name in field 1, like the request, but allows arbitrary bytes. */
     private static final Role LATIN = Role.newBuilder()
             .setName(ByteString.copyFrom(new byte[] {'c', 'a', 'f', (byte) 0xe9}))
             .build();
@@ -41,14 +41,14 @@ public final class MoveProof {
     private final Path directory;
     private final List<String> steps = new ArrayList<>();
 
-    /** From {@code old} to {@code next}; {@code directory} must be empty. */
+    /** Migrates from {@code old} to {@code next}; {@code directory} must be empty. */
     public MoveProof(ServerCommand old, ServerCommand next, Path directory) {
         this.old = old;
         this.next = next;
         this.directory = directory;
     }
 
-    /** Runs it; the answer is empty, or what went wrong after which steps. */
+    /** Runs the proof. Returns the failure and the steps leading to it, or empty on success. */
     public Optional<String> run() throws StartFailure {
         try (Cluster cluster =
                 Cluster.found(directory, Collections.nCopies(MEMBERS, old), List.of("--snapshot-count=200"))) {
@@ -76,9 +76,7 @@ public final class MoveProof {
         }
     }
 
-    /**
-     * Asks for a write together with a read of a revision that is still to come: refused, by all members or by none.
-     */
+    /** Sends a write together with a read of a future revision. Either all members must reject it, or none. */
     private static void readAhead(Cluster cluster, int member) {
         ByteString key = ByteString.copyFromUtf8("ahead");
         TxnRequest request = TxnRequest.newBuilder()

@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Network namespaces on one bridge, so that the way from one member to another can be cut, in either direction alone,
- * while clients outside reach all of them. Needs root, {@code ip} and {@code tc}. One thread.
+ * Network namespaces on one bridge, so that each direction of a link between members can be cut separately while
+ * outside clients still reach every member. Requires root, {@code ip} and {@code tc}. Not thread-safe.
  */
 public final class Namespaces implements AutoCloseable {
     private static final Pattern DROPPED = Pattern.compile("dropped (\\d+)");
@@ -24,7 +24,7 @@ public final class Namespaces implements AutoCloseable {
         this.subnet = "10.231." + ProcessHandle.current().pid() % 250 + ".";
     }
 
-    /** Makes namespaces; empty where this machine does not allow it. */
+    /** Creates the namespaces; empty if this machine does not allow it. */
     public static Optional<Namespaces> create(int size) {
         Namespaces made = new Namespaces(size);
         try {
@@ -54,7 +54,7 @@ public final class Namespaces implements AutoCloseable {
         return prefix + "br";
     }
 
-    /** This side's end of the link into a namespace. */
+    /** The host-side end of the link into a namespace. */
     private String outside(int number) {
         return prefix + "v" + number;
     }
@@ -68,26 +68,29 @@ public final class Namespaces implements AutoCloseable {
         return subnet + (number + 1);
     }
 
-    /** The addresses of all. */
+    /** The addresses of all namespaces. */
     public List<String> hosts() {
         List<String> hosts = new ArrayList<>();
         for (int i = 0; i < size; i++) hosts.add(host(i));
         return hosts;
     }
 
-    /** The same server, started inside a namespace; its process is the server itself. */
+    /** Wraps a server command to run inside a namespace. The resulting process is the server itself. */
     public ServerCommand inside(int number, ServerCommand command) {
         List<String> line = new ArrayList<>(List.of("ip", "netns", "exec", name(number)));
         line.addAll(command.command());
         return new ServerCommand(command.name(), command.version(), line);
     }
 
-    /** Drops what one sends to another; the way back stays open, though TCP gets no answers on it. */
+    /**
+     * Drops packets from one namespace to another. The reverse direction stays open, although its TCP segments go
+     * unacknowledged.
+     */
     public void cut(int from, int to) {
         inside(from, "ip", "route", "add", "blackhole", host(to) + "/32");
     }
 
-    /** Cuts one off from all others, both ways. */
+    /** Cuts a namespace off from all others in both directions. */
     public void isolate(int number) {
         for (int other = 0; other < size; other++) {
             if (other != number) {
@@ -98,8 +101,8 @@ public final class Namespaces implements AutoCloseable {
     }
 
     /**
-     * Makes the way into each so narrow that packets wait for others, and are lost where too many wait. On this side of
-     * the link: a sender whose own queue is full would wait instead.
+     * Throttles the link into each namespace so that packets queue up and are dropped when the queue is full. Applied
+     * on the host side of the link, because a sender whose own queue is full would block instead.
      */
     public void narrow() {
         for (int number = 0; number < size; number++) {
@@ -120,7 +123,7 @@ public final class Namespaces implements AutoCloseable {
         }
     }
 
-    /** What was lost since the ways were made narrow, in packets. */
+    /** The number of packets dropped since the links were throttled. */
     public long lost() {
         long lost = 0;
         for (int number = 0; number < size; number++) {
@@ -131,12 +134,12 @@ public final class Namespaces implements AutoCloseable {
         return lost;
     }
 
-    /** Makes every way wide again. */
+    /** Removes the throttling from all links. */
     public void widen() {
         for (int number = 0; number < size; number++) run("tc", "qdisc", "del", "dev", outside(number), "root");
     }
 
-    /** Opens every way again. */
+    /** Restores all cut links. */
     public void heal() {
         for (int from = 0; from < size; from++) {
             for (String route : inside(from, "ip", "route", "show", "type", "blackhole")
@@ -163,7 +166,7 @@ public final class Namespaces implements AutoCloseable {
         ToolRun.of(List.of(command)).output();
     }
 
-    /** Removes what there is of them; the servers inside must have ended. */
+    /** Removes the namespaces, even if only partly created. The servers inside must have exited. */
     @Override
     public void close() {
         for (int i = 0; i < size; i++) ToolRun.of(List.of("ip", "netns", "del", name(i)));

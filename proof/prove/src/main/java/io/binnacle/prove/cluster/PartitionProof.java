@@ -19,10 +19,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Three members in namespaces under continuous writes, through one trouble after the other: the leader cut off, a
- * follower cut off, a one-way link, links that delay and lose packets, a stopped process, all killed at once. Nothing
- * acknowledged may be lost, no member may give a stale answer, none that is cut off may answer a linearizable request
- * at all, and etcd's Go client must miss no event and keep its lease. One thread; used once.
+ * Runs three members in namespaces under continuous writes through a series of faults: an isolated leader, an isolated
+ * follower, a one-way link, links that delay and drop packets, a suspended process, and all members killed at once. No
+ * acknowledged write may be lost, no member may return a stale response, no isolated member may serve a linearizable
+ * request at all, and etcd's Go client must miss no event and keep its lease. Not thread-safe; single use.
  */
 public final class PartitionProof {
     private static final int MEMBERS = 3;
@@ -39,8 +39,8 @@ public final class PartitionProof {
     private final List<String> steps = new ArrayList<>();
 
     /**
-     * {@code directory} must be empty; the network has three namespaces and nothing cut; the Go client is that of
-     * {@code etcd}.
+     * {@code directory} must be empty, and the network must have three namespaces and no cut links. {@code etcd}
+     * supplies the Go client.
      */
     public PartitionProof(ServerCommand command, RealEtcd etcd, Namespaces network, Path directory) {
         this.command = command;
@@ -49,7 +49,7 @@ public final class PartitionProof {
         this.directory = directory;
     }
 
-    /** Runs it; the answer is empty, or what went wrong. */
+    /** Runs the proof. Returns a description of the failure, or empty on success. */
     public Optional<String> run() throws StartFailure {
         List<ServerCommand> commands = new ArrayList<>();
         for (int i = 0; i < MEMBERS; i++) commands.add(network.inside(i, command));
@@ -85,7 +85,7 @@ public final class PartitionProof {
         }
     }
 
-    /** What was gone through, with figures. */
+    /** The steps performed, with measurements. */
     public List<String> steps() {
         return List.copyOf(steps);
     }

@@ -44,8 +44,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a cluster refuses and in which words: the same requests to the same members of a cluster of either
- * implementation, in the same states. The answers are compared by the caller. One thread; used once.
+ * Records which requests a cluster rejects and with which messages. For either implementation, sends the same requests
+ * to the same members in the same states; the caller compares the responses. Not thread-safe; single use.
  */
 public final class RefusalProof {
     private static final String CLUSTER = "/etcdserverpb.Cluster/";
@@ -68,13 +68,13 @@ public final class RefusalProof {
         this.directory = directory;
     }
 
-    /** Asks; what was asked and how it ended, in order. */
+    /** Sends the requests and returns each with its outcome, in order. */
     public Map<String, String> run() throws StartFailure {
         try (Cluster cluster = Cluster.foundOne(directory, server, 4, List.of())) {
             Membership members = new Membership(cluster, tools);
             alone(cluster);
             for (int member = 1; member <= 2; member++) cluster.join(member, server, members.add(0, member, false));
-            Waiting.pause(HEALTHY_AFTER); // for as long members must have been connected to count
+            Waiting.pause(HEALTHY_AFTER); // members must be connected this long to count
             int leader = cluster.awaitLeader();
             int follower = (leader + 1) % 3;
             membership(cluster, "leader", leader);
@@ -209,7 +209,7 @@ public final class RefusalProof {
                 MemberPromoteRequest.newBuilder().setID(other).build());
     }
 
-    /** Of a learner only three calls are answered. */
+    /** A learner serves only three calls. */
     private void learner(Cluster cluster) {
         Message read = RangeRequest.newBuilder().setKey(KEY).build();
         ask(cluster, "learner", 3, KV + "Range", read);
@@ -295,7 +295,7 @@ public final class RefusalProof {
         ask(cluster, "learner", 3, "/grpc.health.v1.Health/Check", HealthCheckRequest.getDefaultInstance());
     }
 
-    /** A second learner is refused, and so is one that has never been seen. */
+    /** Adding a second learner is rejected, as is promoting one that has never connected. */
     private void promotion(Cluster cluster, int leader, int follower) {
         ask(cluster, "leader", leader, CLUSTER + "MemberAdd", add(true, "http://127.0.0.1:1"));
         ask(cluster, "follower", follower, CLUSTER + "MemberAdd", add(true, "http://127.0.0.1:1"));
@@ -464,7 +464,7 @@ public final class RefusalProof {
                 LeaseRevokeRequest.newBuilder().setID(6).build());
     }
 
-    /** With one of three away no change may be made that needs all of them. */
+    /** With one of three members down, changes that need all three must be rejected. */
     private void oneMissing(Cluster cluster, int leader, int missing) {
         long away = id(cluster, leader, missing);
         long self = id(cluster, leader, leader);

@@ -11,17 +11,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Swaps the servers of three members one at a time, each on the directory of the one before, from one implementation to
- * the other and back, under continuous writes: nothing acknowledged is lost, no client gets a stale answer or an error
- * that it would not try again after, and each step stops the writes for less than an election timeout. On the way back
- * to etcd 3.6 the cluster is lowered first. One thread; used once.
+ * Swaps three members one at a time from one implementation to the other and back, on the same data directories and
+ * under continuous writes. No acknowledged write may be lost, no client may get a stale response or a non-retryable
+ * error, and each step must stall writes for less than an election timeout. The cluster is downgraded before returning
+ * to etcd 3.6. Not thread-safe; single use.
  */
 public final class RollingProof {
     private static final int MEMBERS = 3;
     private static final int WRITERS = 4;
     private static final int PUTS_BETWEEN = 100;
     private static final Duration TRY_MAX = Duration.ofMillis(500);
-    /** An election timeout: how long a step may stop the writes on a machine with nothing else to do. */
+    /** One election timeout: the longest a step may stall writes on an otherwise idle machine. */
     public static final Duration GAP_MAX = Duration.ofSeconds(1);
 
     private static final Duration PROGRESS_MAX = Duration.ofSeconds(30);
@@ -32,7 +32,7 @@ public final class RollingProof {
     private final Duration gapMax;
     private final List<String> gaps = new ArrayList<>();
 
-    /** {@code directory} must be empty; no step may stop the writes for longer than {@code gapMax}. */
+    /** {@code directory} must be empty; no step may stall writes for longer than {@code gapMax}. */
     public RollingProof(ServerCommand first, ServerCommand second, Path directory, Duration gapMax) {
         this.first = first;
         this.second = second;
@@ -40,7 +40,7 @@ public final class RollingProof {
         this.gapMax = gapMax;
     }
 
-    /** There and back; the answer is empty, or what went wrong. */
+    /** Swaps the servers and swaps them back. Returns a description of the failure, or empty on success. */
     public Optional<String> run() throws StartFailure {
         try (Cluster cluster = Cluster.found(directory, Collections.nCopies(MEMBERS, first), List.of());
                 SteadyWriters writers = new SteadyWriters(cluster.addresses(), WRITERS, TRY_MAX);
@@ -93,7 +93,7 @@ public final class RollingProof {
         Waiting.until(PUTS_BETWEEN + " more puts", PROGRESS_MAX, () -> writers.acknowledged() >= enough);
     }
 
-    /** How long each step stopped the writes. */
+    /** How long each step stalled writes. */
     public List<String> gaps() {
         return List.copyOf(gaps);
     }

@@ -20,12 +20,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writers that never stop: each puts new keys one after the other and turns to the next member when one fails, as a
- * client with a list of endpoints does. They remember what was acknowledged, when the last acknowledgement came, and
- * every error that such a client must not see. Started and stopped by one thread.
+ * Continuous writers. Each puts new keys sequentially and fails over to the next member on error, like a client with an
+ * endpoint list. They record the acknowledged puts, the time of the last acknowledgement, and any error that such a
+ * client should never see. Started and stopped by one thread.
  */
 public final class SteadyWriters implements AutoCloseable {
-    /** What their keys begin with. */
+    /** The prefix of their keys. */
     public static final String PREFIX = "steady/";
 
     private static final int UNAVAILABLE = 14;
@@ -43,7 +43,7 @@ public final class SteadyWriters implements AutoCloseable {
     private final AtomicLong resumedNanos = new AtomicLong();
     private volatile boolean stopping;
 
-    /** Starts that many writers against these members; a try that takes longer than {@code tryMax} is given up. */
+    /** Starts the given number of writers against these members. Each attempt times out after {@code tryMax}. */
     public SteadyWriters(List<String> addresses, int writers, Duration tryMax) {
         for (int i = 0; i < writers; i++) {
             List<EtcdClient> own = addresses.stream()
@@ -94,19 +94,21 @@ public final class SteadyWriters implements AutoCloseable {
         if (began > markNanos.get()) resumedNanos.compareAndSet(0, now);
     }
 
-    /** From now on, the first acknowledgement of a put that begins later is what {@link #resumedAfter} waits for. */
+    /**
+     * Marks the current time; {@link #resumedAfter} then waits for the first acknowledgement of a put started later.
+     */
     public void mark() {
         resumedNanos.set(0);
         markNanos.set(System.nanoTime());
     }
 
-    /** Time from {@link #mark} to the first acknowledgement of a put begun later; null while there is none. */
+    /** The time from {@link #mark} to the first acknowledgement of a put started later; null until one arrives. */
     public @Nullable Duration resumedAfter() {
         long resumed = resumedNanos.get();
         return resumed == 0 ? null : Duration.ofNanos(resumed - markNanos.get());
     }
 
-    /** The longest time without any acknowledgement since the last call of this. */
+    /** The longest time without an acknowledgement since this method was last called. */
     public Duration takeLongestGap() {
         return Duration.ofNanos(longestGapNanos.getAndSet(0));
     }
@@ -121,17 +123,17 @@ public final class SteadyWriters implements AutoCloseable {
         return List.copyOf(acknowledged.values());
     }
 
-    /** How many tries failed in a way that a client tries again. */
+    /** The number of attempts that failed with a retryable error. */
     public long retries() {
         return retries.get();
     }
 
-    /** Errors that a client does not try again after. */
+    /** The non-retryable errors. */
     public List<String> wrongErrors() {
         return List.copyOf(wrong);
     }
 
-    /** Ends the writers and waits for them. */
+    /** Stops the writers and waits for them. */
     public void stop() {
         stopping = true;
         for (Thread thread : threads) {
@@ -144,7 +146,7 @@ public final class SteadyWriters implements AutoCloseable {
         }
     }
 
-    /** Acknowledged puts that this member does not have; after {@link #stop}. */
+    /** The acknowledged puts missing from this member. Call after {@link #stop}. */
     public List<String> lost(EtcdClient member) {
         RangeResponse all = member.everything();
         Map<String, KeyValue> present = new HashMap<>();

@@ -12,21 +12,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Clients that read and change a few keys through every member, whatever happens to it, and write down what they were
- * told: at the end all of it must have one order, so an answer that was stale at any time is found. Started and stopped
- * by one thread.
+ * Clients that read and modify a few keys through every member, whatever happens to it, and record the responses. The
+ * final history must be linearizable, so a stale response at any time is detected. Started and stopped by one thread.
  */
 final class Witnesses implements AutoCloseable {
     private static final int CLIENTS_PER_MEMBER = 2;
-    private static final long FIRST_REVISION = 2; // of the first change of an empty store
+    private static final long FIRST_REVISION = 2; // the first change to an empty store
     private static final Duration PACE = Duration.ofMillis(10);
 
     private final List<EtcdClient> members;
     private final RecordingClients clients;
 
     /**
-     * Starts them on members whose store is empty; a request that takes longer than {@code tryMax} has an unknown
-     * outcome.
+     * Starts the clients against members with an empty store. A request that takes longer than {@code tryMax} has an
+     * unknown outcome.
      */
     Witnesses(List<String> addresses, Duration tryMax) {
         members = addresses.stream()
@@ -41,13 +40,14 @@ final class Witnesses implements AutoCloseable {
         return clients.recorded();
     }
 
-    /** Ends them and waits for them. */
+    /** Stops the clients and waits for them. */
     void stop() {
         clients.stop();
     }
 
     /**
-     * After {@link #stop}, when nobody else writes either and all members serve: empty, or what they were told wrongly.
+     * Describes any incorrect response, or returns empty. Call after {@link #stop}, with no other writers and all
+     * members serving.
      */
     Optional<String> wrong(Cluster cluster) {
         List<Operation> history = new ArrayList<>(clients.stop());

@@ -1,7 +1,7 @@
 /**
- * Proofs on clusters of whole server processes, ours and real etcd's mixed: {@link io.binnacle.prove.cluster.Cluster}
- * runs the members, {@link io.binnacle.prove.cluster.SteadyWriters} writes meanwhile and knows what was acknowledged.
- * Knows nothing of what is inside a server.
+ * Proofs on clusters of real server processes that mix Binnacle and etcd. {@link io.binnacle.prove.cluster.Cluster}
+ * runs the members, while {@link io.binnacle.prove.cluster.SteadyWriters} writes to them and tracks acknowledgements.
+ * Does not depend on server internals.
  */
 @NullMarked
 package io.binnacle.prove.cluster;

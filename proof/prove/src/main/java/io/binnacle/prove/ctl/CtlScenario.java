@@ -25,17 +25,17 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a list of real {@code etcdctl} commands against a fresh member and gives every output, with what may differ
- * between two right servers masked: times, ports, sizes, log positions, generated lease ids. One thread.
+ * Runs a list of real {@code etcdctl} commands against a fresh member and returns every output, masking values that may
+ * differ between two correct servers: times, ports, sizes, log positions and generated lease ids. Not thread-safe.
  *
- * <p>A script line is a command; {@code |} separates it from text for standard input in which {@code ;} stands for a
- * line end. {@code $1} is the first lease id granted so far, and {@code {dir}} a directory of the run's own.
+ * <p>Each script line is a command. {@code |} separates it from its standard input, in which {@code ;} stands for a
+ * newline. {@code $1} is the first lease id granted, and {@code {dir}} is a directory private to the run.
  */
 public final class CtlScenario {
     private static final int WATCH_SECONDS = 2;
     private static final Pattern GRANTED = Pattern.compile("lease ([0-9a-f]+) granted|\"ID\":([0-9]+),\"TTL\"");
 
-    /** What is replaced in outputs, in this order. */
+    /** The replacements applied to outputs, in order. */
     private static final Map<Pattern, String> MASKS = masks();
 
     private final RealEtcd tools;
@@ -49,7 +49,7 @@ public final class CtlScenario {
         this(tools, server, null, directory);
     }
 
-    /** With {@code grpc-proxy} of some program between the tool and the server. */
+    /** Places the given program's {@code grpc-proxy} between the tool and the server. */
     public CtlScenario(RealEtcd tools, ServerCommand server, @Nullable ServerCommand proxy, Path directory) {
         this.tools = tools;
         this.server = server;
@@ -74,12 +74,12 @@ public final class CtlScenario {
         return masks;
     }
 
-    /** The script that comes with this class. */
+    /** The script bundled with this class. */
     public static List<String> script() throws IOException {
         return script("scenario.txt");
     }
 
-    /** Another one. */
+    /** Loads a bundled script by name. */
     public static List<String> script(String name) throws IOException {
         try (InputStream in = CtlScenario.class.getResourceAsStream(name)) {
             if (in == null) throw new IOException(name + " is not beside its class");
@@ -87,7 +87,7 @@ public final class CtlScenario {
         }
     }
 
-    /** Runs a script; the answer has one text a command, by its number and line. */
+    /** Runs a script and returns each command's output, keyed by its number and line. */
     public Map<String, String> run(List<String> script) throws StartFailure {
         Map<String, String> outputs = new TreeMap<>();
         try (ServerProcess process =
@@ -123,7 +123,7 @@ public final class CtlScenario {
         String text = filled(bar < 0 ? line : line.substring(0, bar));
         boolean offline = text.startsWith("utl ");
         if (text.startsWith("watch ")) {
-            command.addAll(List.of("timeout", Integer.toString(WATCH_SECONDS))); // a watch ends by being ended
+            command.addAll(List.of("timeout", Integer.toString(WATCH_SECONDS))); // a watch runs until it is killed
         }
         command.add(offline ? tools.utl() : tools.ctl());
         if (!offline) command.add("--endpoints=" + endpoint);
@@ -136,7 +136,7 @@ public final class CtlScenario {
             String decimal = granted.group(2);
             leases.add(decimal == null ? granted.group(1) : Long.toHexString(Long.parseLong(decimal)));
         }
-        // Etcd names a lease's keys in no order.
+        // etcd lists a lease's keys in arbitrary order.
         String stdout = text.startsWith("lease timetolive")
                 ? run.stdout().lines().sorted().collect(joining("\n"))
                 : run.stdout();

@@ -1,8 +1,8 @@
 /**
- * A scenario of the real etcdctl against two servers, with equal outputs.
+ * Runs a scenario with the real etcdctl against two servers, expecting equal output.
  *
  * <p>Entry point: {@link io.binnacle.prove.ctl.CtlScenario}. Owning thread: the caller's, unless a class says
- * otherwise. Must not know: the API.
+ * otherwise. Must not depend on the API.
  */
 @NullMarked
 package io.binnacle.prove.ctl;

@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Calls of every method. Their messages are tamed only as far as two members must be comparable and go on serving: no
- * lease ends during the run, no id is left to chance, no lock is waited for, a new member has no vote.
+ * Generates calls to every method. Messages are constrained only enough to keep two members comparable and serving: no
+ * lease expires during the run, no id is chosen at random, no call waits for a lock, and new members do not vote.
  */
 final class ExtremeCalls {
     private static final List<FileDescriptor> FILES = List.of(
@@ -26,9 +26,9 @@ final class ExtremeCalls {
             V3electionpbProto.getDescriptor(),
             HealthProto.getDescriptor());
     private static final long TTL_SECONDS_MIN = 100_000;
-    /** Messages that clients of a stream send before they listen. */
+    /** The maximum number of messages a streaming client sends before it reads. */
     private static final int STREAMED_MAX = 4;
-    /** Each takes longer than a hundred others. */
+    /** Each of these takes longer than a hundred other calls. */
     private static final Set<String> SLOW =
             Set.of("Defragment", "Snapshot", "UserAdd", "UserChangePassword", "Authenticate", "Downgrade");
 
@@ -36,8 +36,8 @@ final class ExtremeCalls {
             List.of("token", "authorization", "hasleader", "client-api-version", "x-forwarded-for", "user-agent-x");
 
     /**
-     * No byte of these may change: members dial URLs, which are to stay on this machine; without a lease one is made by
-     * chance; odd alarms end etcd.
+     * Messages that must not be mutated. Members dial their URLs, which must stay on this machine; a missing lease
+     * would be replaced by a random one; and unusual alarms crash etcd.
      */
     private static final Set<String> INTACT =
             Set.of("MemberAdd", "MemberUpdate", "LeaseGrant", "Lock", "Campaign", "Proclaim", "Resign", "Alarm");
@@ -49,9 +49,9 @@ final class ExtremeCalls {
     /**
      * One call.
      *
-     * @param method what is called
-     * @param messages what is sent, in turn; one unless the client streams
-     * @param shown the first message, readable
+     * @param method the method to call
+     * @param messages the messages to send, in order; exactly one unless the client streams
+     * @param shown the first message in readable form
      * @param metadata header fields
      */
     record Request(MethodDescriptor method, List<byte[]> messages, String shown, Map<String, String> metadata) {
@@ -90,13 +90,13 @@ final class ExtremeCalls {
         return new Request(method, messages, first.toString(), metadata);
     }
 
-    /** What gRPC's own client can send; other bytes come over raw connections. */
+    /** Restricts text to what gRPC's own client can send. Other bytes are sent over raw connections. */
     private static String printable(String text) {
         String plain = text.replaceAll("[^ -~]", "");
         return plain.substring(0, Math.min(plain.length(), 4_000));
     }
 
-    /** Whether its messages have to stay as they are. */
+    /** Whether the method's messages must not be mutated. */
     static boolean isIntact(MethodDescriptor method) {
         return INTACT.contains(method.getName());
     }

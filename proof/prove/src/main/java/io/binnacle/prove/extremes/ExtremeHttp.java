@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Bytes of one HTTP/1 request each: to the paths of the client port, JSON among them, and to those of the peer port.
+ * Generates raw HTTP/1 requests for the client port's paths, including JSON requests, and for the peer port's paths.
  */
 final class ExtremeHttp {
     private static final List<String> CLIENT_PATHS = List.of(
@@ -118,16 +118,16 @@ final class ExtremeHttp {
         for (MethodDescriptor method : calls.methods()) methods.put(method.getFullName(), method);
     }
 
-    /** To a path of the client port that changes nothing. */
+    /** A request to a client port path that changes no state. */
     byte[] toClients() {
         return request(values.any(METHODS), odd(values.any(CLIENT_PATHS)), body());
     }
 
-    /** A request with JSON in it, whole; and whether its answer may never end. */
-    @SuppressWarnings("ArrayRecordComponent") // a carrier of bytes; never compared
+    /** A complete request with a JSON body, and whether its response may be endless. */
+    @SuppressWarnings("ArrayRecordComponent") // only carries bytes; never compared
     record Json(byte[] bytes, boolean streams) {}
 
-    /** A method's message as JSON, in a request that is odd as well unless {@code plain}. */
+    /** A method's message as JSON. The enclosing request is also unusual unless {@code plain} is true. */
     Json json(boolean plain) {
         Map.Entry<String, String> route = values.any(routes);
         MethodDescriptor method = methods.get(route.getValue());
@@ -148,12 +148,12 @@ final class ExtremeHttp {
         return new Json(whole, method.isServerStreaming() || method.isClientStreaming());
     }
 
-    /** To the port for other members. */
+    /** A request to the peer port. */
     byte[] toPeers() {
         return request(values.any(METHODS), odd(values.any(PEER_PATHS)), body());
     }
 
-    /** Documents of a field that cannot be there, each in the one before. */
+    /** Deeply nested JSON objects, each with a field that is invalid in that position. */
     private byte[] nested(MethodDescriptor method) {
         FieldDescriptor field = method.getInputType().getFields().isEmpty()
                 ? null

@@ -16,26 +16,26 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values at the ends of what a field can hold, mixed with a few ordinary ones, so that requests meet state. Draws from
- * one source of chance; not for two threads.
+ * Generates extreme field values, mixed with a few ordinary ones so that requests hit existing state. Uses a single
+ * random source. Not thread-safe.
  */
 final class ExtremeValues {
     private static final int DEPTH_MAX = 5;
     private static final int FIELDS_MAX = 400;
     /** Longer than any key that the database file can hold. */
     private static final int TEXT_MAX = 40_000;
-    /** As long as etcd survives it where a name becomes a key of its database. */
+    /** A length that etcd survives when a name becomes a database key. */
     private static final int TEXT_MAX_OF_ETCD = 30_000;
 
     private static final int LONG_BYTES = 1_000_000;
     private static final int MANY = 300;
     private static final int DEEP = 12_000;
-    /** As deep as requests that are not about keys are read. */
+    /** The nesting depth to which non-key requests are parsed. */
     private static final int UNKNOWN_DEPTH_MAX = 90;
     /** The id of a member with the recorded identity. */
     private static final long OWN_ID = 0x8e9e05c52164694dL;
 
-    /** Members dial URLs that they are given: each of these is on this machine, or nothing that can be dialled. */
+    /** Members dial the URLs they are given, so each of these is either local or impossible to dial. */
     private static final List<String> TEXTS = List.of(
             "",
             " ",
@@ -109,8 +109,8 @@ final class ExtremeValues {
     private final Map<Descriptor, List<Integer>> loops = new HashMap<>();
 
     /**
-     * {@code alone}: whether real etcd does not get them too, which some of them end, and which reads unknown groups at
-     * any depth.
+     * {@code alone} means that the values are not also sent to real etcd, which crashes on some of them and parses
+     * unknown groups at any depth.
      */
     ExtremeValues(Random random, boolean alone) {
         this.random = random;
@@ -118,7 +118,7 @@ final class ExtremeValues {
         this.textMax = alone ? TEXT_MAX : TEXT_MAX_OF_ETCD;
     }
 
-    /** A message with any of its fields set. */
+    /** A message with a random subset of its fields set. */
     DynamicMessage message(Descriptor type) {
         return message(type, 0, new int[] {FIELDS_MAX});
     }
@@ -165,12 +165,12 @@ final class ExtremeValues {
         return known.get(random.nextInt(known.size()));
     }
 
-    /** A number that arithmetic trips over, or a small one. */
+    /** An arithmetic edge case, or a small number. */
     long number() {
         return random.nextInt(3) == 0 ? random.nextInt(20) : NUMBERS[random.nextInt(NUMBERS.length)];
     }
 
-    /** A text that is short, odd or very long. */
+    /** A string that is short, unusual or very long. */
     String text() {
         return switch (random.nextInt(60)) {
             case 0 -> "x".repeat(textMax);
@@ -198,7 +198,7 @@ final class ExtremeValues {
         return bytes;
     }
 
-    /** One of these. */
+    /** A random element of the list. */
     <T> T any(List<T> of) {
         return of.get(random.nextInt(of.size()));
     }
@@ -209,8 +209,8 @@ final class ExtremeValues {
     }
 
     /**
-     * Encoded, now and then with what no sender of this type would write: unknown groups, the type nested in itself,
-     * changed bytes.
+     * Encodes a message, occasionally with content no real sender would produce: unknown groups, the type nested in
+     * itself, or mutated bytes.
      */
     byte[] encoded(DynamicMessage message) {
         byte[] plain = message.toByteArray();
@@ -233,7 +233,7 @@ final class ExtremeValues {
         return all.toByteArray();
     }
 
-    /** Groups of field 99, each in the one before. */
+    /** Nested groups with field number 99. */
     private static byte[] groups(int levels) {
         byte[] bytes = new byte[4 * levels];
         for (int at = 0; at < levels; at++) {
@@ -245,11 +245,11 @@ final class ExtremeValues {
         return bytes;
     }
 
-    /** The type nested in itself to this depth, or empty where that is impossible. */
+    /** The type nested in itself to the given depth; empty if that is impossible. */
     private byte[] nested(Descriptor type, int levels) {
         List<Integer> way = loops.computeIfAbsent(type, ExtremeValues::wayBack);
         if (way.isEmpty()) return new byte[0];
-        // From the inside out, written backwards: each level costs its own few bytes only.
+        // Written backwards from the inside out, so that each level costs only its own few bytes.
         byte[] room = new byte[levels * way.size() * 8];
         int start = room.length;
         for (int level = 0; level < levels; level++) {
@@ -263,7 +263,7 @@ final class ExtremeValues {
         return made;
     }
 
-    /** Writes a varint that ends where {@code end} says; its beginning. */
+    /** Writes a varint that ends at {@code end} and returns its start offset. */
     private static int before(byte[] room, int end, int value) {
         int length = 1;
         for (int rest = value >>> 7; rest != 0; rest >>>= 7) length++;
@@ -273,7 +273,7 @@ final class ExtremeValues {
         return end - length;
     }
 
-    /** The numbers of the fields that lead from a type to itself, on the shortest way; empty if none do. */
+    /** The field numbers on the shortest path from a type back to itself; empty if there is no such path. */
     private static List<Integer> wayBack(Descriptor type) {
         record Step(Descriptor at, int field, @Nullable Step from) {}
         ArrayDeque<Step> open = new ArrayDeque<>(List.of(new Step(type, 0, null)));

@@ -13,12 +13,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends odd requests to a member, and the same ones to real etcd where it is given: each is answered in time and none
- * is an internal error, the member goes on, both take the same ones and hold the same data, and the member starts again
- * on what it has stored. One thread; used once.
+ * Sends unusual requests to a member, and optionally the same ones to real etcd. Each must get a timely response that
+ * is not an internal error. The member must keep running, accept the same requests and hold the same data as etcd, and
+ * be able to restart on its stored data. Not thread-safe; single use.
  */
 public final class ExtremesProof {
-    /** Both start afresh after this number, so that state does not grow without end. */
+    /** Both servers start afresh after this many requests, to keep their state bounded. */
     private static final int REQUESTS_PER_MEMBER = 2_000;
 
     private final ServerCommand tested;
@@ -34,7 +34,7 @@ public final class ExtremesProof {
         this.seed = seed;
     }
 
-    /** Sends that many; the answer is empty, or the first thing that is wrong. */
+    /** Sends the given number of requests. Returns the first failure, or empty on success. */
     public Optional<String> run(int requests) throws StartFailure {
         for (int done = 0, round = 0; done < requests; done += REQUESTS_PER_MEMBER, round++) {
             Optional<String> wrong = round(
@@ -70,7 +70,7 @@ public final class ExtremesProof {
         return targets.stream().map(Target::lastWords).collect(Collectors.joining());
     }
 
-    /** One request, and what is wrong with the answers. */
+    /** Sends one request and returns any problem with the responses. */
     static Optional<String> one(List<Target> targets, ExtremeValues values, ExtremeCalls calls, ExtremeHttp http) {
         Target ours = targets.getFirst();
         if (values.seldom(8)) {
@@ -98,7 +98,10 @@ public final class ExtremesProof {
                 heard, request.streams(), request.path() + " " + brief(request.shown()) + " " + request.metadata());
     }
 
-    /** Of a stream only its end is looked at: what comes within a moment is left to chance. */
+    /**
+     * For streams only the final status is checked, since the messages that arrive within a short wait depend on
+     * timing.
+     */
     private static Optional<String> compared(List<Target.Heard> heard, boolean stream, String request) {
         Target.Heard ours = heard.getFirst();
         if (ours.wrong() != null) return Optional.of(ours.wrong() + " to " + request);
@@ -109,7 +112,7 @@ public final class ExtremesProof {
         return Optional.empty();
     }
 
-    /** Holds the data of both against each other, and starts the tested one again. */
+    /** Compares the two servers' data and restarts the one under test. */
     private static Optional<String> end(List<Target> targets) throws StartFailure {
         Target ours = targets.getFirst();
         targets.forEach(Target::write);

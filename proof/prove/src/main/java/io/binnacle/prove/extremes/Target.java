@@ -32,10 +32,10 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A member under odd requests. One thread. */
+/** A member that receives the unusual requests. Not thread-safe. */
 final class Target implements AutoCloseable {
     private static final Duration ANSWER_MAX = Duration.ofSeconds(20);
-    /** Streams may have nothing to say. */
+    /** Short, because a stream may never send anything. */
     private static final Duration STREAM_MAX = Duration.ofMillis(50);
 
     private static final int STREAMED_MAX = 20;
@@ -55,11 +55,11 @@ final class Target implements AutoCloseable {
     private RawCalls calls;
 
     /**
-     * What came back.
+     * The outcome of a request.
      *
-     * @param taken whether the request was carried out
-     * @param text the answer, readable
-     * @param wrong what no server may answer, or null
+     * @param taken whether the request was executed
+     * @param text the response in readable form
+     * @param wrong describes a response that no server may give; otherwise null
      */
     record Heard(boolean taken, String text, @Nullable String wrong) {}
 
@@ -91,12 +91,15 @@ final class Target implements AutoCloseable {
         return heard;
     }
 
-    /** Whether a member that is well does not say so. What cannot be read is an internal error to gRPC as well. */
+    /**
+     * Whether this is a status that a healthy member never returns. Unparsable requests are exempt, since gRPC also
+     * reports those as internal errors.
+     */
     private static boolean isFault(int code, String message) {
         return code == UNAVAILABLE || code == DEADLINE_EXCEEDED || (code == INTERNAL && !message.contains("unmarshal"));
     }
 
-    /** The first answer that is not a message, or the last of some. */
+    /** The first outcome that is not a message, or else the last of several messages. */
     private static Outcome streamed(OpenCall call) {
         Outcome outcome = call.receive(STREAM_MAX);
         for (int more = 0; more < STREAMED_MAX && outcome instanceof Outcome.Message; more++) {
@@ -108,7 +111,7 @@ final class Target implements AutoCloseable {
         return outcome;
     }
 
-    /** Takes back what would make the member refuse what comes next. */
+    /** Undoes changes that would make the member reject subsequent requests. */
     private void undo(String method) {
         switch (method) {
             case "MemberAdd" -> {
@@ -156,7 +159,9 @@ final class Target implements AutoCloseable {
         }
     }
 
-    /** Over HTTP to the client port; with {@code patient} it waits for the answer of a method that has one. */
+    /**
+     * Sends an HTTP request to the client port. With {@code patient}, waits for the response of a method that has one.
+     */
     Heard http(byte[] request, boolean patient) {
         Heard heard = raw(setup.clientPort(), request, patient ? ANSWER_MAX : SILENCE);
         String text = new String(request, 0, Math.min(request.length, 100), StandardCharsets.ISO_8859_1);
@@ -171,8 +176,8 @@ final class Target implements AutoCloseable {
     }
 
     /**
-     * Sends a request on a connection of its own, waits for an answer a moment, then says that no more will come; the
-     * server must close.
+     * Sends a request on a new connection, waits briefly for a response, then half-closes. The server must then close
+     * the connection.
      */
     private Heard raw(int port, byte[] request, Duration silence) {
         ByteArrayOutputStream answer = new ByteArrayOutputStream();
@@ -181,7 +186,7 @@ final class Target implements AutoCloseable {
             try {
                 socket.getOutputStream().write(request);
             } catch (IOException closedByServer) {
-                // it has seen enough; what it said is read below
+                // the server closed early; its response is read below
             }
             if (!read(socket, answer)) {
                 socket.shutdownOutput();
@@ -206,7 +211,7 @@ final class Target implements AutoCloseable {
                 status.equals("500") && text.contains("internal") ? "answered " + ExtremesProof.brief(text) : null);
     }
 
-    /** Whether the connection has ended. */
+    /** Reads the available data and returns whether the connection has closed. */
     private static boolean read(Socket socket, ByteArrayOutputStream answer) throws IOException {
         byte[] buffer = new byte[16_384];
         InputStream in = socket.getInputStream();
@@ -220,7 +225,7 @@ final class Target implements AutoCloseable {
         }
     }
 
-    /** What it said last if it has ended; else empty. */
+    /** The last log lines if the process has exited; otherwise empty. */
     String lastWords() {
         return process.exit() == null
                 ? ""
@@ -228,8 +233,8 @@ final class Target implements AutoCloseable {
     }
 
     /**
-     * Makes a revision that was never compacted: of another one it may remember the hash, as it does not after a
-     * restart.
+     * Creates a revision that was never compacted. For a compacted one the member may have a cached hash, which a
+     * restart would lose.
      */
     void write() {
         client.put(PutRequest.newBuilder()

@@ -1,9 +1,9 @@
 /**
- * Requests whose every field holds what nobody expects, to every way into a member; made from the descriptors, so that
- * a new method is covered by itself.
+ * Sends requests with unexpected values in every field to all of a member's entry points. They are generated from the
+ * descriptors, so new methods are covered automatically.
  *
- * <p>Entry point: {@link io.binnacle.prove.extremes.ExtremesProof}. Owning thread: the caller's. Must not know: what a
- * method does, but for the few things that would make two servers incomparable
+ * <p>Entry point: {@link io.binnacle.prove.extremes.ExtremesProof}. Owning thread: the caller's. Must not depend on
+ * what a method does, except for the few effects that would make two servers incomparable
  * ({@link io.binnacle.prove.extremes.ExtremeCalls}).
  */
 @NullMarked

@@ -17,9 +17,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Random;
 
 /**
- * The bytes of one connection, from a seed: the preface of HTTP/2, then frames of gRPC calls in any order, then a few
- * bytes replaced (RFC 9113 §4.1 for frames, §6 for their types; RFC 7541 §6.2.2 for headers without indexing). One
- * thread; used once.
+ * Generates one connection's bytes from a seed: the HTTP/2 preface, then gRPC call frames in random order, with a few
+ * bytes finally overwritten (RFC 9113 §4.1 for frames, §6 for their types; RFC 7541 §6.2.2 for headers without
+ * indexing). Not thread-safe; single use.
  */
 final class FrameWriter {
     private static final String PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
@@ -56,7 +56,7 @@ final class FrameWriter {
         this.random = random;
     }
 
-    /** What a client would send that makes this number of frames. */
+    /** The client's bytes for a connection with the given number of frames. */
     byte[] connection(int frames) {
         out.writeBytes(PREFACE.getBytes(StandardCharsets.US_ASCII));
         frame(SETTINGS, 0, 0);
@@ -100,7 +100,7 @@ final class FrameWriter {
             case 1 -> field(block, "grpc-encoding", random.nextBoolean() ? "gzip" : "x");
             case 2 -> field(block, "x-bin", random.nextBoolean() ? "AAA" : "%");
             case 3 -> field(block, "token", "nobody.1");
-            default -> {} // the plain call is the commonest
+            default -> {} // a plain call is the most common
         }
         byte[] bytes = block.toByteArray();
         if (random.nextInt(10) == 0) {
@@ -122,7 +122,7 @@ final class FrameWriter {
         }
     }
 
-    /** Right ones end the stream and hold no pseudo headers. */
+    /** Valid trailers end the stream and contain no pseudo-headers. */
     private void trailers(int stream) {
         ByteArrayOutputStream block = new ByteArrayOutputStream();
         if (random.nextInt(4) == 0) field(block, ":path", "/version");
@@ -182,7 +182,7 @@ final class FrameWriter {
     }
 
     private static void field(ByteArrayOutputStream block, String name, String value) {
-        block.write(0); // literal, not indexed, both as plain strings shorter than 127
+        block.write(0); // literal, not indexed; name and value are plain strings under 127 bytes
         block.write(name.length());
         block.writeBytes(name.getBytes(StandardCharsets.US_ASCII));
         block.write(value.length());

@@ -20,15 +20,15 @@ import java.util.Optional;
 import java.util.Random;
 
 /**
- * Connections full of damaged frames, one after the other, against one server. Each must be closed by the server once
- * the client has said its last word; a healthy client must be served all along; no error may be logged; at the end the
- * server must come to rest, and, where it is a JVM, have leaked no buffer (Netty's detector at PARANOID, after a
- * garbage collection). One thread; used once.
+ * Opens a series of connections full of corrupted frames to one server. The server must close each one once the client
+ * has finished sending, keep serving a healthy client throughout, and log no errors. At the end it must go idle and, if
+ * it is a JVM, have leaked no buffers (Netty's detector at PARANOID, after a garbage collection). Not thread-safe;
+ * single use.
  */
 public final class FramesProof {
     private static final int FRAMES_PER_CONNECTION = 200;
     private static final int CONNECTIONS_BETWEEN_PROBES = 25;
-    private static final int PROBES_AFTER_COLLECTION = 300; // the detector speaks when it makes new buffers
+    private static final int PROBES_AFTER_COLLECTION = 300; // the detector reports leaks when buffers are allocated
     private static final Duration CLOSE_MAX = Duration.ofSeconds(20);
     private static final Duration REST_MAX = Duration.ofSeconds(60);
     private static final Duration REST_WINDOW = Duration.ofMillis(500);
@@ -54,7 +54,7 @@ public final class FramesProof {
         return new ServerCommand(command.name(), command.version(), line);
     }
 
-    /** Sends that many frames; the answer is empty, or what the server did wrong. */
+    /** Sends the given number of frames. Returns a description of the server's failure, or empty on success. */
     public Optional<String> run(int frames) throws StartFailure {
         Random random = new Random(seed);
         try (ServerProcess server = ServerProcess.start(command, setup);
@@ -87,7 +87,7 @@ public final class FramesProof {
                 socket.getOutputStream().write(bytes);
                 socket.shutdownOutput();
             } catch (IOException closedByServer) {
-                // what damage earns; the reader sees the end
+                // expected after corrupt frames; the reader sees the close
             }
             if (!reader.join(CLOSE_MAX)) {
                 throw new IllegalStateException(
@@ -107,7 +107,7 @@ public final class FramesProof {
             int got = 0;
             while (got >= 0) got = socket.getInputStream().read(buffer);
         } catch (IOException closed) {
-            // a reset is an end too
+            // a reset also counts as a close
         }
     }
 
@@ -117,7 +117,7 @@ public final class FramesProof {
         healthy.everything();
     }
 
-    /** A server that nobody asks anything uses next to no processor time; one in a dead loop never comes to that. */
+    /** Waits for near-zero CPU use, which an idle server reaches and one in an infinite loop never does. */
     private static void atRest(ServerProcess server) {
         Waiting.until("rest after the last frame", REST_MAX, () -> {
             Duration before = cpu(server);

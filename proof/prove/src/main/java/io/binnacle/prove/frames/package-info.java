@@ -1,8 +1,8 @@
 /**
- * Damaged HTTP/2 and gRPC frames to one server: no hang, no leak, no dead loop, and no harm to others.
+ * Sends corrupted HTTP/2 and gRPC frames to one server, which must not hang, leak, loop forever or fail other clients.
  *
- * <p>Entry point: {@link io.binnacle.prove.frames.FramesProof}. Owning thread: the caller's. Must not know: what the
- * answers mean.
+ * <p>Entry point: {@link io.binnacle.prove.frames.FramesProof}. Owning thread: the caller's. Must not interpret the
+ * responses.
  */
 @NullMarked
 package io.binnacle.prove.frames;

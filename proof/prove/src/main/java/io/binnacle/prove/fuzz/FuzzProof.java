@@ -25,12 +25,13 @@ import java.util.Optional;
 import java.util.Random;
 
 /**
- * Sends the same mutated requests in the same order to two fresh servers of the same identity: every answer must be
- * equal byte for byte, every refusal in code and, but for the decoder's own words, in message. One thread; used once.
+ * Sends the same mutated requests in the same order to two fresh servers with the same identity. Responses must match
+ * byte for byte, and errors must match in code and message, apart from decoder-specific wording. Not thread-safe;
+ * single use.
  */
 public final class FuzzProof {
     private static final Duration CALL_MAX = Duration.ofSeconds(20);
-    // what follows is the decoder's own wording
+    // followed by decoder-specific wording
     private static final String UNDECODABLE = "grpc: error unmarshalling request: ";
     private static final int MUTATIONS_MAX = 3;
 
@@ -47,7 +48,7 @@ public final class FuzzProof {
         this.random = new Random(seed);
     }
 
-    /** Sends that many; the answer is empty, or the first request that the servers answer differently. */
+    /** Sends the given number of requests. Returns the first one whose responses differ, or empty if all match. */
     public Optional<String> run(int requests) throws StartFailure {
         ServerSetup one = ServerSetup.recorded(directory.resolve("one"), List.of());
         ServerSetup two = ServerSetup.recorded(directory.resolve("two"), List.of());
@@ -74,7 +75,7 @@ public final class FuzzProof {
         }
     }
 
-    /** An outcome as text that two servers must agree on: the decoder's own wording is left out. */
+    /** Formats an outcome for comparison between servers, omitting decoder-specific wording. */
     public static String shown(Outcome outcome) {
         return switch (outcome) {
             case Outcome.Message(byte[] bytes) -> HexFormat.of().formatHex(bytes);
@@ -130,7 +131,7 @@ public final class FuzzProof {
                 .build();
     }
 
-    /** Half of the requests stay whole, so that there is state to differ in. */
+    /** Half of the requests are left intact, to build up state in which the servers could diverge. */
     private byte[] mutated(byte[] request) {
         byte[] bytes = request;
         int mutations = random.nextBoolean() ? 0 : 1 + random.nextInt(MUTATIONS_MAX);

@@ -1,8 +1,8 @@
 /**
- * Broken and odd requests to two servers, with equal answers.
+ * Sends malformed and unusual requests to two servers, expecting equal responses.
  *
- * <p>Entry point: {@link io.binnacle.prove.fuzz.FuzzProof}. Owning thread: the caller's. Must not know: what the
- * answers mean.
+ * <p>Entry point: {@link io.binnacle.prove.fuzz.FuzzProof}. Owning thread: the caller's. Must not interpret the
+ * responses.
  */
 @NullMarked
 package io.binnacle.prove.fuzz;

@@ -8,13 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a server holds at a revision. Immutable.
+ * A server's data at a revision. Immutable.
  *
- * @param keys all live ones, with revisions, versions and leases
- * @param hash HashKV, which covers the older revisions too
+ * @param keys all live keys, with revisions, versions and leases
+ * @param hash the HashKV result, which also covers older revisions
  */
 record Contents(List<KeyValue> keys, long hash) {
-    private static final ByteString ANY = ByteString.copyFrom(new byte[1]); // as key and as end of a range: all keys
+    // as both key and range end, selects all keys
+    private static final ByteString ANY = ByteString.copyFrom(new byte[1]);
 
     static Contents at(long revision, EtcdClient client) {
         RangeRequest all = RangeRequest.newBuilder()
@@ -27,7 +28,7 @@ record Contents(List<KeyValue> keys, long hash) {
                 Integer.toUnsignedLong(client.hashKv(revision).orThrow().getHash()));
     }
 
-    /** What these have otherwise, or nothing. */
+    /** Lists how the given contents differ from these; empty if they match. */
     List<String> differences(Contents others) {
         List<String> found = new ArrayList<>();
         keys.stream().filter(kv -> !others.keys.contains(kv)).forEach(kv -> found.add("lacks " + line(kv)));

@@ -20,35 +20,35 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A recorded directory, damaged, and what etcd 3.7 did with it. Immutable.
+ * A corrupted copy of a recorded directory, and how etcd 3.7 handled it. Immutable.
  *
- * @param name its name
- * @param base the undamaged directory's name
- * @param edits what is done to it
+ * @param name the case name
+ * @param base the name of the intact directory
+ * @param edits the corruptions to apply
  * @param expected the recorded outcome
  */
 public record DamageCase(String name, String base, JsonNode edits, Outcome expected) {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int LINES_KEPT = 200;
     private static final Duration STUCK = Duration.ofSeconds(12); // as recorded
-    private static final Duration READY_MAX = Duration.ofSeconds(60); // a busy machine is not a stuck server
+    private static final Duration READY_MAX = Duration.ofSeconds(60); // generous, to allow for a busy machine
 
-    /** What a server did. */
+    /** How a server handled the directory. */
     public sealed interface Outcome {}
 
-    /** It serves, at this revision. */
+    /** The server is serving, at the given revision. */
     public record Healthy(long revision) implements Outcome {}
 
-    /** It serves, and holds other data than the undamaged directory at this revision. */
+    /** The server is serving, but its data at this revision differs from the intact directory's. */
     public record Altered(long revision, List<String> differences) implements Outcome {}
 
-    /** It ended, with these words: of its log, or of them what must be in it. */
+    /** The server exited. The text is its log output or, in an expected outcome, the part that the log must contain. */
     public record Exited(int code, String words) implements Outcome {}
 
-    /** It neither serves nor ends. */
+    /** The server neither serves nor exits. */
     public record Stuck() implements Outcome {}
 
-    /** All cases of a file. */
+    /** Reads all cases from a file. */
     public static List<DamageCase> readAll(Path file) throws IOException {
         List<DamageCase> cases = new ArrayList<>();
         for (JsonNode one : JSON.readTree(Files.readAllBytes(file))) {
@@ -64,15 +64,18 @@ public record DamageCase(String name, String base, JsonNode edits, Outcome expec
         return cases;
     }
 
-    /** The reason that etcd gave: the error of its last line, or its panic. */
+    /** The reason etcd gave: the error in its last log line, or its panic message. */
     private static String words(JsonNode etcd) {
         String words = "";
         for (JsonNode line : etcd.path("log")) words = line.path("error").asText(words);
         String said = words.isEmpty() ? etcd.path("stderr").path(0).asText().replaceFirst("^panic: ", "") : words;
-        return plain(said.replaceFirst(" (0x\\.\\.|\\d{9,})$", "")); // addresses in its memory
+        return plain(said.replaceFirst(" (0x\\.\\.|\\d{9,})$", "")); // strips memory addresses
     }
 
-    /** Where etcd gives no reason of its own, or dies of the damage later: what this server must say. */
+    /**
+     * The messages this server must report in cases where etcd gives no reason of its own or only crashes on the
+     * corruption later.
+     */
     private static final Map<String, String> OUR_WORDS = Map.of(
             "wal-behind-db", "a part of the log is missing",
             "segments-last-missing", "a part of the log is missing",
@@ -84,8 +87,9 @@ public record DamageCase(String name, String base, JsonNode edits, Outcome expec
             "db-root-page-wrong-flags", "page 10: has unexpected type/flags: 8");
 
     /**
-     * Whether an outcome is right. Etcd's own exit codes count for etcd alone (a panic is 2, a fatal log line 1);
-     * another server may end with any code but 0, and must name etcd's reason or the one listed for it.
+     * Whether an outcome is correct. etcd's exit codes (2 for a panic, 1 for a fatal log line) are required only of
+     * etcd. Another server may exit with any nonzero code, and must report etcd's reason or the one listed for the
+     * case.
      */
     public boolean accepts(Outcome outcome, boolean etcd) {
         return switch (outcome) {
@@ -107,7 +111,7 @@ public record DamageCase(String name, String base, JsonNode edits, Outcome expec
         return !ours.isEmpty() && said.contains(ours);
     }
 
-    /** Restores, damages, starts; {@code target} must not exist. */
+    /** Restores the directory, corrupts it and starts the server. {@code target} must not exist. */
     public Outcome play(Path goldenData, ServerCommand command, Path target, Undamaged undamaged) throws IOException {
         GoldenDirectory golden = GoldenDirectory.read(goldenData, base);
         golden.restore(target);
@@ -122,14 +126,12 @@ public record DamageCase(String name, String base, JsonNode edits, Outcome expec
         }
     }
 
-    /** The end of the log. */
+    /** The tail of the log. */
     private static String said(ServerProcess server) {
         return plain(server.log().tail(LINES_KEPT));
     }
 
-    /**
-     * Without the escapes of JSON, and without the hard space that Go's protobuf puts into its errors in some builds.
-     */
+    /** Removes JSON escapes and the non-breaking space that some builds of Go's protobuf put in error messages. */
     private static String plain(String text) {
         return text.replace("\\\"", "\"").replace('\u00a0', ' ');
     }

@@ -29,8 +29,8 @@ public final class GoldenCheck {
     private static final int UNIMPLEMENTED = 12;
 
     /**
-     * What differs, or nothing: first what the server serves, then what {@code successor} serves on the directory that
-     * the server leaves. {@code target} must not exist.
+     * Returns any differences, first in the data the server serves, then in the data {@code successor} serves from the
+     * directory the server leaves behind. {@code target} must not exist.
      */
     public static List<String> differences(
             GoldenDirectory golden, ServerCommand command, ServerCommand successor, Path target) throws IOException {
@@ -72,8 +72,8 @@ public final class GoldenCheck {
     }
 
     /**
-     * A server that authenticates nobody must not serve a directory with auth to everybody: what it says instead is
-     * etcd's.
+     * A server that cannot authenticate users must not expose an auth-enabled directory to everyone. It must return
+     * etcd's error instead.
      */
     private static List<String> refused(ServerSetup setup) {
         RangeRequest one =
@@ -92,7 +92,7 @@ public final class GoldenCheck {
         }
     }
 
-    /** Whether there is somebody to be; the token is empty where auth is off. */
+    /** Whether a usable identity exists, and its token, which is empty if auth is disabled. */
     record Identity(boolean possible, String token) {}
 
     static Identity authenticate(ServerSetup setup) {
@@ -149,7 +149,7 @@ public final class GoldenCheck {
                         .equals(HexFormat.of().formatHex(kv.getValue().toByteArray()));
     }
 
-    /** The hash at the compacted revision itself may be the one that the compaction stored, so it is left out. */
+    /** Skips the hash at the compact revision itself, since it may be the one stored by the compaction. */
     private static void hashes(GoldenDirectory golden, EtcdClient client, List<String> differences) {
         for (JsonNode hash : golden.manifest().path("hashKV")) {
             long revision = hash.path("rev").asLong();

@@ -14,22 +14,23 @@ import java.util.List;
 import java.util.zip.GZIPInputStream;
 
 /**
- * A recorded data directory and what is known about it; the layout is in the README beside the recordings. Immutable.
+ * A recorded data directory and its known contents. The layout is described in the README next to the recordings.
+ * Immutable.
  *
- * @param name its name
+ * @param name the recording's name
  * @param source the directory that holds {@code files} and {@code manifest.json}
  * @param manifest the expected facts
  */
 public record GoldenDirectory(String name, Path source, JsonNode manifest) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** Reads one, from the folder of all. */
+    /** Reads one recording from the directory of all recordings. */
     public static GoldenDirectory read(Path all, String name) throws IOException {
         Path source = all.resolve(name);
         return new GoldenDirectory(name, source, JSON.readTree(Files.readAllBytes(source.resolve("manifest.json"))));
     }
 
-    /** Those that one member alone can serve: one voter, and live keys are known. */
+    /** The recordings that a single member can serve: those with one voter and known live keys. */
     public static List<GoldenDirectory> singleMembers(Path all) throws IOException {
         List<GoldenDirectory> found = new ArrayList<>();
         try (var names = Files.newDirectoryStream(all)) {
@@ -57,7 +58,7 @@ public record GoldenDirectory(String name, Path source, JsonNode manifest) {
         return manifest.path("members").path(0).path("peerURLs").path(0).asText();
     }
 
-    /** Writes the directory as it was; long files come out sparse. */
+    /** Restores the directory as recorded. Large files are written sparse. */
     public void restore(Path target) throws IOException {
         Files.createDirectories(target);
         for (JsonNode file : manifest.path("files")) {

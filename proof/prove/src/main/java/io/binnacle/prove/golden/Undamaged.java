@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What real etcd serves on recorded directories that nobody damaged, at any revision; asked once for each. One thread.
+ * The data that real etcd serves from intact recorded directories at any revision. Each result is queried once and
+ * cached. Not thread-safe.
  */
 public final class Undamaged {
     private final Path goldenData;
@@ -21,7 +22,7 @@ public final class Undamaged {
     private final Path directory;
     private final Map<String, Contents> known = new HashMap<>();
 
-    /** {@code directory} is for copies. */
+    /** {@code directory} holds the working copies. */
     public Undamaged(Path goldenData, ServerCommand etcd, Path directory) {
         this.goldenData = goldenData;
         this.etcd = etcd;

@@ -13,28 +13,28 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Searches a sequential order of a concurrent history that respects real time and explains every answer: Wing and
- * Gong's search (JPDC 1993) with Lowe's memory of states already refuted (CCPE 2017). One thread.
+ * Searches for a sequential order of a concurrent history that respects real time and explains every response. Uses
+ * Wing and Gong's search (JPDC 1993) with Lowe's memoization of refuted states (CCPE 2017). Not thread-safe.
  */
 public final class LinearizabilityChecker {
-    /** What the search found. */
+    /** The result of the search. */
     public sealed interface Verdict {}
 
-    /** There is such an order. */
+    /** A valid order exists. */
     public record Linearizable() implements Verdict {}
 
     /**
-     * There is none; {@code stuckAt} is the answered operation that no order got past, {@code explained} the longest
-     * order's length.
+     * No valid order exists. {@code stuckAt} is the completed operation that no order got past, and {@code explained}
+     * is the length of the longest order.
      */
     public record NotLinearizable(Operation stuckAt, int explained) implements Verdict {}
 
-    /** The search was given up after its bound of steps. */
+    /** The search reached its step limit. */
     public record Undecided(long steps) implements Verdict {}
 
     /**
-     * A set of operations in this state of the store; all of the first {@code before} are in it, so a long history
-     * takes little memory.
+     * A set of operations and the resulting store state. The first {@code before} operations are implicitly in the set,
+     * so long histories need little memory.
      */
     private record Seen(int before, BitSet beyond, Store state) {
         static Seen of(BitSet done, Store state) {
@@ -45,13 +45,13 @@ public final class LinearizabilityChecker {
 
     private record Choice(Event call, Store before) {}
 
-    /** A call or a return in the list of events by time; a lifted operation is taken out and may be put back. */
+    /** A call or return in the time-ordered event list. A lifted operation is unlinked and may be relinked. */
     private static final class Event {
         final int operation;
         final boolean call;
 
         @Nullable
-        Event match; // of a call: its return
+        Event match; // for a call, its return
 
         @Nullable
         Event previous;
@@ -74,7 +74,7 @@ public final class LinearizabilityChecker {
         this.stepsMax = stepsMax;
     }
 
-    /** Checks a history that begins with a given state of the store. */
+    /** Checks a history that starts from the given store state. */
     public static Verdict check(List<Operation> history, Store start, long stepsMax) {
         List<Operation> inTime = history.stream()
                 .sorted(Comparator.comparingLong(Operation::callNanos))
@@ -96,7 +96,7 @@ public final class LinearizabilityChecker {
             times.add(new Timed(operation.callNanos(), 0, call));
             times.add(new Timed(operation.output() == null ? Long.MAX_VALUE : operation.returnNanos(), 1, end));
         }
-        // equal times overlap: calls first
+        // calls first, so equal times overlap
         times.sort(Comparator.comparingLong(Timed::nanos).thenComparingInt(Timed::order));
         Event last = head;
         for (Timed timed : times) {

@@ -3,40 +3,41 @@ package io.binnacle.prove.history;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request of one client and what it got.
+ * One client request and its response.
  *
- * @param client who asked; one client has one operation at a time
- * @param input what was asked
- * @param output what was answered; null when the outcome is unknown, which may take effect at any later time or never
- * @param callNanos when it was sent, monotonic
- * @param returnNanos when the answer was there; of no meaning without an output
+ * @param client the caller; each client has one operation in flight at a time
+ * @param input the request
+ * @param output the response; null if the outcome is unknown, in which case the request may take effect at any later
+ *     time or never
+ * @param callNanos when the request was sent, on the monotonic clock
+ * @param returnNanos when the response arrived; meaningless without an output
  */
 public record Operation(int client, Input input, @Nullable Output output, long callNanos, long returnNanos) {
-    /** What was asked. */
+    /** A request. */
     public sealed interface Input {
-        /** The key it is about. */
+        /** The key it operates on. */
         String key();
     }
 
-    /** Write a value. */
+    /** Writes a value. */
     public record Put(String key, String value) implements Input {}
 
-    /** Remove a key. */
+    /** Deletes a key. */
     public record Delete(String key) implements Input {}
 
-    /** Read a key, linearizable. */
+    /** Reads a key linearizably. */
     public record Get(String key) implements Input {}
 
-    /** Write a value if the key was last changed at a revision; 0 means absent. */
+    /** Writes a value if the key was last modified at the expected revision; 0 means that the key must be absent. */
     public record Swap(String key, long expectedModRevision, String value) implements Input {}
 
     /**
-     * What was answered.
+     * A response.
      *
-     * @param revision the store's revision in the header
-     * @param value of a Get: the value, or null if absent
-     * @param modRevision of a Get: the key's last change, 0 if absent
-     * @param changed of a Delete: something was there; of a Swap: it succeeded
+     * @param revision the store's revision, from the header
+     * @param value for a Get, the value, or null if absent
+     * @param modRevision for a Get, the revision of the key's last change, or 0 if absent
+     * @param changed for a Delete, whether the key existed; for a Swap, whether it succeeded
      */
     public record Output(long revision, @Nullable String value, long modRevision, boolean changed) {}
 }

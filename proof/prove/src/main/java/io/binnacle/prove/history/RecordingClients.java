@@ -27,9 +27,9 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * Concurrent clients that write down all they do. Started and stopped by one thread; each client has a virtual thread
- * of its own. Those of one server end by themselves when its calls begin to fail; those of a cluster go on, each with
- * the member it began with.
+ * Concurrent clients that record all their operations. Started and stopped by one thread; each client runs on its own
+ * virtual thread. Clients of a single server exit when calls start failing. Clients of a cluster keep going, each with
+ * the member it started on.
  */
 public final class RecordingClients {
     private static final int KEYS = 8;
@@ -45,14 +45,12 @@ public final class RecordingClients {
     private final List<Thread> threads = new ArrayList<>();
     private volatile boolean stopping;
 
-    /** All share one connection, and none pauses. */
+    /** Creates clients that share one connection and never pause. */
     public RecordingClients(EtcdClient client) {
         this(List.of(client), Duration.ZERO, false);
     }
 
-    /**
-     * Clients of a cluster, of each member as many as of the next; each pauses for {@code pace} between its requests.
-     */
+    /** Creates clients spread evenly over a cluster's members. Each pauses for {@code pace} between requests. */
     public static RecordingClients ofCluster(List<EtcdClient> members, Duration pace) {
         return new RecordingClients(members, pace, true);
     }
@@ -63,7 +61,7 @@ public final class RecordingClients {
         this.lasting = lasting;
     }
 
-    /** Starts clients; each draws its requests from a seed of its own. */
+    /** Starts the clients. Each generates its requests from its own seed. */
     public void start(int clients, long seed) {
         for (int i = 0; i < clients; i++) {
             int number = i;
@@ -72,24 +70,24 @@ public final class RecordingClients {
         }
     }
 
-    /** How many operations were recorded so far. */
+    /** The number of operations recorded so far. */
     public int recorded() {
         return history.size();
     }
 
-    /** What clients of a cluster were refused; nothing that they ask for may be. */
+    /** The rejections that cluster clients received. None of their requests should be rejected. */
     public List<String> refusals() {
         return List.copyOf(refusals);
     }
 
-    /** Whether an event, as {@link WatchFollower} tells it, is of a key that these clients use. */
+    /** Whether an event, as formatted by {@link WatchFollower}, concerns a key that these clients use. */
     static boolean isEvent(String event) {
         return EVENT.matcher(event).matches();
     }
 
     /**
-     * Waits for the clients to end, within a second or so of the server's death or of this call, and gives what they
-     * wrote down.
+     * Waits for the clients to exit, which takes about a second from the server's death or this call, and returns their
+     * history.
      */
     public List<Operation> stop() {
         stopping = true;
@@ -104,7 +102,7 @@ public final class RecordingClients {
         return List.copyOf(history);
     }
 
-    /** What the store holds now, read at once and linearizably. */
+    /** The store's current contents, from a single linearizable read. */
     public static Store store(EtcdClient client) {
         RangeResponse all = client.everything();
         Map<String, Store.Entry> entries = new HashMap<>();
@@ -115,7 +113,7 @@ public final class RecordingClients {
         return new Store(all.getHeader().getRevision(), entries);
     }
 
-    /** A store that was read after all else, as operations: a read of each key that anybody touched. */
+    /** Converts a final read of the store into operations: one read for each key that any client touched. */
     public static List<Operation> asReads(Store store, long callNanos, long returnNanos) {
         List<Operation> reads = new ArrayList<>();
         for (int i = 0; i < KEYS; i++) {
@@ -154,7 +152,7 @@ public final class RecordingClients {
                         refusals.add(input + ": " + failed.code() + " " + failed.message());
                     }
                     if (!lasting) {
-                        return; // the server is gone or refuses: either way this client is done
+                        return; // the server is down or rejecting; either way, stop
                     }
                 }
             }

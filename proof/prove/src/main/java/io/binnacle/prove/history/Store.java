@@ -7,21 +7,22 @@ import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sequential store that histories are explained by: keys and one revision, which grows with every change.
+ * The sequential model against which histories are checked: keys, and a revision that increases with every change.
  * Immutable.
  *
- * <p>As every answer carries the revision, an answered operation fits at few places only; that is what keeps the search
- * short.
+ * <p>Because every response carries the revision, a completed operation fits in only a few positions, which keeps the
+ * search short.
  *
- * @param revision the newest that an answer has named
- * @param entries the keys of the history that are there
- * @param nextChange from a revision to that of the next change of such a key; between the two, others wrote other keys
+ * @param revision the highest revision reported by a response
+ * @param entries the history's keys that currently exist
+ * @param nextChange maps a revision to that of the next change to one of the history's keys; revisions in between are
+ *     other clients' writes to other keys
  */
 public record Store(long revision, Map<String, Entry> entries, LongUnaryOperator nextChange) {
-    @SuppressWarnings("UnnecessaryLambda") // one instance: stores are equal where their parts are
+    @SuppressWarnings("UnnecessaryLambda") // a single instance, since stores are compared by component
     private static final LongUnaryOperator EVERY_REVISION = revision -> revision + 1;
 
-    /** A store that nobody writes to but the clients of the history. */
+    /** A store written only by the history's clients. */
     public Store(long revision, Map<String, Entry> entries) {
         this(revision, entries, EVERY_REVISION);
     }
@@ -31,17 +32,17 @@ public record Store(long revision, Map<String, Entry> entries, LongUnaryOperator
         entries = Map.copyOf(entries);
     }
 
-    /** A key's value and last change. */
+    /** A key's value and the revision of its last change. */
     public record Entry(String value, long modRevision) {}
 
-    /** A store without keys at a revision. */
+    /** An empty store at the given revision. */
     public static Store empty(long revision) {
         return new Store(revision, Map.of());
     }
 
     /**
-     * The store after an operation, or nothing where the answer cannot come from this state. An unknown outcome fits
-     * everywhere.
+     * The store after an operation, or empty if this state cannot produce the response. An unknown outcome fits any
+     * state.
      */
     Optional<Store> step(Operation operation) {
         Operation.Output output = operation.output();
@@ -61,7 +62,7 @@ public record Store(long revision, Map<String, Entry> entries, LongUnaryOperator
         return changes ? changed(key, value, output) : unchanged(output);
     }
 
-    /** An answer may name this revision, or one that others made since. */
+    /** The response may carry this revision or a later one created by other writers. */
     private Optional<Store> unchanged(Operation.@Nullable Output output) {
         if (output == null || output.revision() == revision) return Optional.of(this);
         boolean fits = output.revision() > revision && output.revision() < nextChange.applyAsLong(revision);
@@ -74,7 +75,7 @@ public record Store(long revision, Map<String, Entry> entries, LongUnaryOperator
                 : present.value().equals(output.value()) && present.modRevision() == output.modRevision();
     }
 
-    /** An answer must name the revision of the change. */
+    /** The response must carry the revision of the change. */
     private Optional<Store> changed(String key, @Nullable String value, Operation.@Nullable Output output) {
         long next = nextChange.applyAsLong(revision);
         if (output != null && output.revision() != next) return Optional.empty();

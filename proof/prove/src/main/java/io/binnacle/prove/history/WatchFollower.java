@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * A watcher of all keys that outlives the server: it resumes after the last revision it saw, and every revision must
- * come once and in order. Every write of the proofs that use it changes one key, so every revision has one event. One
- * thread at a time.
+ * A watcher on all keys that survives server restarts by resuming after the last revision it saw. Every revision must
+ * arrive once and in order. In the proofs that use it each write changes one key, so each revision has one event. For
+ * use by one thread at a time.
  */
 public final class WatchFollower {
     private static final Duration EVENT_MAX = Duration.ofSeconds(20);
@@ -24,12 +24,12 @@ public final class WatchFollower {
     private final Map<Long, String> events = new ConcurrentSkipListMap<>();
     private long next;
 
-    /** Nothing was seen yet; the first event is that of this revision. */
+    /** Creates a watcher that expects its first event at the given revision. */
     public WatchFollower(long firstRevision) {
         next = firstRevision;
     }
 
-    /** Follows until a revision was seen, or, with {@code Long.MAX_VALUE}, until the call ends. */
+    /** Watches until the given revision has been seen or, with {@code Long.MAX_VALUE}, until the call ends. */
     public void follow(EtcdClient client, long untilRevision) {
         if (next > untilRevision) return;
         OpenCall call = client.open("/etcdserverpb.Watch/Watch");
@@ -83,7 +83,7 @@ public final class WatchFollower {
         return events.getOrDefault(revision, "nothing");
     }
 
-    /** Forgets what was seen before a revision, so that memory stays bounded. */
+    /** Discards the events before a revision, to keep memory bounded. */
     public void forgetBefore(long revision) {
         events.keySet().removeIf(r -> r < revision);
     }

@@ -13,9 +13,9 @@ import java.util.TreeSet;
 import java.util.function.LongFunction;
 
 /**
- * A history beside the events that a watcher saw of the same time. The events settle every outcome that the clients do
- * not know, whether a request took effect and at which revision, so a history of many minutes is judged as quickly as a
- * short one; others may have written other keys meanwhile. One thread.
+ * A history combined with the events that a watcher saw over the same period. The events resolve every unknown outcome
+ * (whether the request took effect, and at which revision), so a history of many minutes is checked as quickly as a
+ * short one. Other clients may have written other keys concurrently. Not thread-safe.
  */
 public final class WatchedHistory {
     private static final long SEARCH_STEPS_MAX = 20_000_000;
@@ -25,7 +25,7 @@ public final class WatchedHistory {
     private final Map<Long, Operation> changes = new HashMap<>();
     private final TreeSet<Long> revisions = new TreeSet<>();
 
-    /** Takes the operations of {@link RecordingClients} on a cluster that was empty before them. */
+    /** Takes the operations of {@link RecordingClients} on an initially empty cluster. */
     public WatchedHistory(List<Operation> history) {
         for (Operation operation : history.stream()
                 .sorted(Comparator.comparingLong(Operation::callNanos))
@@ -43,7 +43,7 @@ public final class WatchedHistory {
     }
 
     /**
-     * What is wrong with it, or nothing; {@code events} gives that of each revision up to the last, as
+     * Describes any violation, or returns empty. {@code events} supplies the event for each revision up to the last, as
      * {@link WatchFollower#event} does.
      */
     public Optional<String> wrong(LongFunction<String> events, long last) {
@@ -93,7 +93,7 @@ public final class WatchedHistory {
         };
     }
 
-    /** The event of a change, as {@link WatchFollower} tells it. */
+    /** The event for a change, as formatted by {@link WatchFollower}. */
     public static String event(Operation.Input input) {
         return switch (input) {
             case Operation.Put(String key, String value) -> key + "=" + value;

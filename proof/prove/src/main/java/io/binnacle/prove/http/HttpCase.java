@@ -12,18 +12,18 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * One recorded request and its answer.
+ * One recorded request and its response.
  *
- * @param id its name
+ * @param id the case name
  * @param listener client, metrics or peer
- * @param method of the request
- * @param path of the request
- * @param headers of the request
- * @param body of the request, with placeholders; empty for none
- * @param status of the answer; 0 if the connection was closed without one
- * @param answerHeaders of the answer, by lower-case name
- * @param answer body of the answer, with placeholders
- * @param flags what the server needs beyond the usual
+ * @param method the request method
+ * @param path the request path
+ * @param headers the request headers
+ * @param body the request body, with placeholders; empty for none
+ * @param status the response status; 0 if the connection was closed without a response
+ * @param answerHeaders the response headers, by lower-case name
+ * @param answer the response body, with placeholders
+ * @param flags additional flags that the server needs
  */
 public record HttpCase(
         String id,

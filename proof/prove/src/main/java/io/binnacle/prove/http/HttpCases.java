@@ -26,9 +26,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Sends all recorded requests to fresh servers and compares status, header fields and body. Those up to the one named
- * {@code put} change nothing; those from it on build on each other; the last ones need flags of their own. One thread;
- * used once.
+ * Sends all recorded requests to fresh servers and compares status, headers and body. The cases before the one named
+ * {@code put} change nothing, those from it onward build on each other, and the last ones need their own flags. Not
+ * thread-safe; single use.
  */
 public final class HttpCases {
     private static final String FIRST_CHANGE = "put";
@@ -36,7 +36,7 @@ public final class HttpCases {
     private static final Pattern LARGE = Pattern.compile("<PutRequest with a (\\d+)-byte value>");
     private static final Duration VERSIONS_MAX = Duration.ofMinutes(1);
     private static final Pattern MEMBERS = Pattern.compile("\"members\":\\[(\\{.*\\})\\]");
-    /** Fields that depend on the connection or the length of an id, or, for lengths and framing, on both. */
+    /** Headers that depend on the connection or on the length of an id. Length and framing headers depend on both. */
     private static final List<String> NOT_COMPARED =
             List.of("date", "connection", "content-length", "transfer-encoding");
 
@@ -48,10 +48,10 @@ public final class HttpCases {
     private int compared;
 
     /**
-     * For one server.
+     * Creates a runner for one server.
      *
      * @param directory an empty directory
-     * @param different cases that this server is known to answer in its own way, by id, and why
+     * @param different the cases in which this server is known to respond differently, by id, with the reason
      */
     public HttpCases(ServerCommand command, Path directory, Map<String, String> different) {
         this.command = command;
@@ -64,7 +64,7 @@ public final class HttpCases {
         return compared;
     }
 
-    /** Runs all; what differs, a case an element. */
+    /** Runs all cases and returns one element per case that differs. */
     public List<String> run(List<HttpCase> cases) throws StartFailure, IOException {
         int change = 0;
         while (!cases.get(change).id().equals(FIRST_CHANGE)) change++;
@@ -120,8 +120,8 @@ public final class HttpCases {
     }
 
     /**
-     * The recording began when the cluster version and the storage version were decided; the peer port tells whatever
-     * the flags.
+     * Waits until the cluster and storage versions are decided, as they were when recording began. The peer port
+     * reports them regardless of flags.
      */
     private static void awaitVersion(int port) {
         Waiting.until("the versions are decided", VERSIONS_MAX, () -> {
@@ -139,7 +139,7 @@ public final class HttpCases {
         Exchange members = Http1.exchange(port, "POST", "/v3/cluster/member/list", Map.of(), new byte[0]);
         Matcher ids = Pattern.compile("\"cluster_id\":\"(\\d+)\",\"member_id\":\"(\\d+)\"")
                 .matcher(text(members.body()));
-        if (!ids.find()) return; // without a gateway there are no ids in answers either
+        if (!ids.find()) return; // without a gateway, responses contain no ids anyway
         placeholders.set("CLUSTER_ID", ids.group(1));
         placeholders.set("MEMBER_ID", ids.group(2));
         placeholders.set("CLUSTER_ID_HEX", Long.toHexString(Long.parseUnsignedLong(ids.group(1))));
@@ -169,7 +169,7 @@ public final class HttpCases {
             found.add("header fields " + answered + " for " + recorded);
         }
         String text = sorted(text(actual.body()));
-        // filled first: members are sorted by their ports
+        // substitute first, since members are sorted by port
         String wanted = sorted(placeholders.filled(versioned(expected.answer())));
         if (!bodyMatches(expected, wanted, text)) found.add("body " + shown(text) + " for " + shown(wanted));
         if (!found.isEmpty()) differences.add(expected.id() + ": " + String.join("; ", found));
@@ -197,7 +197,7 @@ public final class HttpCases {
         return text.replace(RECORDED_VERSION, command.version());
     }
 
-    /** The checks of a probe come in any order, members in that of their ids. */
+    /** Normalizes order, since a probe lists its checks in any order and members are listed by id. */
     private static String sorted(String text) {
         Matcher members = MEMBERS.matcher(text);
         if (members.find()) {

@@ -6,15 +6,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What stands in recordings for values of a run: {@code <MEMBER_ID>} and so on. A value is learnt where it is first met
- * in an answer and must be the same from then on, but for those that vary each time. One thread.
+ * Placeholders in recordings for run-specific values, such as {@code <MEMBER_ID>}. A value is captured when it first
+ * appears in a response and must then stay the same, except for those that vary every time. Not thread-safe.
  */
 final class Placeholders {
     private static final Pattern PLACEHOLDER = Pattern.compile("<[A-Z][A-Za-z0-9_ ]*>");
-    /** The same name may stand for something else each time. */
+    /** Placeholders that may have a different value each time. */
     private static final Pattern VARYING =
             Pattern.compile("<(TIME|RANDOM_ID|BASE64 of \\d+ bytes|METRICS|PPROF|GO MEMSTATS)>");
-    /** Numbers that depend on the size of the file, or on what members write into the log by themselves. */
+    /** Numbers that depend on the file size, or on entries that members append to the log on their own. */
     private static final Pattern SIZES =
             Pattern.compile("(\\\\Q)?(\"(?:dbSize|dbSizeInUse|raftIndex|raftAppliedIndex)\":\")\\d+\"");
 
@@ -24,7 +24,7 @@ final class Placeholders {
         known.put("<" + name + ">", value);
     }
 
-    /** A text with what is known put in. */
+    /** Substitutes the known values into the text. */
     String filled(String text) {
         String filled = text;
         for (Map.Entry<String, String> each : known.entrySet()) filled = filled.replace(each.getKey(), each.getValue());
@@ -32,9 +32,9 @@ final class Placeholders {
     }
 
     /**
-     * Whether an answer is what was recorded; learns from it what was not known. Go puts blanks behind commas and
-     * colons, and either of two blanks behind {@code proto:}, and one or two within a message's text, as it was built;
-     * here they do not count.
+     * Returns whether a response matches the recording, and captures any new placeholder values. Ignores whitespace
+     * that varies between Go builds: spaces after commas and colons, either of two space characters after
+     * {@code proto:}, and single or double spaces within a message's text.
      */
     boolean matches(String recorded, String answer) {
         String expected = filled(compact(recorded));
@@ -79,7 +79,7 @@ final class Placeholders {
             if (c == '"' && before != '\\') quoted = !quoted;
             if (quoted || c != ' ' || (before != ',' && before != ':')) compact.append(c);
         }
-        // read as UTF-8, or by byte
+        // decoded as UTF-8 or bytewise
         return compact.toString()
                 .replace('\u00a0', ' ')
                 .replace("proto:\u00c2 ", "proto: ")

@@ -25,12 +25,12 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends recorded bytes to a fresh server and compares what comes back within a time: streams, odd HTTP, a WebSocket.
- * The order of header fields, their case, dates and the sizes of chunks do not count. One thread; used once.
+ * Sends recorded bytes to a fresh server and compares the data received within a time limit. Covers streams, unusual
+ * HTTP and a WebSocket. Header order and case, dates and chunk sizes are ignored. Not thread-safe; single use.
  */
 public final class RawCases {
     private static final long ANSWER_NANOS_MAX = 10_000_000_000L;
-    private static final long SILENCE_NANOS = 400_000_000L; // nothing more may come for so long
+    private static final long SILENCE_NANOS = 400_000_000L; // no further data may arrive for this long
     private static final int POLL_MILLIS = 50;
     private static final String SILENT = "";
 
@@ -42,10 +42,10 @@ public final class RawCases {
     private int compared;
 
     /**
-     * For one server.
+     * Creates a runner for one server.
      *
      * @param directory an empty directory
-     * @param different cases that this server is known to answer in its own way, by id
+     * @param different the ids of the cases in which this server is known to respond differently
      */
     public RawCases(ServerCommand command, Path directory, Set<String> different) {
         this.command = command;
@@ -58,7 +58,7 @@ public final class RawCases {
         return compared;
     }
 
-    /** Runs all; what differs, a case an element. */
+    /** Runs all cases and returns one element per case that differs. */
     public List<String> run(Path recording) throws StartFailure, IOException {
         try (ServerProcess _ = ServerProcess.start(command, setup)) {
             post("/v3/kv/put", "{\"key\":\"Zm9v\",\"value\":\"YQ==\"}");
@@ -83,7 +83,7 @@ public final class RawCases {
         Http1.exchange(setup.clientPort(), "POST", path, Map.of(), json.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** What had been done before a case was recorded. */
+    /** Repeats the setup that preceded a case's recording. */
     private void prepare(String id) throws IOException {
         switch (id) {
             case "watch-compacted" -> post("/v3/kv/compaction", "{\"revision\":\"3\"}");
@@ -114,7 +114,10 @@ public final class RawCases {
         return socket;
     }
 
-    /** Reads until what was expected, null for anything, is there and silence follows, or the time is over. */
+    /**
+     * Reads until the expected text (null matches anything) has arrived and is followed by silence, or until the
+     * timeout.
+     */
     private String read(Socket socket, ByteArrayOutputStream received, @Nullable String expected) throws IOException {
         long begun = System.nanoTime();
         long lastByte = begun;
@@ -132,14 +135,14 @@ public final class RawCases {
                 received.write(buffer, 0, count);
                 lastByte = System.nanoTime();
             } catch (SocketTimeoutException silence) {
-                // looked at above
+                // handled above
             } catch (SocketException closed) {
                 return text;
             }
         }
     }
 
-    /** Answers with their fields in order, in small letters and without dates, their bodies without chunks. */
+    /** Normalizes responses: sorts and lower-cases the headers, drops dates, and removes chunk framing from bodies. */
     private static String normal(String bytes) {
         StringBuilder text = new StringBuilder();
         for (String answer : bytes.split("(?=HTTP/1\\.[01] \\d{3} )", -1)) {
@@ -170,7 +173,7 @@ public final class RawCases {
         return text.toString();
     }
 
-    /** The conversation that was recorded frame by frame. */
+    /** Replays the WebSocket session that was recorded frame by frame. */
     private void webSocket(String id, JsonNode row) throws IOException {
         try (Socket socket = connect()) {
             String asked = String.join(
@@ -213,7 +216,7 @@ public final class RawCases {
         }
     }
 
-    /** The payloads of a server's frames, a line each. */
+    /** Appends the payloads of the server's frames, one per line. */
     private static void texts(byte[] frames, StringBuilder into) {
         int at = 0;
         while (at + 2 <= frames.length) {

@@ -1,7 +1,7 @@
 /**
- * Recorded HTTP requests of real etcd, sent to a whole server process: the JSON gateway, health, debugging, what
- * clients of every kind send. Entry points are {@code HttpCases} and {@code RawCases}; one thread each. Knows nothing
- * of the server but its ports.
+ * Replays HTTP requests recorded against real etcd on a complete server process, covering the JSON gateway, health,
+ * debugging and requests from all kinds of clients. Entry points are {@code HttpCases} and {@code RawCases}, each
+ * single-threaded. Depends only on the server's ports.
  */
 @NullMarked
 package io.binnacle.prove.http;

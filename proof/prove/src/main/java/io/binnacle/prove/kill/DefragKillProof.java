@@ -26,10 +26,10 @@ import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Kills a server at a random moment of a defragmentation that has pages to move, while large values make the log cut
- * segments and a small count of entries makes it snapshot and purge. After each kill {@code bbolt check} finds the file
- * sound; after each restart the state before the defragmentation hashes as before, and every acknowledged put is there
- * with its revision. One thread; used once.
+ * Kills a server at a random moment during a defragmentation that has pages to move, while large values force new log
+ * segments and a low snapshot count forces snapshots and purges. After each kill the file must pass {@code bbolt
+ * check}. After each restart the pre-defragmentation state must have the same hash, and every acknowledged put must be
+ * present with its revision. Not thread-safe; single use.
  */
 public final class DefragKillProof {
     private static final int VALUES = 600;
@@ -57,7 +57,7 @@ public final class DefragKillProof {
         this.random = new Random(seed);
     }
 
-    /** Kills that often; the answer is empty, or what went wrong in which round. */
+    /** Performs the given number of kills. Returns the failure and its round, or empty on success. */
     public Optional<String> run(int kills) throws StartFailure {
         ServerProcess server = ServerProcess.start(command, setup);
         try {
@@ -84,9 +84,7 @@ public final class DefragKillProof {
         }
     }
 
-    /**
-     * Fills the file and empties most of it again, so that live pages lie behind free ones; tells the newest revision.
-     */
+    /** Fills the file and then frees most of it, so that live pages follow free ones. Returns the latest revision. */
     private long makeRoom(EtcdClient client, int round) {
         client.delete(DeleteRangeRequest.newBuilder()
                         .setKey(WRITTEN)
@@ -107,8 +105,7 @@ public final class DefragKillProof {
                 .getHeader()
                 .getRevision();
         client.compact(revision, true).orThrow();
-        // The hash of the compacted revision itself is kept from the compaction on, and forgotten at a restart: one
-        // above it serves.
+        // Use a revision above the compact revision, whose own hash is cached by the compaction and lost on restart.
         return client.put(put(ByteString.copyFromUtf8("mark"), new byte[1]))
                 .orThrow()
                 .getHeader()
@@ -195,7 +192,7 @@ public final class DefragKillProof {
         }
     }
 
-    /** The last defragmentation is left in peace: it must end, and leave a sound file. */
+    /** The last defragmentation runs undisturbed. It must complete and leave a valid file. */
     private Optional<String> finished(ServerProcess server) {
         try (EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
             client.call(

@@ -23,9 +23,9 @@ import java.util.Optional;
 import java.util.Random;
 
 /**
- * Kills a server under load and maintenance (snapshots, compactions, defragmentation), again and again on one
- * directory. After each restart: every acknowledged change is there, the whole round is linearizable with its
- * revisions, and a watcher that resumes sees every revision once. One thread; used once.
+ * Repeatedly kills a server on one directory under load and maintenance (snapshots, compactions, defragmentation).
+ * After each restart every acknowledged change must be present, the whole round must be linearizable including its
+ * revisions, and a resuming watcher must see every revision once. Not thread-safe; single use.
  */
 public final class KillProof {
     private static final int CLIENTS = 8;
@@ -48,12 +48,12 @@ public final class KillProof {
         this.seed = seed;
     }
 
-    /** Kills that often; the answer is empty, or what went wrong in which round. */
+    /** Performs the given number of kills. Returns the failure and its round, or empty on success. */
     public Optional<String> run(int kills) throws StartFailure {
         ServerProcess server = ServerProcess.start(command, setup);
         try {
             Random random = new Random(seed);
-            WatchFollower watcher = new WatchFollower(2); // the first change of an empty store has revision 2
+            WatchFollower watcher = new WatchFollower(2); // the first change to an empty store has revision 2
             for (int round = 1; round <= kills; round++) {
                 Store before;
                 try (EtcdClient probe = new EtcdClient(setup.clientAddress(), "")) {
@@ -73,7 +73,7 @@ public final class KillProof {
         }
     }
 
-    /** How many operations were recorded in all. */
+    /** The total number of operations recorded. */
     public long operations() {
         return operations;
     }
@@ -94,7 +94,7 @@ public final class KillProof {
             int enough = LOAD_MIN + random.nextInt(LOAD_SPREAD);
             Waiting.until(enough + " operations", LOAD_TIME_MAX, () -> clients.recorded() >= enough);
             server.kill();
-            client.close(); // calls that wait for the connection end now
+            client.close(); // fails the calls that are waiting for a connection
             watching.close();
             List<Operation> history = clients.stop();
             follower.join();
@@ -112,7 +112,7 @@ public final class KillProof {
         }
     }
 
-    /** Compacts what the watcher has seen and defragments, over and over, until the server is gone. */
+    /** Compacts the revisions the watcher has seen, then defragments repeatedly until the server is gone. */
     private static void maintain(EtcdClient client, long compactable) {
         if (compactable > 0) client.compact(compactable, true);
         Answer<DefragmentResponse> last;
@@ -147,7 +147,7 @@ public final class KillProof {
         };
     }
 
-    /** Every acknowledged change was an event of its revision. */
+    /** Checks that every acknowledged change produced an event at its revision. */
     private static Optional<String> unseen(List<Operation> history, WatchFollower watcher) {
         for (Operation operation : history) {
             Operation.Output output = operation.output();

@@ -38,12 +38,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Asks everything of a fresh member as everybody: nobody, with wrong tokens, users of several rights, an administrator;
- * then with authentication switched off. What two servers answer can be compared line by line. One thread.
+ * Sends every request to a fresh member as every kind of caller (anonymous, with invalid tokens, users with various
+ * permissions, an administrator), and then with authentication disabled. Two servers' results can be compared line by
+ * line. Not thread-safe.
  */
 public final class PermissionMatrix {
     private static final Duration ANSWER_MAX = Duration.ofSeconds(15);
-    /** After which a stream without an answer counts as silent. */
+    /** A stream with no response after this long is considered silent. */
     private static final Duration SILENT_AFTER = Duration.ofMillis(400);
 
     private final String address;
@@ -54,10 +55,10 @@ public final class PermissionMatrix {
     }
 
     /**
-     * The answers of a server by caller and request, in the order in which they were asked for.
+     * A server's responses by caller and request, in request order.
      *
-     * @param directory for its data; empty
-     * @param flags further ones, such as for tokens
+     * @param directory an empty directory for its data
+     * @param flags additional flags, for example for tokens
      */
     public static Map<String, String> of(ServerCommand command, Path directory, List<String> flags)
             throws StartFailure {
@@ -163,7 +164,7 @@ public final class PermissionMatrix {
                 .orThrow();
     }
 
-    /** A user whose password is the name's first letter. */
+    /** Adds a user whose password is the first letter of its name. */
     private static void user(EtcdClient client, String name, String... roles) {
         client.call(
                         "/etcdserverpb.Auth/UserAdd",
@@ -218,7 +219,7 @@ public final class PermissionMatrix {
         call.send(message);
         boolean repeated =
                 request.path().endsWith(".Watch/Watch") || request.path().endsWith("KeepAlive");
-        if (!repeated) call.halfClose(); // one message is all that these methods take
+        if (!repeated) call.halfClose(); // these methods take only one message
         Outcome first = call.receive(request.path().endsWith("Observe") ? SILENT_AFTER : ANSWER_MAX);
         call.cancel();
         return shown(request, first);
@@ -238,7 +239,7 @@ public final class PermissionMatrix {
         };
     }
 
-    /** What must be equal of an answer on any server: the revision, and why a watch was refused. */
+    /** The parts of a response that must match on every server: the revision, and the reason a watch was rejected. */
     private static String detail(Message response) {
         String refused = response instanceof WatchResponse watched && watched.getCanceled()
                 ? " refused: " + watched.getCancelReason()

@@ -4,12 +4,12 @@ import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 
 /**
- * One thing to ask of a server.
+ * One request to send to a server.
  *
- * @param name what it is called in the matrix; unique
- * @param path of the method
- * @param message the only message of the client
- * @param response what comes back
- * @param stays whether the call goes on when the message is answered, or without any answer
+ * @param name its unique name in the matrix
+ * @param path the method path
+ * @param message the client's only message
+ * @param response the response parser
+ * @param stays whether the call stays open after the response, or without any response
  */
 record Request(String name, String path, Message message, Parser<? extends Message> response, boolean stays) {}

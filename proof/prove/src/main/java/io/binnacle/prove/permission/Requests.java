@@ -107,14 +107,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The requests of the matrix: each method of the API at least once, those about keys in several forms. All may be made
- * in any order and again and again; only what is made, and whether it is allowed, decides the answers. Keys from
- * {@code a} to before {@code b} are those that the callers have rights to.
+ * The requests in the matrix: every API method at least once, and the key methods in several forms. They can be sent
+ * repeatedly and in any order; a response depends only on the request and on whether it is allowed. The callers'
+ * permissions cover the keys from {@code a} up to but excluding {@code b}.
  */
 final class Requests {
-    /** A lease whose keys are all in the range that callers may have rights to. */
+    /** A lease whose keys are all in the range for which callers may have permission. */
     static final long OWN_LEASE = 100;
-    /** A lease with a key that only an administrator may touch. */
+    /** A lease with a key that only an administrator may access. */
     static final long FOREIGN_LEASE = 200;
 
     private final List<Request> all = new ArrayList<>();
@@ -553,7 +553,7 @@ final class Requests {
                         .addPeerURLs("http://127.0.0.1:1")
                         .build(),
                 MemberUpdateResponse.getDefaultInstance());
-        // last, since the callers after the switching off ask it too
+        // Last, because it is also sent after auth has been disabled.
         String enable = "/etcdserverpb.Auth/AuthEnable";
         add(
                 "add a member of a bad address",

@@ -1,6 +1,7 @@
 /**
- * Who may do what: every RPC by every kind of caller, on any server that speaks etcd's API. Entry point: {@link
- * io.binnacle.prove.permission.PermissionMatrix}. The caller's thread; knows nothing of the servers' insides.
+ * Permission checks: every RPC by every kind of caller, against any server that implements etcd's API. Entry point:
+ * {@link io.binnacle.prove.permission.PermissionMatrix}. Runs on the caller's thread and does not depend on server
+ * internals.
  */
 @NullMarked
 package io.binnacle.prove.permission;

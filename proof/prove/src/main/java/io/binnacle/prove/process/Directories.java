@@ -9,11 +9,11 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
-/** Whole directory trees of test data. Any thread. */
+/** Operations on directory trees of test data. Thread-safe. */
 public final class Directories {
     private Directories() {}
 
-    /** Removes a tree; absent is fine. */
+    /** Deletes a tree if it exists. */
     public static void delete(Path root) throws IOException {
         if (!Files.exists(root)) return;
         Files.walkFileTree(root, new SimpleFileVisitor<>() {
@@ -33,8 +33,8 @@ public final class Directories {
     }
 
     /**
-     * Copies a tree with its file modes. Preallocated files are tens of MB of zeros, so the copy is for small
-     * directories.
+     * Copies a tree, preserving file modes. Intended for small directories, since preallocated files are tens of MB of
+     * zeros.
      */
     public static void copy(Path from, Path to) throws IOException {
         Files.walkFileTree(from, new SimpleFileVisitor<>() {

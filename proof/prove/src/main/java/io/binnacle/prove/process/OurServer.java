@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** The server of this repository, {@code bin/etcd}. Any thread. */
+/** This repository's server, {@code bin/etcd}. Thread-safe. */
 public final class OurServer {
     private OurServer() {}
 
-    /** Its command, or nothing while it has not been built; {@code BINNACLE_SERVER} names another launcher. */
+    /** The server's command, or empty if it has not been built. {@code BINNACLE_SERVER} overrides the launcher. */
     public static Optional<ServerCommand> find() {
         String named = System.getenv().getOrDefault("BINNACLE_SERVER", "");
         Path launcher = named.isEmpty() ? Repository.root().resolve("bin/etcd") : Path.of(named);

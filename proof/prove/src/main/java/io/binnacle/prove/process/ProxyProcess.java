@@ -8,9 +8,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A {@code grpc-proxy} in front of a member. One thread uses it. */
+/** A {@code grpc-proxy} in front of a member. Not thread-safe. */
 public final class ProxyProcess implements AutoCloseable {
-    private static final long READY_SECONDS_MAX = 180; // a busy machine is not a stuck proxy
+    private static final long READY_SECONDS_MAX = 180; // generous, to allow for a busy machine
     private static final long STOP_SECONDS_MAX = 30;
 
     private final Process process;
@@ -22,10 +22,10 @@ public final class ProxyProcess implements AutoCloseable {
     }
 
     /**
-     * Starts one and waits until it serves.
+     * Starts a proxy and waits until it serves.
      *
-     * @param member {@code host:port} of the member
-     * @throws StartFailure if it ends or is silent for too long instead
+     * @param member the member's {@code host:port}
+     * @throws StartFailure if it exits or does not become ready in time
      */
     public static ProxyProcess start(ServerCommand command, String member, String... flags) throws StartFailure {
         String address = ServerSetup.LOOPBACK + ":" + ServerSetup.freePort();
@@ -70,12 +70,12 @@ public final class ProxyProcess implements AutoCloseable {
         }
     }
 
-    /** Where it serves. */
+    /** The address it listens on. */
     public String address() {
         return address;
     }
 
-    /** Ends it (SIGTERM), and kills it if it does not end. */
+    /** Stops the proxy with SIGTERM, and kills it if it does not exit. */
     @Override
     public void close() {
         process.toHandle().destroy();

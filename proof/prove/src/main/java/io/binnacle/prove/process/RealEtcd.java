@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One version of real etcd as {@code proof/interop/build} makes it: a directory with {@code server}, {@code etcdctl}
- * and {@code etcdutl}. Any thread.
+ * One version of real etcd as built by {@code proof/interop/build}: a directory with {@code server}, {@code etcdctl}
+ * and {@code etcdutl}. Thread-safe.
  *
- * @param version three numbers with dots
- * @param directory the binaries' directory
+ * @param version three dot-separated numbers
+ * @param directory the directory of the binaries
  */
 public record RealEtcd(String version, Path directory) {
-    /** The version whose place this project takes. */
+    /** The version that this project replaces. */
     public static Optional<RealEtcd> v37() {
         return locate(Release.ETCD, "BINNACLE_ETCD37", "etcd37");
     }
@@ -24,7 +24,7 @@ public record RealEtcd(String version, Path directory) {
         return locate("3.6.17", "BINNACLE_ETCD36", "etcd36");
     }
 
-    /** The oldest version that clusters move from. */
+    /** The oldest version that clusters can migrate from. */
     public static Optional<RealEtcd> v35() {
         return locate("3.5.36", "BINNACLE_ETCD35", "etcd35");
     }

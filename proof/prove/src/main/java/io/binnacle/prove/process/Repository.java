@@ -4,7 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Where things lie: the repository this process runs in, and the folder of recorded data beside it. Any thread. */
+/** Locates the repository this process runs in, and the directory of recorded data next to it. Thread-safe. */
 public final class Repository {
     private Repository() {}
 
@@ -22,7 +22,7 @@ public final class Repository {
     }
 
     /**
-     * The folder of specifications and recorded data: {@code -Dshared.dir}, {@code BINNACLE_SHARED}, or
+     * The directory of specifications and recorded data: {@code -Dshared.dir}, {@code BINNACLE_SHARED}, or
      * {@code ../shared}.
      */
     public static Optional<Path> shared() {
@@ -31,7 +31,7 @@ public final class Repository {
         return Files.isDirectory(dir) ? Optional.of(dir) : Optional.empty();
     }
 
-    /** Whether this run must fail, not skip, where something it needs is absent ({@code CI=true}). */
+    /** Whether a missing prerequisite must fail this run instead of skipping it ({@code CI=true}). */
     public static boolean mustNotSkip() {
         return "true".equals(System.getenv("CI"));
     }

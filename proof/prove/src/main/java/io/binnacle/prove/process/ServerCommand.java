@@ -3,12 +3,12 @@ package io.binnacle.prove.process;
 import java.util.List;
 
 /**
- * How a server is started, without its flags.
+ * The command that starts a server, without its flags.
  *
- * @param name for messages, such as {@code etcd 3.7.3}
- * @param version what the server reports as its version; recorded data names another one, and only that string is
- *     mapped
- * @param command program and leading arguments
+ * @param name the name used in messages, such as {@code etcd 3.7.3}
+ * @param version the version the server reports; recorded data contains a different one, and only that string is
+ *     substituted
+ * @param command the program and its leading arguments
  */
 public record ServerCommand(String name, String version, List<String> command) {
     /** Copies the list. */

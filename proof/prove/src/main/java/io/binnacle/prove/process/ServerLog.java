@@ -14,7 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** The output of a server, the newest lines of it. Any thread; a virtual thread fills it. */
+/** The most recent lines of a server's output, filled by a virtual thread. Thread-safe. */
 public final class ServerLog {
     private static final int LINES_MAX = 4000;
     private static final long END_SECONDS_MAX = 5;
@@ -35,7 +35,7 @@ public final class ServerLog {
         try (BufferedReader reader = new BufferedReader(new InputStreamReader(output, StandardCharsets.UTF_8))) {
             for (String line = reader.readLine(); line != null; line = reader.readLine()) add(line);
         } catch (IOException e) {
-            add("(output ended: " + e.getMessage() + ")"); // a killed process tears its pipe; what was read stays
+            add("(output ended: " + e.getMessage() + ")"); // a kill breaks the pipe; lines already read are kept
         } finally {
             ended.complete("");
         }
@@ -61,7 +61,9 @@ public final class ServerLog {
         return ended;
     }
 
-    /** Waits until the last line of an ended process is read; a child that keeps the pipe open is not waited for. */
+    /**
+     * Waits until the last line of an exited process has been read. Does not wait for a child that keeps the pipe open.
+     */
     void awaitEnd() throws InterruptedException {
         try {
             ended.get(END_SECONDS_MAX, TimeUnit.SECONDS);
@@ -79,13 +81,13 @@ public final class ServerLog {
         }
     }
 
-    /** The last lines as one text. */
+    /** The last lines, joined into one string. */
     public String tail(int count) {
         List<String> all = lines();
         return String.join("\n", all.subList(Math.max(0, all.size() - count), all.size()));
     }
 
-    /** Whether any of the kept lines contains a text. */
+    /** Whether any retained line contains the text. */
     public boolean contains(String text) {
         return lines().stream().anyMatch(line -> line.contains(text));
     }

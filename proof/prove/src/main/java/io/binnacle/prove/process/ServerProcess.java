@@ -12,13 +12,13 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a server on a data directory. A stopped or killed run is over; {@link #start} begins the next one on the
- * same setup.
+ * One run of a server on a data directory. A run ends when the server is stopped or killed; {@link #start} begins the
+ * next one with the same setup.
  *
- * <p>One thread uses it; the log is read by a thread of its own that ends with the process.
+ * <p>Not thread-safe. A dedicated thread reads the log and exits with the process.
  */
 public final class ServerProcess implements AutoCloseable {
-    private static final Duration READY_MAX = Duration.ofMinutes(3); // a busy machine is not a stuck server
+    private static final Duration READY_MAX = Duration.ofMinutes(3); // generous, to allow for a busy machine
     private static final Duration STOP_MAX = Duration.ofSeconds(30);
 
     private final ServerCommand command;
@@ -34,9 +34,9 @@ public final class ServerProcess implements AutoCloseable {
     }
 
     /**
-     * Starts a server and waits until it says that it serves.
+     * Starts a server and waits until it reports that it is serving.
      *
-     * @throws StartFailure if it ends or is silent for three minutes instead
+     * @throws StartFailure if it exits or is not ready within three minutes
      */
     public static ServerProcess start(ServerCommand command, ServerSetup setup) throws StartFailure {
         ServerProcess server = launch(command, setup);
@@ -44,7 +44,7 @@ public final class ServerProcess implements AutoCloseable {
         return server;
     }
 
-    /** Starts a server and returns at once; for starts that are expected to fail. */
+    /** Starts a server without waiting, for starts that are expected to fail. */
     public static ServerProcess launch(ServerCommand command, ServerSetup setup) {
         List<String> line = new ArrayList<>(command.command());
         line.addAll(setup.arguments());
@@ -60,9 +60,9 @@ public final class ServerProcess implements AutoCloseable {
     }
 
     /**
-     * Waits until the server serves.
+     * Waits until the server is serving.
      *
-     * @throws StartFailure if it ends or the time passes first; it is killed then
+     * @throws StartFailure if it exits or the timeout expires first, in which case it is killed
      */
     public void requireReady(Duration most) throws StartFailure {
         if (!awaitReady(most)) {
@@ -73,7 +73,7 @@ public final class ServerProcess implements AutoCloseable {
         }
     }
 
-    /** Waits for readiness, the end of the process, or the time to pass; says whether it is ready. */
+    /** Waits until the server is ready, the process exits or the timeout expires. Returns whether it is ready. */
     public boolean awaitReady(Duration most) {
         CompletableFuture<Boolean> either =
                 log.ready().thenApply(_ -> true).applyToEither(log.ended().thenApply(_ -> false), ready -> ready);
@@ -89,12 +89,12 @@ public final class ServerProcess implements AutoCloseable {
         }
     }
 
-    /** The exit code, or null while it runs. A death by signal is 128 plus its number. */
+    /** The exit code, or null while running. Death by signal gives 128 plus the signal number. */
     public @Nullable Integer exit() {
         return process.isAlive() ? null : process.exitValue();
     }
 
-    /** Waits for the end of the process and its last line; null when the time passed first. */
+    /** Waits for the process to exit and its last line to be read; null on timeout. */
     public @Nullable Integer awaitExit(Duration most) {
         try {
             if (!process.waitFor(most.toMillis(), TimeUnit.MILLISECONDS)) return null;
@@ -107,13 +107,13 @@ public final class ServerProcess implements AutoCloseable {
     }
 
     /**
-     * Asks the server to end (SIGTERM) and waits for it.
+     * Sends SIGTERM and waits for the server to exit.
      *
      * @return the exit code
-     * @throws IllegalStateException if it is still there after half a minute; it is killed then
+     * @throws IllegalStateException if it is still running after 30 seconds, in which case it is killed
      */
     public int stop() {
-        // Process.destroy would close its output too, and a server that then logs dies of it half way
+        // Process.destroy also closes its output, so logging would crash it mid-shutdown
         process.toHandle().destroy();
         Integer exit = awaitExit(STOP_MAX);
         if (exit == null) {
@@ -123,7 +123,7 @@ public final class ServerProcess implements AutoCloseable {
         return exit;
     }
 
-    /** Kills the process and what it started (SIGKILL) and waits for the end. */
+    /** Kills the process and its descendants with SIGKILL and waits for it to exit. */
     public void kill() {
         process.descendants().forEach(ProcessHandle::destroyForcibly);
         process.destroyForcibly();
@@ -132,12 +132,12 @@ public final class ServerProcess implements AutoCloseable {
         }
     }
 
-    /** What it was started with. */
+    /** The setup it was started with. */
     public ServerSetup setup() {
         return setup;
     }
 
-    /** How it was started. */
+    /** The command it was started with. */
     public ServerCommand command() {
         return command;
     }
@@ -152,7 +152,7 @@ public final class ServerProcess implements AutoCloseable {
         return log;
     }
 
-    /** Kills it if it is still there. */
+    /** Kills the process if it is still running. */
     @Override
     public void close() {
         if (process.isAlive()) kill();

@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Where one member keeps its data and listens, and how it is called.
+ * One member's data directory, listen addresses and identity.
  *
  * @param dataDir its data directory
- * @param host the address that it listens on
- * @param clientPort port of the client API
- * @param peerPort port of the peer API
- * @param identity the flags that decide member and cluster id; empty where the data directory already holds them
- * @param flags all others
+ * @param host the address it listens on
+ * @param clientPort the client API port
+ * @param peerPort the peer API port
+ * @param identity the flags that determine the member and cluster ids; empty if the data directory already holds them
+ * @param flags all other flags
  */
 public record ServerSetup(
         Path dataDir, String host, int clientPort, int peerPort, List<String> identity, List<String> flags) {
@@ -26,8 +26,7 @@ public record ServerSetup(
     public static final String LOOPBACK = "127.0.0.1";
 
     /**
-     * The identity of the recorded scenarios, so that ids in headers agree with them; ports of this machine do not
-     * enter it.
+     * The identity used in the recorded scenarios, so that the ids in headers match. Independent of the local ports.
      */
     private static final List<String> RECORDED_IDENTITY = List.of(
             "--name=default",
@@ -38,7 +37,7 @@ public record ServerSetup(
 
     private static final int PORT_FIRST = 12_000;
     private static final int PORTS = 18_000;
-    // Two processes that prove at the same time start at different places.
+    // Proof processes running at the same time start at different ports.
     private static final AtomicInteger NEXT_PORT =
             new AtomicInteger((int) (ProcessHandle.current().pid() * 61 % PORTS));
 
@@ -53,7 +52,7 @@ public record ServerSetup(
         return new ServerSetup(dataDir, LOOPBACK, freePort(), freePort(), RECORDED_IDENTITY, flags);
     }
 
-    /** A single member that continues an existing directory under its recorded name and peer URL. */
+    /** A single member that resumes on an existing directory under its recorded name and peer URL. */
     public static ServerSetup continuing(Path dataDir, String name, String peerUrl, List<String> flags) {
         return new ServerSetup(
                 dataDir,
@@ -68,7 +67,7 @@ public record ServerSetup(
                 flags);
     }
 
-    /** The same member on its data with other flags. */
+    /** The same member and data with different flags. */
     public ServerSetup withFlags(List<String> others) {
         return new ServerSetup(dataDir, host, clientPort, peerPort, identity, others);
     }
@@ -78,14 +77,14 @@ public record ServerSetup(
         return host + ":" + clientPort;
     }
 
-    /** How members reach each other if they have these flags. */
+    /** The peer URL scheme implied by these flags. */
     public static String peerScheme(List<String> flags) {
         boolean tls = flags.contains("--peer-auto-tls")
                 || flags.stream().anyMatch(flag -> flag.startsWith("--peer-cert-file="));
         return tls ? "https" : "http";
     }
 
-    /** The flags of a start. */
+    /** The command-line flags for starting the member. */
     public List<String> arguments() {
         List<String> all = new ArrayList<>(identity);
         all.add("--data-dir=" + dataDir);
@@ -96,9 +95,9 @@ public record ServerSetup(
     }
 
     /**
-     * A port that nobody listens on now, below those that the system gives to outgoing connections: one of them would
-     * take the port while its server is down between two runs. Another process may still take it first; then the start
-     * fails by name.
+     * A currently unused port below the ephemeral range, in which an outgoing connection could take the port while its
+     * server is down between runs. Another process may still take it first, in which case the start fails with a clear
+     * error.
      */
     public static int freePort() {
         for (int tries = 0; tries < PORTS; tries++) {
@@ -106,7 +105,7 @@ public record ServerSetup(
             try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}))) {
                 return port;
             } catch (BindException taken) {
-                // the next one
+                // try the next port
             } catch (IOException e) {
                 throw new UncheckedIOException("no loopback", e);
             }

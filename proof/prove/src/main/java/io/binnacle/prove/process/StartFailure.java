@@ -3,7 +3,7 @@ package io.binnacle.prove.process;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A server did not come to serve. */
+/** A server failed to become ready. */
 public final class StartFailure extends Exception {
     private static final long serialVersionUID = 1;
     private static final int LINES_SHOWN_MAX = 25;

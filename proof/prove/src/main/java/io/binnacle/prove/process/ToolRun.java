@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One finished run of a command line tool.
+ * One finished run of a command-line tool.
  *
- * @param command what was run
+ * @param command the command line
  * @param exit its exit code
  * @param stdout its standard output, as UTF-8
  * @param stderr its standard error, as UTF-8
@@ -26,14 +26,14 @@ public record ToolRun(List<String> command, int exit, String stdout, String stde
     }
 
     /**
-     * Runs a tool with an empty input and without inherited {@code ETCD} variables; a run of more than five minutes is
-     * ended and is an error.
+     * Runs a tool with empty input and without inherited {@code ETCD} variables. A run longer than five minutes is
+     * killed and treated as an error.
      */
     public static ToolRun of(List<String> command) {
         return of(command, "", Map.of());
     }
 
-    /** As {@link #of(List)}, with a text on standard input and additional environment variables. */
+    /** Like {@link #of(List)}, with text on standard input and additional environment variables. */
     public static ToolRun of(List<String> command, String input, Map<String, String> variables) {
         try {
             Path out = Files.createTempFile("tool", ".out");
@@ -66,7 +66,7 @@ public record ToolRun(List<String> command, int exit, String stdout, String stde
         }
     }
 
-    /** The standard output of a run that had to succeed. */
+    /** Returns the standard output, or throws if the run failed. */
     public String output() {
         if (exit != 0) throw new IllegalStateException(command + " ended with " + exit + ": " + stderr + stdout);
         return stdout;

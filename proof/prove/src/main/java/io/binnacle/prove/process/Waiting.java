@@ -4,16 +4,16 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Waits for what another process does. Any thread. */
+/** Helpers for waiting on another process. Thread-safe. */
 public final class Waiting {
     private static final Duration BETWEEN = Duration.ofMillis(25);
 
     private Waiting() {}
 
     /**
-     * Asks again and again, with a short pause between, until the answer is yes.
+     * Polls the condition at short intervals until it holds.
      *
-     * @throws IllegalStateException if it is still no after the time given
+     * @throws IllegalStateException if it does not hold within the given time
      */
     public static void until(String what, Duration most, BooleanSupplier condition) {
         long end = System.nanoTime() + most.toNanos();
@@ -23,7 +23,7 @@ public final class Waiting {
         }
     }
 
-    /** Lets time pass where a recording says so; never a substitute for a condition. */
+    /** Sleeps where a recording calls for it. Never a substitute for waiting on a condition. */
     public static void pause(Duration time) {
         long end = System.nanoTime() + time.toNanos();
         for (long left = time.toNanos(); left > 0; left = end - System.nanoTime()) LockSupport.parkNanos(left);

@@ -1,8 +1,8 @@
 /**
- * Server and tool processes on this machine: where their commands are, how they start, stop, die and come back.
+ * Locates, starts, stops, kills and restarts local server and tool processes.
  *
  * <p>Entry point: {@link io.binnacle.prove.process.ServerProcess}. Owning thread: the caller's, unless a class says
- * otherwise. Must not know: what a proof does with them.
+ * otherwise. Must not depend on how proofs use them.
  */
 @NullMarked
 package io.binnacle.prove.process;

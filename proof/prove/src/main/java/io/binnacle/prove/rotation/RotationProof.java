@@ -42,8 +42,8 @@ import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces the certificate of a server under load, file by file as kubeadm does it. No put may fail, on connections
- * that stay and on new ones, and the new certificate must be shown at once. One thread; used once.
+ * Replaces a server's certificate under load, file by file as kubeadm does. No put may fail on existing or new
+ * connections, and the new certificate must be presented immediately. Not thread-safe; single use.
  */
 public final class RotationProof {
     private static final int WRITERS = 4;
@@ -64,7 +64,7 @@ public final class RotationProof {
         this.directory = directory;
     }
 
-    /** Replaces it that many times; the answer is empty, or what went wrong. */
+    /** Performs the given number of rotations. Returns a description of the failure, or empty on success. */
     public Optional<String> run(int rotations) throws IOException, StartFailure {
         try {
             make("ca", List.of(), null);
@@ -146,7 +146,7 @@ public final class RotationProof {
         return failures.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", failures));
     }
 
-    /** Key first, then certificate, so that for a moment they do not belong together. */
+    /** Replaces the key and then the certificate, so that they briefly do not match. */
     private void replace(String by) throws IOException {
         for (String kind : List.of(".key", ".crt")) {
             Path fresh = Files.copy(
@@ -170,7 +170,7 @@ public final class RotationProof {
         }
     }
 
-    /** A gRPC call by hand: the answer's message is enough, a refusal has none. */
+    /** A hand-built gRPC call. A response message proves success, since a rejection has none. */
     private void put(HttpClient client, int port) {
         byte[] message = PutRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8("k"))

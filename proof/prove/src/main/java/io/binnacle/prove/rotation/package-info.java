@@ -1,8 +1,8 @@
 /**
- * Certificates that are replaced while clients write.
+ * Certificate rotation while clients write.
  *
- * <p>Entry point: {@link io.binnacle.prove.rotation.RotationProof}. Owning thread: the caller's. Must not know: how a
- * server reads them.
+ * <p>Entry point: {@link io.binnacle.prove.rotation.RotationProof}. Owning thread: the caller's. Must not depend on how
+ * a server reads certificates.
  */
 @NullMarked
 package io.binnacle.prove.rotation;

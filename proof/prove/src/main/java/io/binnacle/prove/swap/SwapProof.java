@@ -20,16 +20,16 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One seeded history on one data directory that changes hands: ours, etcd 3.7, and at its ends etcd 3.6. After each
- * swap the new owner must tell the same facts as the old one, and {@code etcdutl} and {@code bbolt check} must find the
- * file sound. One thread; used once.
+ * Runs one seeded history on a data directory that is passed between Binnacle and etcd 3.7, with etcd 3.6 at the start
+ * and end. After each swap the new server must report the same facts as the previous one, and the file must pass
+ * {@code etcdutl} and {@code bbolt check}. Not thread-safe; single use.
  */
 public final class SwapProof {
     private static final int REQUESTS_MAX = 60;
     private static final int STOPPED_BY_SIGNAL = 128 + 15;
     private static final Duration VERSION_MAX = Duration.ofSeconds(30);
 
-    /** What is on the disk decides who may own the directory next. */
+    /** The on-disk format, which determines which servers can take over the directory next. */
     private enum Level {
         V36,
         V37
@@ -45,7 +45,7 @@ public final class SwapProof {
     private @Nullable Facts last;
 
     /**
-     * @param ours the server under proof; real etcd 3.7 in its place proves the harness
+     * @param ours the server under test; passing real etcd 3.7 instead validates the harness
      * @param directory an empty directory
      */
     public SwapProof(ServerCommand ours, RealEtcd newer, RealEtcd older, Path directory, long seed) {
@@ -57,7 +57,7 @@ public final class SwapProof {
         this.workload = new Workload(seed);
     }
 
-    /** Plays the history; the answer is empty, or what went wrong and the story up to there. */
+    /** Runs the history. Returns the failure and the steps leading to it, or empty on success. */
     public Optional<String> run(boolean olderFirst, boolean olderLast) {
         try {
             Level level = Level.V37;
@@ -116,13 +116,17 @@ public final class SwapProof {
 
     private void check(String when, Facts now) {
         if (last != null) {
-            // The new owner samples the same revisions: they follow from revision and compaction alone.
+            // The new server is sampled at the same revisions, since they depend only on the current and compact
+            // revisions.
             List<String> differences = last.differences(now);
             if (!differences.isEmpty()) throw new IllegalStateException(when + ": " + String.join("; ", differences));
         }
     }
 
-    /** After a kill the file may be behind the log, so only its soundness counts; after a stop it holds all. */
+    /**
+     * After a kill the file may lag the log, so only its integrity is checked. After a graceful stop it must hold
+     * everything.
+     */
     private void soundFile(boolean killed) {
         String db = database();
         Optional<String> bbolt = newer.bbolt();
@@ -145,7 +149,7 @@ public final class SwapProof {
         }
     }
 
-    /** Etcd 3.6 refuses a 3.7 directory without a downgrade; its words are recorded. */
+    /** etcd 3.6 must reject a 3.7 directory that was not downgraded, with the recorded message. */
     private void refuseOlder() {
         try (ServerProcess server = ServerProcess.launch(older.server(), setup)) {
             Integer exit = server.awaitExit(Duration.ofSeconds(30));
@@ -176,7 +180,7 @@ public final class SwapProof {
         story.add("downgrade enabled");
     }
 
-    /** A server that ends otherwise than by the signal has not written what it held. */
+    /** A server that exits for any reason other than the signal has not flushed its state. */
     private static void stop(ServerProcess server) {
         int exit = server.stop();
         if (exit != 0 && exit != STOPPED_BY_SIGNAL) {

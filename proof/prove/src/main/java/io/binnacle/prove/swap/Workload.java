@@ -27,7 +27,8 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * A seeded stream of requests of all kinds that change state. One thread; lives as long as its history, across servers.
+ * A seeded stream of state-changing requests of all kinds. Lives as long as its history, across servers. Not
+ * thread-safe.
  */
 public final class Workload {
     private static final int KEYS = 40;
@@ -46,7 +47,7 @@ public final class Workload {
         random = new Random(seed);
     }
 
-    /** Makes that many requests; auth records only where the server has them. */
+    /** Sends the given number of requests, including auth changes only if the server supports them. */
     public void run(EtcdClient client, int requests, boolean auth) {
         for (int i = 0; i < requests; i++) {
             int dice = random.nextInt(100);
@@ -89,7 +90,7 @@ public final class Workload {
     private DeleteRangeRequest delete() {
         DeleteRangeRequest.Builder delete = DeleteRangeRequest.newBuilder().setKey(key());
         if (random.nextInt(8) == 0) {
-            // an empty range where the key is above: then nothing happens
+            // a no-op if the key sorts after the range end
             delete.setRangeEnd(ByteString.copyFromUtf8("k3"));
         }
         return delete.build();
@@ -104,7 +105,7 @@ public final class Workload {
                 .build();
         TxnRequest.Builder txn = TxnRequest.newBuilder().addCompare(compare);
         int first = random.nextInt(KEYS);
-        for (int i = 0; i < 1 + random.nextInt(3); i++) { // distinct keys: a key may be put once a txn
+        for (int i = 0; i < 1 + random.nextInt(3); i++) { // distinct keys: a txn may put each key only once
             PutRequest put = put().toBuilder()
                     .setKey(ByteString.copyFromUtf8("k" + (first + i)))
                     .build();

@@ -11,7 +11,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.TreeSet;
 
-/** Compares an expected tree with an actual one under the rules of one step. Used once. */
+/** Compares an expected tree with an actual one under the rules of one step. Single use. */
 final class Comparison {
     private static final int SHOWN_MAX = 300;
 
@@ -22,7 +22,7 @@ final class Comparison {
         this.step = step;
     }
 
-    /** Both trees are changed: ignored fields go, lists of any order are sorted, approximate numbers are made equal. */
+    /** Modifies both trees: removes ignored fields, sorts unordered lists, and equalizes approximate numbers. */
     List<String> trees(JsonNode expected, JsonNode actual) {
         step.path("ignore").forEach(path -> {
             Paths.remove(expected, path.asText());
@@ -45,7 +45,7 @@ final class Comparison {
         return differences;
     }
 
-    /** Texts are equal, as lines of any order where the step says so. */
+    /** Compares two texts, ignoring line order if the step specifies that. */
     static List<String> texts(JsonNode step, String expected, String actual) {
         boolean anyOrder = false;
         for (JsonNode path : step.path("any_order")) anyOrder |= path.asText().equals("text");
@@ -57,7 +57,7 @@ final class Comparison {
         return equal ? List.of() : List.of("text expected " + shown(expected) + ", got " + shown(actual));
     }
 
-    /** A message ending in {@code *} is compared up to there. */
+    /** An expected message that ends in {@code *} is matched as a prefix. */
     static boolean matches(String expected, String actual) {
         return expected.endsWith("*")
                 ? actual.startsWith(expected.substring(0, expected.length() - 1))

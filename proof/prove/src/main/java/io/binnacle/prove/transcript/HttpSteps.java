@@ -19,7 +19,7 @@ import java.util.TreeSet;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
-/** The steps that are HTTP/1.1 and raw HTTP/2 exchanges. One thread. */
+/** Runs the HTTP/1.1 and raw HTTP/2 steps. Not thread-safe. */
 final class HttpSteps {
     private static final TreeSet<String> COMPARED = new TreeSet<>(List.of(
             "content-type",
@@ -127,7 +127,8 @@ final class HttpSteps {
     }
 
     /**
-     * Shows compressed messages as 0x01, the plain length, the plain bytes; what is not a whole message stays as it is.
+     * Renders each compressed message as 0x01, the uncompressed length and the uncompressed bytes. Incomplete messages
+     * are left unchanged.
      */
     private static byte[] unzipped(byte[] body) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Messages as JSON trees in the recorded form: field names as in the proto files, 64-bit integers as strings, bytes in
- * base64, enums by name (or number outside the enum), default values left out. Any thread.
+ * Converts messages to and from JSON trees in the recorded format: field names as in the proto files, 64-bit integers
+ * as strings, bytes in base64, enums by name (or by number if unknown), and default values omitted. Thread-safe.
  */
 public final class JsonMessages {
     private static final int DEPTH_MAX = 10_000;

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The methods of the API by their path on the wire. Immutable. */
+/** The API methods, keyed by wire path. Immutable. */
 final class Methods {
     private static final List<FileDescriptor> FILES = List.of(
             RpcProto.getDescriptor(),

@@ -40,7 +40,7 @@ final class Paths {
         }
     }
 
-    /** Sorts the list at a path by its elements' text with sorted names. */
+    /** Sorts the list at a path by each element's text, with field names in sorted order. */
     static void sort(JsonNode tree, String path) {
         if (get(tree, path) instanceof ArrayNode list) {
             TreeMap<String, JsonNode> sorted = new TreeMap<>();
@@ -58,7 +58,7 @@ final class Paths {
         return sorted.toString();
     }
 
-    /** A value that is missing counts as zero, as a default value is left out. */
+    /** A missing value counts as zero, since default values are omitted. */
     static long number(JsonNode node) {
         return node instanceof MissingNode ? 0 : Long.parseLong(node.asText());
     }

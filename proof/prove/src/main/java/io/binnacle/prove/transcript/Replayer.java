@@ -15,13 +15,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 
-/** Plays one scenario against a fresh member of a server. One thread; used once a scenario. */
+/** Replays one scenario against a fresh member. Not thread-safe; one instance per scenario. */
 public final class Replayer implements AutoCloseable {
     private static final String RECORDED_VERSION = "3.7.1";
 
     /**
-     * Flags beyond the recorded ones. The quota scenario was recorded within one commit interval: a commit between its
-     * steps makes the file outgrow the quota, with etcd too, so on a busy machine the interval has to be longer.
+     * Flags added to the recorded ones. The quota scenario was recorded within one commit interval. A commit between
+     * its steps pushes the file over the quota, in etcd too, so a busy machine needs a longer interval.
      */
     private static final Map<String, List<String>> MORE_FLAGS = Map.of("quota", List.of("--backend-batch-interval=2s"));
 
@@ -40,11 +40,11 @@ public final class Replayer implements AutoCloseable {
     }
 
     /**
-     * Starts the server and plays the steps up to the last one wanted; earlier unwanted ones are played too, since
+     * Starts the server and replays the steps up to the last selected one. Earlier unselected steps also run, since
      * later ones build on them.
      *
      * @param directory an empty directory for data and files
-     * @param wanted which step numbers, from 1, are compared
+     * @param wanted selects the steps to compare, numbered from 1
      */
     public static Report replay(Scenario scenario, ServerCommand command, Path directory, IntPredicate wanted)
             throws IOException, StartFailure {

@@ -5,11 +5,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * How a server answered one scenario.
+ * The result of replaying one scenario against a server.
  *
- * @param scenario its name
- * @param steps how many steps it has
- * @param differences the differing steps, counted from 1, and what differs in each
+ * @param scenario the scenario name
+ * @param steps the number of steps
+ * @param differences the differences in each differing step, numbered from 1
  */
 public record Report(String scenario, int steps, SortedMap<Integer, List<String>> differences) {
     /** Copies the map. */
@@ -22,7 +22,7 @@ public record Report(String scenario, int steps, SortedMap<Integer, List<String>
         return scenario + ": " + (steps - differences.size()) + " of " + steps + " steps equal";
     }
 
-    /** The first differences, a step a line. */
+    /** The first differences, one step per line. */
     public String detail(int most) {
         StringBuilder text = new StringBuilder();
         differences.entrySet().stream()

@@ -19,14 +19,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The steps that are gRPC calls, on one connection. One thread. */
+/** Runs the gRPC steps on one connection. Not thread-safe. */
 final class RpcSteps implements AutoCloseable {
     private static final Duration CALL_MAX = Duration.ofSeconds(60);
     private static final Duration STREAM_MAX = Duration.ofMinutes(10);
-    private static final Duration RECEIVE_MAX = Duration.ofSeconds(8); // from the format
+    private static final Duration RECEIVE_MAX = Duration.ofSeconds(8); // set by the recording format
     private static final Duration HASH_MAX = Duration.ofSeconds(10);
     private static final int COLLECTED_MAX = 100_000;
-    private static final String OLDEST = "3.5.0"; // what a directory shows until its own version is in a commit
+    private static final String OLDEST = "3.5.0"; // reported until the directory's own version is committed
     private static final int INVALID_ARGUMENT = 3;
     private static final int DEADLINE_EXCEEDED = 4;
 
@@ -48,7 +48,7 @@ final class RpcSteps implements AutoCloseable {
         Waiting.until("leader and storage version in Status", Duration.ofSeconds(30), () -> {
             Outcome outcome = calls.unary(path, new byte[0], Map.of(), Duration.ofSeconds(5));
             if (!(outcome instanceof Outcome.Message message)) {
-                // auth is on: it serves, but not us
+                // auth is on: it is serving but rejects this caller
                 return outcome instanceof Outcome.End end && end.code() == INVALID_ARGUMENT;
             }
             try {
@@ -116,8 +116,8 @@ final class RpcSteps implements AutoCloseable {
     }
 
     /**
-     * The hash that a compaction leaves shows once it has finished, in the background: on a busy machine the recorded
-     * answer comes later.
+     * Retries because a compaction's hash appears only when it finishes in the background, so on a busy machine the
+     * recorded response comes later.
      */
     private List<String> hash(JsonNode step) throws IOException {
         long deadline = System.nanoTime() + HASH_MAX.toNanos();
@@ -249,7 +249,10 @@ final class RpcSteps implements AutoCloseable {
         return differences;
     }
 
-    /** Chunk borders are the server's choice: all kvs, and the rest from the last message. */
+    /**
+     * Merges the chunks, since the server chooses their boundaries: takes all kvs, and the other fields from the last
+     * message.
+     */
     private static ObjectNode merged(List<ObjectNode> messages) {
         if (messages.isEmpty()) return JsonNodeFactory.instance.objectNode();
         ArrayNode kvs = JsonNodeFactory.instance.arrayNode();

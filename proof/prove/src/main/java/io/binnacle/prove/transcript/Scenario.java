@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * One recorded scenario; the format is in the README beside the recordings.
+ * One recorded scenario. The format is described in the README next to the recordings.
  *
- * @param name its name
- * @param flags flags of the server; {@code {dir}} in one stands for the directory of {@code files}
- * @param files texts that the server reads, by file name
+ * @param name the scenario name
+ * @param flags the server's flags, in which {@code {dir}} stands for the directory of {@code files}
+ * @param files the contents of files that the server reads, by file name
  * @param steps the steps in order; step n of a report is element n - 1
  */
 public record Scenario(String name, List<String> flags, Map<String, String> files, List<JsonNode> steps) {
@@ -43,7 +43,7 @@ public record Scenario(String name, List<String> flags, Map<String, String> file
         return new Scenario(head.path("scenario").asText(), flags, files, lines.subList(1, lines.size()));
     }
 
-    /** All scenarios of a directory by name. */
+    /** Reads all scenarios in a directory, sorted by name. */
     public static List<Scenario> readAll(Path directory) throws IOException {
         List<Scenario> all = new ArrayList<>();
         try (var files = Files.newDirectoryStream(directory, "*.jsonl")) {

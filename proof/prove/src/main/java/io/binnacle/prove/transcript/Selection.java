@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.function.IntPredicate;
 
 /**
- * Which steps of which scenarios a release promises. A text file: one scenario a line, {@code name} for all steps or
- * {@code name 1-40,45,50-} for some; {@code #} begins a remark. Immutable.
+ * The scenario steps that a release guarantees. Read from a text file with one scenario per line: {@code name} for all
+ * steps, or {@code name 1-40,45,50-} for some. {@code #} starts a comment. Immutable.
  */
 public final class Selection {
     private final Map<String, List<Range>> ranges;
@@ -53,12 +53,12 @@ public final class Selection {
         return ranges;
     }
 
-    /** The scenarios named. */
+    /** The listed scenarios. */
     public List<String> scenarios() {
         return List.copyOf(ranges.keySet());
     }
 
-    /** Whether a step of a scenario, counted from 1, is promised. */
+    /** Tests whether a scenario's step, numbered from 1, is guaranteed. */
     public IntPredicate steps(String scenario) {
         List<Range> selected = ranges.getOrDefault(scenario, List.of());
         return step -> selected.stream().anyMatch(range -> range.from() <= step && step <= range.to());

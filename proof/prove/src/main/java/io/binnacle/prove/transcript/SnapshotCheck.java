@@ -8,8 +8,8 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * The shape of a Snapshot stream: 32768-byte blobs, what remains after each, and the SHA-256 of them all at the end.
- * Stateless.
+ * Checks the structure of a Snapshot stream: 32768-byte blobs, the remaining byte count after each, and a final SHA-256
+ * of them all. Stateless.
  */
 final class SnapshotCheck {
     private static final int BLOB_BYTES = 32768;

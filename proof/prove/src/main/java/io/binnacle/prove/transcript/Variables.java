@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Values saved from earlier answers. One thread. */
+/** Values saved from earlier responses. Not thread-safe. */
 final class Variables {
     private static final String BEARER = "Bearer ";
 
@@ -47,7 +47,7 @@ final class Variables {
     private String text(String text) {
         if (text.equals(recordedVersion)) return version;
         if (text.startsWith(BEARER)) {
-            return BEARER + text(text.substring(BEARER.length())); // the one place where a value stands inside a text
+            return BEARER + text(text.substring(BEARER.length())); // the only case of a variable inside a string
         }
         return text.startsWith("$") ? saved.getOrDefault(text.substring(1), text) : text;
     }

@@ -3,14 +3,14 @@ package io.binnacle.prove.wire;
 import java.util.Map;
 
 /**
- * A finished HTTP exchange.
+ * A completed HTTP exchange.
  *
- * @param status status code
- * @param headers response headers by lower-case name; the last of a repeated one
- * @param trailers HTTP/2 trailers, likewise
- * @param body the whole body
+ * @param status the status code
+ * @param headers response headers by lower-case name; for a repeated header, the last value
+ * @param trailers HTTP/2 trailers, in the same form
+ * @param body the complete body
  */
-@SuppressWarnings("ArrayRecordComponent") // a carrier of bytes; never compared
+@SuppressWarnings("ArrayRecordComponent") // only carries bytes; never compared
 public record Exchange(int status, Map<String, String> headers, Map<String, String> trailers, byte[] body) {
     /** Copies the maps. */
     public Exchange {

@@ -15,8 +15,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * One HTTP/1.1 exchange a connection, with full control of the headers (a library would not let a test set Host). Any
- * thread.
+ * One HTTP/1.1 exchange per connection, with full control of the headers (a library would not let a test set Host).
+ * Thread-safe.
  */
 public final class Http1 {
     private static final int TIMEOUT_MILLIS = 20_000;
@@ -24,7 +24,7 @@ public final class Http1 {
 
     private Http1() {}
 
-    /** Sends a request and reads the whole answer. */
+    /** Sends a request and reads the complete response. */
     public static Exchange exchange(int port, String method, String path, Map<String, String> headers, byte[] body)
             throws IOException {
         try (Socket socket = new Socket()) {

@@ -35,7 +35,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** One cleartext HTTP/2 stream with prior knowledge, a connection of its own each. Any thread. */
+/** Cleartext HTTP/2 with prior knowledge, one stream per connection. Thread-safe. */
 public final class Http2 {
     private static final long EXCHANGE_SECONDS_MAX = 20;
 
@@ -139,7 +139,7 @@ public final class Http2 {
                         last = data.isEndStream();
                     }
                     case Http2ResetFrame reset -> end(new IOException("stream reset, code " + reset.errorCode()));
-                    default -> {} // settings, window updates: the codec's business
+                    default -> {} // the codec handles settings and window updates
                 }
                 if (last) done.complete(new Exchange(status, headers, trailers, body.toByteArray()));
             } finally {
@@ -157,7 +157,7 @@ public final class Http2 {
             end(new IOException("connection closed"));
         }
 
-        /** A refused request may be reset before its body is out; that counts only if no answer comes. */
+        /** A rejected request may be reset before its body is sent. That is an error only if no response arrives. */
         private void onSent(Future<? super Void> sent) {
             if (!sent.isSuccess() && !headSeen) end(new IOException("request not sent", sent.cause()));
         }

@@ -10,13 +10,13 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One call in progress. One thread sends, one receives; gRPC's own threads fill the queue between. */
+/** One call in progress. One thread sends and one receives; gRPC's own threads fill the receive queue. */
 public final class OpenCall {
-    private static final int AHEAD = 64; // messages requested before they are taken; the queue holds them and the end
+    private static final int AHEAD = 64; // messages prefetched; the queue holds them plus the final status
 
     private final ClientCall<byte[], byte[]> call;
     private final BlockingQueue<Outcome> arrived = new ArrayBlockingQueue<>(2 * AHEAD);
-    private Outcome.@Nullable End end; // once taken, every further receive gives it again
+    private Outcome.@Nullable End end; // once received, returned by every later receive
 
     private OpenCall(ClientCall<byte[], byte[]> call) {
         this.call = call;
@@ -43,8 +43,8 @@ public final class OpenCall {
     }
 
     /**
-     * A connection that ended in between is "unavailable" in every client; this library says "unknown" where it cannot
-     * tell why it ended.
+     * Maps a connection closed mid-call to "unavailable", as in every other client. This library reports "unknown" if
+     * it cannot tell why the connection closed.
      */
     private static Status.Code code(Status status) {
         return status.getCause() instanceof ClosedChannelException ? Status.Code.UNAVAILABLE : status.getCode();
@@ -55,17 +55,17 @@ public final class OpenCall {
         call.sendMessage(message);
     }
 
-    /** Says that no more will be sent. */
+    /** Signals that no more messages will be sent. */
     public void halfClose() {
         call.halfClose();
     }
 
     /** Cancels from the client's side. */
     public void cancel() {
-        call.cancel("context canceled", null); // the words of the recorded client
+        call.cancel("context canceled", null); // same text as the recorded client
     }
 
-    /** The next message or the end, or silence after the time given. */
+    /** Returns the next message or the final status, or silence on timeout. */
     public Outcome receive(Duration most) {
         if (end != null) return end;
         Outcome next;

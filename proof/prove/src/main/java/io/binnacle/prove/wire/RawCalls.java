@@ -17,10 +17,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * gRPC calls whose messages are plain bytes, on one connection to one server. Any thread.
+ * gRPC calls with raw byte messages, on one connection to one server. Thread-safe.
  *
- * <p>A call waits for the connection, so that a server may be restarted under it, or fails at once while there is none;
- * its deadline bounds the wait.
+ * <p>Without a connection, a call either fails immediately or waits up to its deadline, which allows the server to be
+ * restarted in the meantime.
  */
 public final class RawCalls implements AutoCloseable {
     private static final MethodDescriptor.Marshaller<byte[]> BYTES = new MethodDescriptor.Marshaller<>() {
@@ -47,7 +47,7 @@ public final class RawCalls implements AutoCloseable {
         this(address, true);
     }
 
-    /** The same, where calls fail at once without a connection unless {@code waits}. */
+    /** Connects lazily. Without a connection, calls fail immediately unless {@code waits} is true. */
     public RawCalls(String address, boolean waits) {
         options = waits ? CallOptions.DEFAULT.withWaitForReady() : CallOptions.DEFAULT;
         channel = Grpc.newChannelBuilder(address, InsecureChannelCredentials.create())
@@ -57,12 +57,12 @@ public final class RawCalls implements AutoCloseable {
                 .build();
     }
 
-    /** One request, one answer: a message or an end that is not OK. */
+    /** Makes a unary call and returns the response message or an error status. */
     public Outcome unary(String path, byte[] request, Map<String, String> metadata, Duration deadline) {
         return answer(start(path, request, metadata, deadline), deadline);
     }
 
-    /** Sends one request without waiting for what {@link #answer} gives. */
+    /** Sends one request without waiting; {@link #answer} returns the result. */
     public OpenCall start(String path, byte[] request, Map<String, String> metadata, Duration deadline) {
         OpenCall call = open(path, metadata, deadline);
         call.send(request);
@@ -70,7 +70,7 @@ public final class RawCalls implements AutoCloseable {
         return call;
     }
 
-    /** The answer of a call that was started: a message or an end that is not OK. */
+    /** Waits for a started call's response message or error status. */
     public static Outcome answer(OpenCall call, Duration deadline) {
         Outcome first = call.receive(deadline.plusSeconds(1));
         if (!(first instanceof Outcome.Message)) return first;
@@ -81,7 +81,7 @@ public final class RawCalls implements AutoCloseable {
     /** Opens a call of any kind; the caller sends, half-closes and receives. */
     public OpenCall open(String path, Map<String, String> metadata, Duration deadline) {
         MethodDescriptor<byte[], byte[]> method = MethodDescriptor.<byte[], byte[]>newBuilder()
-                // the framing is the same for all kinds; the caller keeps to the method's
+                // all kinds share one framing; the caller follows the method's kind
                 .setType(MethodType.BIDI_STREAMING)
                 .setFullMethodName(path.substring(1))
                 .setRequestMarshaller(BYTES)
@@ -98,7 +98,7 @@ public final class RawCalls implements AutoCloseable {
         return headers;
     }
 
-    /** Ends every open call and the connection. */
+    /** Cancels all open calls and closes the connection. */
     @Override
     public void close() {
         channel.shutdownNow();

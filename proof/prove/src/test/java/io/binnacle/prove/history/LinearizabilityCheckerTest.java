@@ -107,7 +107,7 @@ final class LinearizabilityCheckerTest {
                         output.value(),
                         output.modRevision(),
                         output.changed());
-                if (bad.revision() > 1000) { // far in the future: surely wrong
+                if (bad.revision() > 1000) { // far in the future, so definitely wrong
                     history.set(
                             at, new Operation(good.client(), good.input(), bad, good.callNanos(), good.returnNanos()));
                     assertThat(verdict()).as("seed %d round %d", seed, round).isInstanceOf(NotLinearizable.class);

@@ -51,7 +51,7 @@ final class WatchedHistoryTest {
         add(new Get("k0"), read(3, null, 0), 31, 40);
         assertThat(wrong(3)).isEmpty();
 
-        add(new Get("k0"), read(3, null, 0), 12, 15); // before the deletion was asked for
+        add(new Get("k0"), read(3, null, 0), 12, 15); // before the delete was requested
         assertThat(wrong(3)).startsWith("not linearizable");
     }
 
@@ -74,7 +74,10 @@ final class WatchedHistoryTest {
         assertThat(wrong(2)).startsWith("nobody asked for k0=a at revision 2");
     }
 
-    /** Unanswered requests and many clients at a time would each make a search without the watcher's events endless. */
+    /**
+     * Without the watcher's events, either the unanswered requests or the many concurrent clients would make the search
+     * intractable.
+     */
     @Test
     void aLongHistoryWithManyUnansweredChangesGetsItsVerdict() {
         String value = "";

@@ -16,9 +16,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether one client at a time holds a lock or leads an election: of two claims the first has ended before the second
- * client hears of its own, be it that the first let go or that its lease may have ended. And whoever is told that it
- * holds the lock or leads had the oldest key of all.
+ * Checks that only one client at a time holds a lock or leads an election. Each claim must end before the next client
+ * learns of its own, either because it was released or because its lease may have expired. Any client notified that it
+ * holds the lock or leads must have had the oldest key.
  */
 public final class ClaimCheck {
 
@@ -26,7 +26,7 @@ public final class ClaimCheck {
 
     private ClaimCheck() {}
 
-    /** Checks all claims; {@code driftMax} is the part by which a clock may run fast. */
+    /** Checks all claims; {@code driftMax} is the fraction by which a clock may run fast. */
     public static void check(KvHistory history, ClaimLog log, LeaseLog leases, double driftMax) {
         Map<Long, Long> leasesEnd = new HashMap<>();
         for (LeaseLog.Fact fact : leases.facts()) {
@@ -48,7 +48,7 @@ public final class ClaimCheck {
         long untilNanos = 0;
         for (Claim claim : claims) {
             long end = Math.min(claim.untilNanos(), leasesEnd.getOrDefault(claim.lease(), 0L));
-            if (end <= claim.fromNanos()) continue; // the lease may have ended before the client heard
+            if (end <= claim.fromNanos()) continue; // the lease may have expired before the response arrived
             if (claim.fromNanos() < untilNanos) {
                 long millis = (untilNanos - claim.fromNanos()) / 1_000_000;
                 throw new Violation(NAME, "two at once for " + millis + " ms: " + before + " and " + claim);
@@ -58,7 +58,10 @@ public final class ClaimCheck {
         }
     }
 
-    /** A lock's answer names a revision at which its key was the oldest; a lead's key was that at some moment. */
+    /**
+     * A lock response carries a revision at which its key was the oldest; a leader's key must have been the oldest at
+     * some point.
+     */
     private static void oldest(KvHistory history, List<Claim> claims) {
         Map<String, Map<String, Long>> queues = new HashMap<>();
         Set<String> everFirst = new HashSet<>();

@@ -9,7 +9,7 @@ import io.binnacle.sim.world.Violation;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Whether reads of old revisions are refused when those are compacted, and only then. */
+/** Checks that reads of old revisions are rejected if and only if those revisions are compacted. */
 final class Compactions {
 
     private static final String NAME = "compaction";
@@ -43,7 +43,7 @@ final class Compactions {
                 && status.message().contains("compacted");
     }
 
-    /** The highest compaction that was acknowledged before a time. */
+    /** The highest compaction revision acknowledged before the given time. */
     private static long compactedBefore(List<Operation> compactions, long nanos) {
         long highest = 0;
         for (Operation compaction : compactions) {
@@ -54,8 +54,8 @@ final class Compactions {
     }
 
     /**
-     * Whether somebody else has asked for what makes a refusal right: the revision of a compaction can be read, and not
-     * compacted again.
+     * Whether another compaction request justifies the rejection. A compaction's own revision can still be read, but
+     * not compacted again.
      */
     private static boolean askedFor(List<Operation> compactions, Operation refused) {
         boolean again = refused.request() instanceof CompactionRequest;

@@ -9,19 +9,19 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** All checks of what clients wrote down, made once everything is over. */
+/** Runs all checks on the clients' records at the end of a simulation. */
 public final class FinalChecks {
 
     private FinalChecks() {}
 
     /**
-     * Checks everything.
+     * Runs all checks.
      *
-     * @param auditor the watcher of the whole history, whose account the others are compared with
-     * @param steadyNanos since when nothing has gone wrong and the same member has led; long enough for everybody to
-     *     hear of everything
+     * @param auditor the watcher of the full history, against which the other records are compared
+     * @param steadyNanos the start of the final period with no faults and the same leader; early enough for everyone to
+     *     have caught up
      * @param electionNanos the members' election timeout
-     * @throws Violation where something is wrong
+     * @throws Violation if a check fails
      */
     public static KvHistory check(
             Records records, WatchLog auditor, double driftMax, long steadyNanos, long electionNanos) {
@@ -40,7 +40,7 @@ public final class FinalChecks {
         return history;
     }
 
-    /** What the auditor was told, put together by revision. */
+    /** Groups the auditor's events by revision. */
     public static KvHistory historyOf(WatchLog auditor) {
         KvHistory history = new KvHistory();
         List<Event> gathered = new ArrayList<>();
@@ -77,7 +77,10 @@ public final class FinalChecks {
         return watched;
     }
 
-    /** The lease log, what the end of leases did to keys, which tells of their end early, and what refusals say. */
+    /**
+     * Combines the lease log with the key deletions that reveal a lease's end early, and with the evidence from
+     * rejections.
+     */
     private static LeaseLog allOfLeases(Records records, KvCheck.Findings findings, long[] watched) {
         LeaseLog all = new LeaseLog();
         records.leases().facts().forEach(all::add);

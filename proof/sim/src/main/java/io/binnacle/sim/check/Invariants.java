@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What must hold at every step, seen from inside: one leader a term, the same state at the same entry and the same
- * changes at the same revision on all members, and no state that goes back.
+ * Internal invariants checked at every step: one leader per term, the same state at each entry and the same changes at
+ * each revision on all members, and no state moving backwards.
  */
 public final class Invariants {
 
@@ -31,8 +31,8 @@ public final class Invariants {
     private long newestTerm;
 
     /**
-     * Looks at a member after a turn; the answer is whether it is a leader that nobody knew. Without a judgement
-     * nothing else is said.
+     * Inspects a member after a turn and returns whether it is a newly observed leader. Reports nothing else if
+     * checking is disabled.
      */
     public boolean look(Life life, boolean judges) {
         Leadership leadership = life.member().consensus().leadership();
@@ -43,8 +43,8 @@ public final class Invariants {
     private void judge(Life life, Leadership leadership) {
         Published now = life.member().published();
         Place before = places.get(life);
-        // The database of an earlier life may be ahead of where the log begins: until there the state is that of a
-        // later entry.
+        // A database from an earlier run may be ahead of the start of the log. Until replay reaches its index, the
+        // state belongs to a later entry.
         long floor = before == null ? life.member().backend().consistentIndex() : before.floor();
         Place here = new Place(now.appliedIndex(), now.kv().revision(), leadership.term(), floor);
         places.put(life, here);
@@ -76,12 +76,12 @@ public final class Invariants {
         return term == newestTerm;
     }
 
-    /** The process is no more. */
+    /** Discards the state of a terminated process. */
     public void forget(Life life) {
         places.remove(life);
     }
 
-    /** Changes that a member has applied. */
+    /** Checks the changes that a member has applied. */
     public void changed(Life life, List<EventBatch> batches) {
         for (EventBatch batch : batches) {
             if (batch.isEmpty()) continue;

@@ -28,9 +28,9 @@ import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether operations on keys are linearizable. Every answer names a revision and every change has one, so the order is
- * known and need not be searched for: each answer must be what the model gives at its place, each revision must be the
- * work of exactly one operation or of a lease's end, and no place may contradict the real time between operations.
+ * Checks that key operations are linearizable. Every response and every change carries a revision, so the order is
+ * known and needs no search. Each response must match the model at its position, each revision must come from exactly
+ * one operation or the end of a lease, and no position may contradict the real-time order of operations.
  */
 public final class KvCheck {
 
@@ -38,23 +38,23 @@ public final class KvCheck {
 
     private final KvHistory history;
     private final List<Operation> operations;
-    /** When each revision was first seen by a client, or a later one was. */
+    /** For each revision, when a client first saw it or a later one. */
     private final long[] seenNanos;
-    /** Whose work a revision is. */
+    /** The operation that produced each revision. */
     private final @Nullable Operation[] authors;
 
     private final List<Operation> unknown = new ArrayList<>();
     private final List<LeaseEnd> leaseEnds = new ArrayList<>();
 
-    /** The end of a lease, by what it did to its keys. */
+    /** The end of a lease, inferred from the deletion of its keys. */
     public record LeaseEnd(long lease, long revision) {}
 
     /**
-     * What a history that holds tells of leases.
+     * The lease facts that follow from a valid history.
      *
-     * @param leaseEnds what only the end of a lease can have changed
-     * @param refused what refusals say of leases
-     * @param authors whose work each revision is, as far as answers tell
+     * @param leaseEnds changes that only the end of a lease can explain
+     * @param refused lease facts implied by rejections
+     * @param authors the operation that produced each revision, where responses show it
      */
     public record Findings(List<LeaseEnd> leaseEnds, List<LeaseLog.Gone> refused, Map<Long, Operation> authors) {
 
@@ -74,8 +74,9 @@ public final class KvCheck {
     /**
      * Checks all operations.
      *
-     * @param watchedNanos when a watcher was first told of a revision, true time; {@link Long#MAX_VALUE} where none was
-     * @throws Violation if they are not linearizable
+     * @param watchedNanos the true time at which a watcher first received each revision; {@link Long#MAX_VALUE} if none
+     *     did
+     * @throws Violation if the operations are not linearizable
      */
     public static Findings check(KvHistory history, List<Operation> operations, long[] watchedNanos) {
         KvCheck check = new KvCheck(history, operations, Arrays.copyOf(watchedNanos, (int) history.revision() + 1));
@@ -121,7 +122,7 @@ public final class KvCheck {
         return false;
     }
 
-    /** Finds an answer's place and compares it with the model's. */
+    /** Locates a response in the history and compares it with the model's. */
     private void place(Operation operation) {
         long revision = Records.revision(operation);
         if (revision < 1 || revision > history.revision()) {
@@ -159,7 +160,7 @@ public final class KvCheck {
         return shown.toString().replaceAll("\\s+", " ");
     }
 
-    /** Events of the model have no previous pair, those of a watcher do. */
+    /** Ignores the previous key-value pair, which watch events have and model events lack. */
     private static boolean same(List<Event> modelled, List<Event> watched) {
         if (modelled.size() != watched.size()) return false;
         for (int at = 0; at < modelled.size(); at++) {
@@ -169,7 +170,7 @@ public final class KvCheck {
         return true;
     }
 
-    /** An answer without its headers. */
+    /** A response without its headers. */
     private static Message bare(Operation operation) {
         return switch (operation.response()) {
             case PutResponse put -> put.toBuilder().clearHeader().build();
@@ -214,7 +215,10 @@ public final class KvCheck {
         return operation.request() instanceof RangeRequest range && range.getSerializable();
     }
 
-    /** What had returned before an operation was called lies before it; a write lies after what had. */
+    /**
+     * Checks real-time order: an operation cannot precede anything that returned before it was called, and a write must
+     * come strictly after.
+     */
     private void realTime() {
         List<Operation> done = new ArrayList<>();
         for (Operation operation : operations) {
@@ -229,7 +233,7 @@ public final class KvCheck {
             seenNanos[revision] = Math.min(seenNanos[revision], seenNanos[revision + 1]);
         }
         done.sort(Comparator.comparingLong(Operation::calledNanos));
-        int atLeast = 1; // the last revision that somebody had seen before the call
+        int atLeast = 1; // the latest revision seen before the call
         for (Operation operation : done) {
             while (atLeast + 1 < seenNanos.length && seenNanos[atLeast + 1] < operation.calledNanos()) atLeast++;
             int revision = (int) Records.revision(operation);
@@ -248,8 +252,8 @@ public final class KvCheck {
     }
 
     /**
-     * Revisions without an acknowledged author are the work of operations of unknown outcome, each of one at most, or
-     * of a lease's end.
+     * Each revision without an acknowledged author must come from a distinct operation with an unknown outcome, or from
+     * the end of a lease.
      */
     private void authorsOfTheRest() {
         Map<Operation, Integer> takenBy = new HashMap<>();
@@ -280,7 +284,7 @@ public final class KvCheck {
         }
     }
 
-    /** Whose work it would be, had that not been refused. */
+    /** Describes a rejected operation that would otherwise explain the revision. */
     private String refused(int revision) {
         for (Operation operation : operations) {
             if (operation.outcome() != Operation.Outcome.REFUSED || operation.request() instanceof CompactionRequest) {
@@ -293,7 +297,7 @@ public final class KvCheck {
         return "";
     }
 
-    /** Spares the model what cannot fit: requests for single keys mostly. */
+    /** A pre-filter that avoids running the model on requests that cannot match, mostly single-key ones. */
     private static boolean mayChange(Message request, List<Event> changes) {
         return switch (request) {
             case PutRequest put ->
@@ -305,10 +309,7 @@ public final class KvCheck {
         };
     }
 
-    /**
-     * One step of the search for a matching: the operation may have to be taken from another revision that has a
-     * choice.
-     */
+    /** One step of the matching search, which may take an operation from another revision that has an alternative. */
     private static boolean assign(
             int revision,
             Map<Integer, List<Operation>> candidates,
@@ -326,7 +327,7 @@ public final class KvCheck {
         return false;
     }
 
-    /** The lease of which all keys were deleted, and nothing else happened; 0 if there is none. */
+    /** The lease whose keys were all deleted at this revision, with no other changes; 0 if there is no such lease. */
     private long leaseEndedAt(int revision) {
         NavigableMap<String, KeyValue> before = history.look(revision - 1L);
         List<Event> changes = history.changes(revision);

@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every change that a store has ever made, by revision, as a watcher of all keys was told of it; and from that the
- * state at any revision. Each change must follow from the state before.
+ * Every change a store has made, by revision, as received by a watcher of all keys. Yields the state at any revision.
+ * Each change must follow from the preceding state.
  */
 public final class KvHistory {
 
@@ -22,7 +22,7 @@ public final class KvHistory {
 
     private final List<List<Event>> changes = new ArrayList<>();
     private final TreeMap<String, List<Version>> keys = new TreeMap<>();
-    /** The state that was looked at last, and its revision. */
+    /** The most recently viewed state and its revision. */
     private final TreeMap<String, KeyValue> looked = new TreeMap<>();
 
     private long lookedAt = 1;
@@ -33,7 +33,7 @@ public final class KvHistory {
         changes.add(List.of());
     }
 
-    /** A key as a string whose order is that of its bytes. */
+    /** Converts a key to a string that sorts in byte order. */
     public static String name(ByteString key) {
         return key.toString(StandardCharsets.ISO_8859_1);
     }
@@ -43,7 +43,7 @@ public final class KvHistory {
         return changes.size() - 1L;
     }
 
-    /** What changed at a revision, in order. */
+    /** The changes at a revision, in order. */
     public List<Event> changes(long revision) {
         return revision < 2 || revision > revision() ? List.of() : changes.get((int) revision);
     }
@@ -86,7 +86,7 @@ public final class KvHistory {
         return at(key, revision - 1);
     }
 
-    /** A key's pair at a revision; null if there was none. */
+    /** The key-value pair at a revision; null if the key did not exist. */
     public @Nullable KeyValue at(String key, long revision) {
         List<Version> versions = keys.get(key);
         if (versions == null) return null;
@@ -112,8 +112,8 @@ public final class KvHistory {
     }
 
     /**
-     * All pairs at a revision, by key, until the next call; whoever changes them puts them back. Quick for a neighbour
-     * of the last one.
+     * All pairs at a revision, by key, valid until the next call. Callers must undo any changes. Fast for a revision
+     * close to the previous call's.
      */
     NavigableMap<String, KeyValue> look(long revision) {
         while (lookedAt < revision) set(++lookedAt, lookedAt);
@@ -121,7 +121,7 @@ public final class KvHistory {
         return looked;
     }
 
-    /** Brings the keys of a revision to where they were at another. */
+    /** Sets the keys changed at one revision to their state at another. */
     private void set(long changed, long revision) {
         for (Event event : changes(changed)) {
             String key = name(event.getKv().getKey());
@@ -134,7 +134,7 @@ public final class KvHistory {
         }
     }
 
-    /** All pairs at a revision, by key; the caller's own. */
+    /** All pairs at a revision, by key, in a copy that the caller owns. */
     public NavigableMap<String, KeyValue> state(long revision) {
         TreeMap<String, KeyValue> state = new TreeMap<>();
         for (Map.Entry<String, List<Version>> entry : keys.entrySet()) {

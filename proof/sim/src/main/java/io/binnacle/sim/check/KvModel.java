@@ -24,20 +24,17 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** What etcd's operations on keys do, done in the plainest way: the judge of answers. */
+/** The simplest possible model of etcd's key operations, used as the oracle for responses. */
 final class KvModel {
 
-    /**
-     * What an operation answers, headers left out, and what it changes; a refused one has no answer and changes
-     * nothing.
-     */
+    /** An operation's response, without headers, and its changes. A rejected operation has neither. */
     record Effect(@Nullable Message response, List<Event> events) {}
 
     private final NavigableMap<String, KeyValue> state;
     private final long revision;
     private final Function<Long, NavigableMap<String, KeyValue>> history;
     private final List<Event> events = new ArrayList<>();
-    /** What stood at each changed key before, in the order of the changes. */
+    /** The previous pair of each changed key, in change order. */
     private final List<Before> before = new ArrayList<>();
 
     private boolean refused;
@@ -54,8 +51,8 @@ final class KvModel {
     }
 
     /**
-     * Carries out an operation on a state, which it changes; changes get this revision; older states are looked up in
-     * the history.
+     * Executes an operation, mutating the state. Changes get the given revision, and older states are looked up in the
+     * history.
      */
     static Effect run(
             Message request,
@@ -65,7 +62,7 @@ final class KvModel {
         return new KvModel(state, revision, history).effect(request);
     }
 
-    /** What an operation would have done right after a revision. */
+    /** The effect an operation would have had immediately after a revision. */
     static Effect judge(Message request, KvHistory history, long after) {
         KvModel model = new KvModel(history.look(after), after + 1, history::state);
         Effect effect = model.effect(request);
@@ -171,7 +168,7 @@ final class KvModel {
                 && (range.getMaxCreateRevision() == 0 || pair.getCreateRevision() <= range.getMaxCreateRevision());
     }
 
-    /** Pairs that are equal in what they are sorted by stay in the order of their keys. */
+    /** Pairs that tie on the sort target stay in key order. */
     private static Comparator<KeyValue> order(RangeRequest range) {
         Comparator<KeyValue> order = switch (range.getSortTarget()) {
             case KEY, UNRECOGNIZED ->
@@ -184,7 +181,7 @@ final class KvModel {
         return range.getSortOrder() == RangeRequest.SortOrder.DESCEND ? order.reversed() : order;
     }
 
-    /** Leases are shown only where values had to be read. */
+    /** Leases are included only if the values had to be read. */
     private static KeyValue bare(KeyValue pair, RangeRequest range) {
         KeyValue.Builder bare = pair.toBuilder().clearValue();
         return (range.getSortTarget() == RangeRequest.SortTarget.VALUE ? bare : bare.clearLease()).build();
@@ -209,8 +206,8 @@ final class KvModel {
     }
 
     /**
-     * A comparison of a range holds for each of its keys; where there is none, one of zeros counts, but that has no
-     * value.
+     * A range comparison must hold for every key in the range. An empty range is compared as one all-zero pair, which
+     * has no value.
      */
     private boolean holds(Compare compare) {
         Collection<KeyValue> pairs =
@@ -243,7 +240,8 @@ final class KvModel {
     }
 
     /**
-     * The part of a state in a range as in requests: no end is one key, an end of one zero byte all keys from there on.
+     * The part of a state within a range. As in requests, an empty end means a single key, and an end of one zero byte
+     * means all keys from the start key on.
      */
     static NavigableMap<String, KeyValue> within(
             NavigableMap<String, KeyValue> state, ByteString key, ByteString rangeEnd) {

@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Whether leases live as long as was promised: nobody may see one gone before its time to live, shortened by the
- * clocks' stated drift, has passed since the last acknowledged grant or keep-alive was sent, unless somebody asked for
- * its end; and what is gone stays gone.
+ * Checks that leases live as long as promised. Unless its revocation was requested, a lease must not be seen gone until
+ * its TTL, reduced by the stated clock drift, has elapsed since the last acknowledged grant or keep-alive was sent. A
+ * lease that is gone must stay gone.
  */
 public final class LeaseCheck {
 
@@ -25,7 +25,7 @@ public final class LeaseCheck {
 
     private LeaseCheck() {}
 
-    /** Checks all leases; {@code driftMax} is the part by which a clock may run fast. */
+    /** Checks all leases; {@code driftMax} is the fraction by which a clock may run fast. */
     public static void check(LeaseLog log, double driftMax) {
         Map<Long, List<Fact>> byLease = new LinkedHashMap<>();
         for (Fact fact : log.facts()) {
@@ -64,9 +64,9 @@ public final class LeaseCheck {
     }
 
     /**
-     * Checks that leases end: in steady times nobody may see one later than its time to live and two election timeouts
-     * after the last grant or keep-alive, or after the beginning of those times, since a new leader lets all leases
-     * begin anew.
+     * Checks that leases expire. In the steady period, a lease must not be seen more than its TTL plus two election
+     * timeouts after its last grant or keep-alive. If the period began later, its start counts instead, since a new
+     * leader resets all leases.
      */
     public static void checkEnds(LeaseLog log, double driftMax, long steadyNanos, long electionNanos) {
         Map<Long, Long> ttls = new HashMap<>();

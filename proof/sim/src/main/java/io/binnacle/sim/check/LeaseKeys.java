@@ -17,8 +17,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What leases do to keys: the end of a lease takes all its keys along, and no key is put with a lease that was gone
- * before. What is gone is known from the log of leases. And what members say of a lease's keys.
+ * Checks the effect of leases on keys: the end of a lease deletes all its keys, and no key is put with a lease that the
+ * lease log shows was already gone. Also checks the keys that members report for a lease.
  */
 final class LeaseKeys {
 
@@ -34,9 +34,7 @@ final class LeaseKeys {
         }
     }
 
-    /**
-     * Judges what was put, what was read and, if everybody had the time to hear of everything, what is left in the end.
-     */
+    /** Checks puts, reads and, if everyone had time to catch up, the final state. */
     static void check(
             KvHistory history, List<Operation> operations, KvCheck.Findings findings, LeaseLog log, boolean whole) {
         LeaseKeys keys = new LeaseKeys(log);
@@ -63,8 +61,8 @@ final class LeaseKeys {
     }
 
     /**
-     * Whether a lease is said to have no key twice, and none that it never had; members may tell of an older state, and
-     * of one within an entry.
+     * Checks that the keys reported for a lease include no duplicates and no key it never had. Members may report an
+     * older state, or one from partway through an entry.
      */
     static void checkTold(KvHistory history, List<LeaseTimeToLiveResponse> answers) {
         for (LeaseTimeToLiveResponse answer : answers) {

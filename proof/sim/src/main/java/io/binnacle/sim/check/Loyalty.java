@@ -11,15 +11,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member that hears of its leader gives nobody a vote, nor the promise of one, unless the leader hands over (thesis
- * §4.2.3 and §9.6): whoever was cut off, or removed, comes back without deposing anybody. It owes this to the leader of
- * its own term only: whoever has learnt of a later term knows no leader until it hears of that term's.
+ * Checks that a member in contact with its leader grants no vote or pre-vote, except during a leadership transfer
+ * (thesis §4.2.3 and §9.6), so that an isolated or removed member can return without deposing the leader. This applies
+ * only to the leader of the member's own term: a member that learns of a later term has no leader until that term's
+ * leader contacts it.
  */
 public final class Loyalty {
 
-    /** Less than the shortest election timeout of 1 s, by more than a clock may run fast. */
+    /** Below the minimum election timeout of 1 s by more than the maximum clock drift. */
     private static final long LOYAL_NANOS = 800_000_000L;
-    /** A member that starts winds its ticks forward once, as etcd's do, and may doubt its leader early then. */
+    /** A starting member fast-forwards its ticks once, as in etcd, and may then time out on its leader early. */
     private static final long YOUNG_NANOS = 8_000_000_000L;
 
     private record Request(Life life, long candidate, long term) {}
@@ -28,16 +29,16 @@ public final class Loyalty {
 
     private record Heard(long leader, long term, long nanos) {}
 
-    /** When anything first arrived at a process. */
+    /** When each process received its first message. */
     private final Map<Life, Long> firstNanos = new HashMap<>();
-    /** When the leader of its term was last heard of. */
+    /** Each process's last contact from the leader of its term. */
     private final Map<Life, Heard> leaders = new HashMap<>();
-    /** When a request for a vote first arrived. */
+    /** When each vote request first arrived. */
     private final Map<Request, Long> askedNanos = new HashMap<>();
 
     private final Set<Candidacy> handedOver = new HashSet<>();
 
-    /** A message arrives at a member. */
+    /** Called when a member receives a message. */
     public void received(Life life, Message message, long nowNanos) {
         firstNanos.putIfAbsent(life, nowNanos);
         if (movesToItsTerm(message)) forget(life, message.term());
@@ -53,7 +54,7 @@ public final class Loyalty {
         }
     }
 
-    /** A message leaves a member. */
+    /** Called when a member sends a message. */
     public void sent(Life life, Message message, long nowNanos) {
         switch (message.type()) {
             case VOTE -> {
@@ -67,10 +68,7 @@ public final class Loyalty {
         }
     }
 
-    /**
-     * Whether a member takes over the term of this message if it is later than its own, even while it hears of its
-     * leader.
-     */
+    /** Whether a member adopts this message's term, if higher than its own, even while in contact with its leader. */
     private static boolean movesToItsTerm(Message message) {
         return switch (message.type()) {
             case PRE_VOTE -> false;
@@ -90,7 +88,7 @@ public final class Loyalty {
         if (heard == null || asked == null || handedOver.contains(new Candidacy(message.to(), message.term()))) return;
         boolean young = asked - firstNanos.getOrDefault(life, asked) < YOUNG_NANOS;
         if (young || heard.nanos() > asked || nowNanos - heard.nanos() >= LOYAL_NANOS) return;
-        // nothing is owed to a member that has left
+        // the rule does not protect a removed leader
         if (life.member().membership().removed().contains(heard.leader())) return;
         throw new Violation(
                 "consensus",

@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Whether what was refused had to be refused at some moment of its call. That a revision was compacted is judged by
- * {@link Compactions}; that a lease is gone by {@link LeaseCheck}, which is told of it.
+ * Checks that each rejection was justified at some moment during its call. Compacted revisions are checked by
+ * {@link Compactions}; missing leases are passed on to {@link LeaseCheck}.
  */
 final class Refusals {
 
@@ -35,11 +35,11 @@ final class Refusals {
     private Refusals() {}
 
     /**
-     * Judges all refusals.
+     * Checks all rejections.
      *
-     * @param seenNanos when each revision, or a later one, was first seen by a client
-     * @param authors whose work each revision is, as far as answers tell
-     * @return the leases that refusals say are gone
+     * @param seenNanos for each revision, when a client first saw it or a later one
+     * @param authors the operation that produced each revision, where responses show it
+     * @return the leases that rejections reported as gone
      */
     static List<LeaseLog.Gone> check(
             KvHistory history, List<Operation> operations, long[] seenNanos, Map<Long, Operation> authors) {
@@ -59,9 +59,9 @@ final class Refusals {
                     yield !leases.isEmpty();
                 }
                 case NO_KEY -> mayLackKeys(history, operation, seenNanos, authors);
-                case NO_USER -> true; // users were switched on while it was under way
-                case OLD_RIGHTS -> true; // users or rights changed while it was under way
-                case LEARNER -> true; // from a host that was one: the client has looked
+                case NO_USER -> true; // auth was enabled while it was in flight
+                case OLD_RIGHTS -> true; // users or permissions changed while it was in flight
+                case LEARNER -> true; // the client verified that the host was a learner
                 default -> false;
             };
             if (!right) throw new Violation(NAME, "there was no reason for it: " + operation);
@@ -69,21 +69,24 @@ final class Refusals {
         return gone;
     }
 
-    /** A put that keeps a value or a lease has none to keep at some moment of its call. */
+    /**
+     * Whether a put that keeps the existing value or lease could have found its key missing at some moment during the
+     * call.
+     */
     private static boolean mayLackKeys(
             KvHistory history, Operation operation, long[] seenNanos, Map<Long, Operation> authors) {
         long at = 1;
         while (at < history.revision() && seenNanos[(int) at + 1] < operation.calledNanos()) at++;
         for (; at <= history.revision(); at++) {
             Operation author = authors.get(at);
-            // and so did all that follows
+            // all later revisions are also too late
             if (author != null && author.calledNanos() > operation.returnedNanos()) return false;
             if (KvModel.judge(operation.request(), history, at).response() == null) return true;
         }
         return false;
     }
 
-    /** A member that lags behind may not know a revision that others do, where it answers by itself. */
+    /** A lagging member that responds locally may not yet have a revision that others have. */
     private static boolean mayLieAhead(Operation operation, long[] seenNanos) {
         boolean alone = operation.request() instanceof HashKVRequest
                 || (operation.request() instanceof RangeRequest range && range.getSerializable());
@@ -95,7 +98,7 @@ final class Refusals {
         return false;
     }
 
-    /** The revisions that a request names. */
+    /** The revisions that a request refers to. */
     static Set<Long> revisions(Message request) {
         Set<Long> revisions = new TreeSet<>();
         switch (request) {
@@ -117,7 +120,7 @@ final class Refusals {
         return revisions;
     }
 
-    /** The leases that a request would have its keys hang on. */
+    /** The leases that a request would attach keys to. */
     private static Set<Long> leases(Message request) {
         Set<Long> leases = new TreeSet<>();
         switch (request) {

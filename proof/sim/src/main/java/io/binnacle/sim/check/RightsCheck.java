@@ -11,8 +11,8 @@ import io.binnacle.sim.world.Violation;
 import java.util.List;
 
 /**
- * Whether a user can do nothing once the loss of a right was answered, neither at once nor by a request under way, and
- * can do it all once the right was given.
+ * Checks that a user can do nothing once a permission's revocation is acknowledged, whether through a new request or
+ * one in flight, and can do everything once the permission is granted.
  */
 public final class RightsCheck {
 

@@ -9,7 +9,7 @@ import io.binnacle.sim.client.SpaceLog;
 import io.binnacle.sim.world.Violation;
 import java.util.List;
 
-/** Whether a full database takes no puts, and refuses nothing else. */
+/** Checks that a full database rejects puts and nothing else. */
 public final class SpaceCheck {
 
     private static final String NAME = "quota";
@@ -26,7 +26,7 @@ public final class SpaceCheck {
                     }
                 }
                 case PutRequest _ -> judge(operation, log);
-                default -> {} // a transaction may hold puts, or only pass by them
+                default -> {} // a transaction may execute its puts or skip them
             }
         }
     }

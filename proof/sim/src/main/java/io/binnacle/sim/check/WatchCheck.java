@@ -8,8 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a watcher heard every change of its range once, in order, whole revisions at a time, and no progress ahead of
- * changes.
+ * Checks that a watcher received every change in its range exactly once, in order and in whole revisions, with no
+ * progress notification ahead of the changes.
  */
 final class WatchCheck {
 
@@ -18,12 +18,12 @@ final class WatchCheck {
 
     private final KvHistory history;
     private final WatchLog log;
-    /** The next change to be heard of: a revision and a place in it; all before it have been. */
+    /** The next expected change, as a revision and a position within it. All earlier changes have been received. */
     private long revision;
 
     private int place;
     private int heard;
-    private boolean unfinished; // an answer was in parts, and the last one has not come
+    private boolean unfinished; // awaiting the last fragment of a response
 
     private WatchCheck(KvHistory history, WatchLog log) {
         this.history = history;
@@ -31,7 +31,7 @@ final class WatchCheck {
         this.revision = log.fromRevision();
     }
 
-    /** Checks the log of a watcher that had time to hear of everything. */
+    /** Checks the log of a watcher that had time to receive everything. */
     static void check(KvHistory history, WatchLog log) {
         if (log.fromRevision() == 0) throw new Violation(NAME, log.name() + " was never created");
         WatchCheck check = new WatchCheck(history, log);
@@ -55,10 +55,7 @@ final class WatchCheck {
         if (check.next() != null) check.wrong("it never heard of", check.next());
     }
 
-    /**
-     * Who lost its stream between the parts of an answer asks for the last revision that it heard of once more, and
-     * hears of all of it.
-     */
+    /** A watcher that loses its stream between fragments requests its last revision again and receives all of it. */
     private void goOn(long from) {
         if (unfinished && from <= revision) {
             revision = from;
@@ -90,7 +87,7 @@ final class WatchCheck {
     private boolean matches(Event expected, Event heard) {
         if (expected.getType() != heard.getType() || !expected.getKv().equals(heard.getKv())) return false;
         if (!log.prevKv()) return !heard.hasPrevKv();
-        return !heard.hasPrevKv() || heard.getPrevKv().equals(expected.getPrevKv()); // absent where it was compacted
+        return !heard.hasPrevKv() || heard.getPrevKv().equals(expected.getPrevKv()); // absent if compacted
     }
 
     private void progress(long upTo) {
@@ -106,7 +103,7 @@ final class WatchCheck {
         seek();
     }
 
-    /** Moves to the next change of the range. */
+    /** Advances to the next change in the range. */
     private void seek() {
         while (revision <= history.revision()) {
             List<Event> changes = history.changes(revision);
@@ -142,7 +139,7 @@ final class WatchCheck {
                         + "), having heard " + lately());
     }
 
-    /** The last of what was heard, shortly. */
+    /** A short summary of the most recent responses. */
     private String lately() {
         StringBuilder text = new StringBuilder();
         for (WatchLog.Heard one : log.heard().subList(Math.max(0, heard - SHOWN), heard)) {

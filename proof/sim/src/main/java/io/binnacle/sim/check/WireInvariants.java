@@ -8,9 +8,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What must hold of the messages between members (thesis §3.2): one leader and one vote a term, logs that agree on an
- * entry's content where they agree on its term, and committed entries that never change and that every later leader
- * has.
+ * Invariants on messages between members (thesis §3.2): one leader and one vote per term; logs that agree on an entry's
+ * term also agree on its content; committed entries never change, and every later leader has them.
  */
 public final class WireInvariants {
 
@@ -18,7 +17,7 @@ public final class WireInvariants {
 
     private record Place(long term, long index) {}
 
-    /** A committed entry's term, and the first term in which a leader said so. */
+    /** A committed entry's term, and the first term in which a leader reported it committed. */
     private record Committed(long term, long leaderTerm) {}
 
     private record Ballot(long term, long voter) {}
@@ -26,10 +25,10 @@ public final class WireInvariants {
     private final Map<Long, Long> leaders = new HashMap<>();
     private final Map<Ballot, Long> votes = new HashMap<>();
     private final Map<Place, Integer> contents = new HashMap<>();
-    /** By index. */
+    /** Keyed by index. */
     private final Map<Long, Committed> committed = new HashMap<>();
 
-    /** Looks at a message that leaves a member. */
+    /** Checks a message sent by a member. */
     public void sent(Message message) {
         switch (message.type()) {
             case APP -> append(message);
@@ -77,7 +76,10 @@ public final class WireInvariants {
         }
     }
 
-    /** The sender has this entry; where it was committed by a leader before it, it must be that one (thesis §3.6.1). */
+    /**
+     * Checks an entry that the sender has. If an earlier leader committed an entry at this index, it must be the same
+     * one (thesis §3.6.1).
+     */
     private void has(long index, long term, Message message) {
         if (index <= message.commit()) {
             commit(index, term, message);

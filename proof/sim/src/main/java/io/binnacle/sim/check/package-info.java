@@ -1,9 +1,8 @@
 /**
- * Judges of what a simulated cluster did: some look on at every step, the others read what clients wrote down when all
- * is over.
+ * Checkers for a simulated cluster. Some run at every step; the others examine the clients' records at the end.
  *
- * <p>Entry point: {@link io.binnacle.sim.check.FinalChecks}. Owning thread: the world's. Must not know: how a member
- * works inside.
+ * <p>Entry point: {@link io.binnacle.sim.check.FinalChecks}. Owning thread: the simulation thread. Must not depend on
+ * member internals.
  */
 @NullMarked
 package io.binnacle.sim.check;

@@ -4,10 +4,10 @@ import io.binnacle.sim.world.ClientLink;
 import io.binnacle.sim.world.Host;
 import java.util.List;
 
-/** What clients know of the cluster: whom they may ask, and the links that lead there. */
+/** The clients' view of the cluster: the hosts they may contact and the links to them. */
 public interface Addresses {
 
-    /** The hosts that clients know at present, at least one. */
+    /** The hosts that clients currently know; never empty. */
     List<Host> hosts();
 
     /** The link between a client and a host. */

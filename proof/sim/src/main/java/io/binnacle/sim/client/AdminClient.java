@@ -20,12 +20,12 @@ import java.io.ByteArrayOutputStream;
 import java.util.SplittableRandom;
 import java.util.function.LongSupplier;
 
-/** Compacts, defragments, saves snapshots and compares hashes now and then. */
+/** Periodically compacts, defragments, saves snapshots and compares hashes. */
 final class AdminClient {
 
     private static final long TIMEOUT_NANOS = 6_000_000_000L;
     private static final long PAUSE_NANOS_MAX = 1_500_000_000L;
-    /** In place of a host's number, for what no host answered. */
+    /** Placeholder host number for a hash that did not come from a host. */
     private static final int SAVED = 0;
 
     private final World world;
@@ -34,7 +34,7 @@ final class AdminClient {
     private final Records records;
     private final int number;
     private final SplittableRandom random;
-    /** Up to here the history is known, so that it may be compacted. */
+    /** The revision up to which the history is known, and so may be compacted. */
     private final LongSupplier knownRevision;
 
     private final HashBook hashes;
@@ -150,7 +150,7 @@ final class AdminClient {
                 Metadata.EMPTY,
                 TIMEOUT_NANOS,
                 saving);
-        if (call == null) return; // the receiver hears of the end
+        if (call == null) return; // the receiver is notified of the failure
         call.send(Bytes.of(SnapshotRequest.getDefaultInstance().toByteArray()));
         call.halfClose();
         world.after(TIMEOUT_NANOS, () -> {
@@ -161,7 +161,7 @@ final class AdminClient {
         });
     }
 
-    /** Reads a whole snapshot, looks into it, and asks a member for the hash of the same revision. */
+    /** Downloads and inspects a snapshot, then asks a member for its hash at the same revision. */
     private final class Saving implements Replies {
         private final Host host;
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();

@@ -27,14 +27,15 @@ import io.binnacle.sim.world.World;
 import java.util.SplittableRandom;
 
 /**
- * Takes a lock or campaigns, with a lease of its own each time, holds what it got for a while and lets go in one way or
- * the other. Now and then it neglects its lease, which then ends while the client waits or holds.
+ * Acquires a lock or campaigns, with a new lease each time, holds the claim for a while, and releases it in one of
+ * several ways. Occasionally stops renewing, so that the lease expires while the client is waiting for or holding the
+ * claim.
  */
 final class ClaimClient {
 
     private static final long SECOND = 1_000_000_000L;
     private static final long TIMEOUT_NANOS = 3 * SECOND;
-    /** Sorts before all that others read and write. */
+    /** Sorts before every key that other clients read or write. */
     private static final ByteString LOCK = ByteString.copyFromUtf8("claim/lock");
 
     private static final ByteString ELECTION = ByteString.copyFromUtf8("claim/election");
@@ -47,7 +48,7 @@ final class ClaimClient {
     private final SplittableRandom random;
     private int at;
     private int made;
-    /** The lease that is renewed; 0 for none. */
+    /** The lease being renewed; 0 for none. */
     private long renewed;
 
     ClaimClient(World world, Addresses addresses, Records records, int number) {
@@ -64,7 +65,7 @@ final class ClaimClient {
         if (!records.stopping()) world.after(1 + random.nextLong(SECOND), this::grant);
     }
 
-    /** Asks; the answer is null where there is none, and the next question goes to another host. */
+    /** Sends a request. On failure the callback gets null and the next request goes to another host. */
     private <T extends Message> void ask(
             String path, Message request, Parser<T> parser, long timeoutNanos, Heard<T> then) {
         Host host = addresses.hosts().get(at % addresses.hosts().size());
@@ -125,7 +126,7 @@ final class ClaimClient {
         });
     }
 
-    /** Either service puts a key, once, and deletes it if the client leaves or lets go. */
+    /** Both services put a key once, and delete it if the client disconnects or releases the claim. */
     private ByteString enter(ByteString name, long lease, ByteString value) {
         ByteString key = name.concat(ByteString.copyFromUtf8("/" + Long.toHexString(lease)));
         mayHappen(PutRequest.newBuilder()
@@ -197,7 +198,7 @@ final class ClaimClient {
         records.claims().add(claim);
         world.after(1 + random.nextLong(2 * SECOND), () -> {
             if (random.nextInt(4) == 0) {
-                letLapse(claim.lease()); // and holds until then
+                letLapse(claim.lease()); // holds the claim until expiry
                 return;
             }
             claim.released(world.now());
@@ -228,7 +229,7 @@ final class ClaimClient {
         });
     }
 
-    /** Asks until the lease is gone. */
+    /** Polls until the lease is gone. */
     private void look(long lease) {
         LeaseTimeToLiveRequest request =
                 LeaseTimeToLiveRequest.newBuilder().setID(lease).build();

@@ -4,10 +4,10 @@ import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What clients were told of locks that they hold and elections that they have won, in order of time. */
+/** The locks acquired and elections won, as reported to clients, in chronological order. */
 public final class ClaimLog {
 
-    /** Who holds a lock or leads an election; a client's own account, written until it lets go. */
+    /** A client's own record of holding a lock or leading an election, updated until it releases the claim. */
     public static final class Claim {
         private final String name;
         private final ByteString key;
@@ -17,11 +17,11 @@ public final class ClaimLog {
         private long untilNanos = Long.MAX_VALUE;
 
         /**
-         * A claim that begins.
+         * Starts a claim.
          *
-         * @param name of the lock or election
-         * @param revision 0 for a lead, else one at which the lock was held
-         * @param fromNanos when the client heard of it, true time
+         * @param name the lock or election name
+         * @param revision a revision at which the lock was held; 0 for an election
+         * @param fromNanos when the client learned of the claim, in true time
          */
         public Claim(String name, ByteString key, long lease, long revision, long fromNanos) {
             this.name = name;
@@ -31,37 +31,39 @@ public final class ClaimLog {
             this.fromNanos = fromNanos;
         }
 
-        /** The client lets go, or begins to; before, only the end of the lease ends it. */
+        /**
+         * Records that the client has released the claim or begun to. Until then, the claim ends only with its lease.
+         */
         public void released(long nanos) {
             untilNanos = nanos;
         }
 
-        /** What is claimed. */
+        /** The lock or election name. */
         public String name() {
             return name;
         }
 
-        /** The key that the claim rests on. */
+        /** The key that backs the claim. */
         public ByteString key() {
             return key;
         }
 
-        /** The lease that holds the key. */
+        /** The lease the key is attached to. */
         public long lease() {
             return lease;
         }
 
-        /** A revision at which the lock was held; 0 for a lead, of which no answer says that. */
+        /** A revision at which the lock was held; 0 for an election, whose responses do not provide one. */
         public long revision() {
             return revision;
         }
 
-        /** When it began for the client, true time. */
+        /** When the client learned of the claim, in true time. */
         public long fromNanos() {
             return fromNanos;
         }
 
-        /** When the client let go, true time. */
+        /** When the client released the claim, in true time. */
         public long untilNanos() {
             return untilNanos;
         }
@@ -76,12 +78,12 @@ public final class ClaimLog {
 
     private final List<Claim> claims = new ArrayList<>();
 
-    /** Adds one that begins. */
+    /** Adds a new claim. */
     public void add(Claim claim) {
         claims.add(claim);
     }
 
-    /** All, as they began. */
+    /** All claims, in the order they began. */
     public List<Claim> claims() {
         return claims;
     }

@@ -1,13 +1,13 @@
 package io.binnacle.sim.client;
 
-/** What clients are for. Each kind must get its answers. */
+/** The kinds of client. Each kind must get responses. */
 public enum ClientKind {
-    /** Those that read and write keys. */
+    /** Clients that read and write keys. */
     KEYS,
-    /** Those that hold leases. */
+    /** Clients that hold leases. */
     LEASES,
     /** Watchers. */
     WATCHES,
-    /** Those that compact, defragment, save and compare. */
+    /** Clients that compact, defragment, save snapshots and compare hashes. */
     UPKEEP
 }

@@ -13,7 +13,7 @@ import io.binnacle.sim.world.User;
 import io.binnacle.sim.world.World;
 import java.util.SplittableRandom;
 
-/** Writes and reads keys for which its user needs a right, whether there is one or not. */
+/** Reads and writes keys that require a permission, whether or not its user currently has it. */
 final class GuestClient {
 
     private static final long TIMEOUT_NANOS = 4_000_000_000L;

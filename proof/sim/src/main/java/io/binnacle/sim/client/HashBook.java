@@ -5,7 +5,7 @@ import io.binnacle.sim.world.Violation;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Hashes that members gave for revisions: the same above the same compaction must be the same. */
+/** The hashes reported by members. Hashes for the same revision and compact revision must be equal. */
 public final class HashBook {
 
     private record Place(long revision, long compactRevision) {}
@@ -15,7 +15,7 @@ public final class HashBook {
     private final Map<Place, Given> known = new HashMap<>();
     private int compared;
 
-    /** Compares what a host answered with what others did. */
+    /** Compares a host's hash with those from other hosts. */
     public void add(int host, HashKVResponse response) {
         Place place = new Place(response.getHashRevision(), response.getCompactRevision());
         Given before = known.putIfAbsent(place, new Given(response.getHash(), host));
@@ -29,7 +29,7 @@ public final class HashBook {
                         + place.compactRevision());
     }
 
-    /** How often the hashes of two hosts were compared. */
+    /** How many times hashes from two different hosts were compared. */
     public int compared() {
         return compared;
     }

@@ -2,7 +2,7 @@ package io.binnacle.sim.client;
 
 import org.jspecify.annotations.Nullable;
 
-/** Goes on with an answer, or without one: then it is null. */
+/** A callback that receives the response, or null if there was none. */
 @FunctionalInterface
 interface Heard<T> {
 

@@ -14,10 +14,7 @@ import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Violation;
 import io.binnacle.sim.world.World;
 
-/**
- * A client that knows one member only and asks it, again and again, for what a member can't answer without most of the
- * others.
- */
+/** A client that knows only one member and keeps sending it requests that need a quorum. */
 public final class Insistent {
 
     private static final long TIMEOUT_NANOS = 1_000_000_000L;
@@ -33,7 +30,7 @@ public final class Insistent {
     private long silenceNanosMax;
     private boolean over;
 
-    /** Of a member that has to answer from now on. */
+    /** Creates a client for a member that must respond from this point on. */
     public Insistent(World world, Host host, ClientLink link) {
         this.world = world;
         this.rpc = new Rpc(world);
@@ -42,7 +39,7 @@ public final class Insistent {
         this.answeredNanos = world.now();
     }
 
-    /** Asks for the next thing: a write, a read, and what only the leader knows. */
+    /** Sends the next request, cycling through a write, a read, and a query that only the leader can answer. */
     public void next() {
         if (over) return;
         switch (asked++ % 3) {
@@ -65,7 +62,7 @@ public final class Insistent {
             if (answer instanceof Rpc.Answered<T>) {
                 heard();
             } else {
-                asked--; // the same again
+                asked--; // retry the same request
             }
             world.after(PAUSE_NANOS, this::next);
         });
@@ -76,7 +73,7 @@ public final class Insistent {
         answeredNanos = world.now();
     }
 
-    /** Asks no more, and judges the longest time without an answer. */
+    /** Stops sending and checks the longest time without a response. */
     public void end(long silenceNanosAllowed) {
         if (!over) heard();
         over = true;

@@ -5,8 +5,8 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 
 /**
- * The keys that all clients fight over, in their order: of one cluster few, of another more than some leaves of an
- * index hold.
+ * The sorted keys that all clients contend for. Some clusters get only a few; others get more than fit in several index
+ * leaves.
  */
 final class Keys {
 
@@ -16,7 +16,7 @@ final class Keys {
 
     private final ByteString[] keys;
 
-    /** A number of keys, chosen at random. */
+    /** Generates a random number of keys. */
     Keys(SplittableRandom random) {
         int count = random.nextInt(3) == 0 ? 24 : 24 + random.nextInt(377);
         TreeSet<ByteString> sorted = new TreeSet<>(ByteString.unsignedLexicographicalComparator());
@@ -24,14 +24,14 @@ final class Keys {
         keys = sorted.toArray(ByteString[]::new);
     }
 
-    /** Mostly short words; some go on behind another key, hold any bytes, or are long. */
+    /** Mostly short words; some extend another key, contain arbitrary bytes, or are long. */
     private static ByteString made(SplittableRandom random, int number) {
         ByteString word = ByteString.copyFromUtf8("k" + number / 100 + number / 10 % 10 + number % 10);
         int kind = random.nextInt(40);
         if (kind > 4) return word;
         byte[] more = new byte[1 + random.nextInt(kind == 0 ? LONG_BYTES_MAX : 3)];
         if (kind != 1) random.nextBytes(more);
-        if (kind == 4) more[0] |= (byte) 0x80; // what clients of other kinds write lies before all ranges of these keys
+        if (kind == 4) more[0] |= (byte) 0x80; // keeps other client kinds' keys below all these ranges
         ByteString any = ByteString.copyFrom(more);
         return kind == 4
                 ? any.concat(word)
@@ -45,7 +45,7 @@ final class Keys {
         return keys.length;
     }
 
-    /** The place of some key, often one of a few. */
+    /** The index of a random key, biased toward a few hot keys. */
     int place(SplittableRandom random) {
         return random.nextInt(random.nextBoolean() ? keys.length : HOT);
     }
@@ -54,12 +54,12 @@ final class Keys {
         return keys[place(random)];
     }
 
-    /** The key at a place; behind the last comes the first. */
+    /** The key at an index, wrapping around at the end. */
     ByteString at(int place) {
         return keys[place % keys.length];
     }
 
-    /** Some neighbours, or all from some key on. */
+    /** A random range: a few adjacent keys, or everything from some key on. */
     Range range(SplittableRandom random) {
         int from = random.nextInt(keys.length - 1);
         if (random.nextInt(4) == 0) return new Range(keys[from], ZERO);

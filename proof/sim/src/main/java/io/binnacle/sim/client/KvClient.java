@@ -12,7 +12,7 @@ import io.binnacle.sim.world.World;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 
-/** Reads and writes keys, one operation at a time; stays with a host while it answers. */
+/** Reads and writes keys, one operation at a time. Stays with a host as long as it responds. */
 final class KvClient {
 
     private static final long TIMEOUT_NANOS_MIN = 1_500_000_000L;
@@ -24,7 +24,7 @@ final class KvClient {
     private final Records records;
     private final int number;
     private final Pace pace;
-    /** Whom a leader that has lost its followers, and does not know it yet, could go on answering. */
+    /** Marks a read-only client, which a leader that has unknowingly lost its followers could keep serving. */
     private final boolean onlyReads;
 
     private final SplittableRandom random;
@@ -83,7 +83,7 @@ final class KvClient {
         }
     }
 
-    /** Asks, and writes down what the answer holds. */
+    /** Sends a request and records the contents of the response. */
     private <T extends Message> void send(String method, Message request, Parser<T> parser, Function<T, Message> held) {
         Operation operation = new Operation(number, request, world.now());
         records.add(operation);

@@ -13,7 +13,7 @@ import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.World;
 import java.util.SplittableRandom;
 
-/** Takes leases, keeps them alive for a while, then lets them go or ends them, and looks until they are gone. */
+/** Acquires leases, keeps them alive for a while, lets them expire or revokes them, and polls until they are gone. */
 final class LeaseClient {
 
     private static final long TIMEOUT_NANOS = 3_000_000_000L;
@@ -37,7 +37,7 @@ final class LeaseClient {
         this.at = number;
     }
 
-    /** Begins with a new lease after a while. */
+    /** Starts on a new lease after a delay. */
     void next() {
         if (!records.stopping()) world.after(1 + random.nextLong(1_500_000_000L), this::grant);
     }
@@ -75,7 +75,7 @@ final class LeaseClient {
                 });
     }
 
-    /** Renews the lease a number of times more, then lets it expire. */
+    /** Renews the lease the given number of times, then revokes it or lets it expire. */
     private void hold(long id, long ttlSeconds, int times) {
         long third = ttlSeconds * 1_000_000_000L / 3;
         world.after(third / 2 + random.nextLong(third), () -> {
@@ -143,7 +143,7 @@ final class LeaseClient {
                 });
     }
 
-    /** Asks until the lease is gone. */
+    /** Polls until the lease is gone. */
     private void look(long id) {
         long sent = world.now();
         LeaseTimeToLiveRequest request =
@@ -158,7 +158,7 @@ final class LeaseClient {
                 answer -> {
                     if (answer instanceof Rpc.Answered<LeaseTimeToLiveResponse>(var left)) {
                         records.completed(ClientKind.LEASES);
-                        // one whose time is over and that is still there has less than no time left
+                        // an expired lease that still exists has a negative TTL
                         if (left.getGrantedTTL() == 0) {
                             gone(id, "time-to-live");
                             return;

@@ -3,34 +3,33 @@ package io.binnacle.sim.client;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What clients know of leases, in order of time. */
+/** The clients' observations of leases, in chronological order. */
 public final class LeaseLog {
 
-    /** Something that a client learned of a lease. */
+    /** A client's observation of a lease. */
     public sealed interface Fact {
-        /** Which lease. */
+        /** The lease id. */
         long lease();
 
-        /** When, true time. */
+        /** The timestamp, in true time. */
         long nanos();
     }
 
-    /**
-     * A grant or keep-alive that was sent at {@code nanos} has been acknowledged: the lease lives for that long from
-     * then on.
-     */
+    /** A grant or keep-alive sent at {@code nanos} was acknowledged, so the lease lives for the TTL from that time. */
     public record Promised(long lease, long nanos, long ttlSeconds) implements Fact {}
 
-    /** A grant or keep-alive has ended, well or not: until now its time may have begun anew. */
+    /**
+     * A grant or keep-alive finished, successfully or not. The TTL may have been reset at any point up to this time.
+     */
     public record Begun(long lease, long nanos) implements Fact {}
 
-    /** Somebody has asked for its end; from now on it may be gone. */
+    /** Revocation was requested, so the lease may be gone from this time on. */
     public record EndAsked(long lease, long nanos) implements Fact {}
 
-    /** It was seen to be gone, and so were its keys. */
+    /** The lease and its keys were observed to be gone. */
     public record Gone(long lease, long nanos, String how) implements Fact {}
 
-    /** It was seen to be there at some moment after {@code nanos}. */
+    /** The lease was observed to exist at some moment after {@code nanos}. */
     public record There(long lease, long nanos) implements Fact {}
 
     private final List<Fact> facts = new ArrayList<>();
@@ -40,7 +39,7 @@ public final class LeaseLog {
         facts.add(fact);
     }
 
-    /** All facts, as they were learned. */
+    /** All facts, in the order they were learned. */
     public List<Fact> facts() {
         return facts;
     }

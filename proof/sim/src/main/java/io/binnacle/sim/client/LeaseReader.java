@@ -9,7 +9,7 @@ import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.World;
 import java.util.SplittableRandom;
 
-/** Asks members which leases there are, and then which keys one of them has. */
+/** Asks members for the list of leases, then for the keys attached to one of them. */
 final class LeaseReader {
 
     private static final long TIMEOUT_NANOS = 3_000_000_000L;

@@ -3,19 +3,19 @@ package io.binnacle.sim.client;
 import java.util.SplittableRandom;
 
 /**
- * What clients of one cluster ask for, in parts of all their requests; the rest are transactions.
+ * The request mix for one cluster's clients, as shares of all requests. The remainder are transactions.
  *
- * @param puts single ones
- * @param reads ranges, streamed ones among them
- * @param deletes single ones and ranges
- * @param pauseNanosMax how long those rest that ask steadily
- * @param manyEvery one transaction of so many changes very many keys
+ * @param puts the share of single puts
+ * @param reads the share of range reads, including streamed ones
+ * @param deletes the share of single-key and range deletes
+ * @param pauseNanosMax the maximum pause for steadily paced clients
+ * @param manyEvery one in this many transactions changes a very large number of keys
  */
 record Mixture(int puts, int reads, int deletes, long pauseNanosMax, int manyEvery) {
 
     static final int WHOLE = 100;
 
-    /** Another for each cluster: now and then hardly anything but deletions, or reads, or transactions. */
+    /** Picks a random mix for a cluster, occasionally almost all deletes, reads or transactions. */
     static Mixture draw(SplittableRandom random) {
         int puts = 5 + random.nextInt(40);
         int reads = 5 + random.nextInt(40);

@@ -4,16 +4,16 @@ import com.google.protobuf.Message;
 import io.binnacle.rpc.Status;
 import org.jspecify.annotations.Nullable;
 
-/** One request of one client and what became of it. Written by the client until it has ended, then only read. */
+/** One client request and its outcome. Written by the client until the request ends, and read-only afterwards. */
 public final class Operation {
 
-    /** What is known of the outcome. */
+    /** The outcome as known to the client. */
     public enum Outcome {
-        /** It was answered. */
+        /** A response was received. */
         DONE,
-        /** It was refused, so it has not happened and never will. */
+        /** Rejected, so it has not taken effect and never will. */
         REFUSED,
-        /** It may have happened, may happen later, or never. */
+        /** May have taken effect, may take effect later, or may never do so. */
         UNKNOWN
     }
 
@@ -25,21 +25,21 @@ public final class Operation {
     private @Nullable Message response;
     private @Nullable Status status;
 
-    /** A request that is sent now. */
+    /** Records a request as it is sent. */
     public Operation(int client, Message request, long calledNanos) {
         this.client = client;
         this.request = request;
         this.calledNanos = calledNanos;
     }
 
-    /** It was answered. */
+    /** Records a successful response. */
     public void done(Message answer, long nanos) {
         outcome = Outcome.DONE;
         response = answer;
         returnedNanos = nanos;
     }
 
-    /** It ended with another status; some of them say that nothing happened. */
+    /** Records an error status. Some statuses guarantee that the request had no effect. */
     public void failed(Status why, long nanos) {
         status = why;
         returnedNanos = nanos;
@@ -58,46 +58,46 @@ public final class Operation {
                     DATA_LOSS,
                     UNAUTHENTICATED -> Outcome.UNKNOWN;
         };
-        // a write that finds the database full is carried out all the same, by etcd too
+        // a write that hits the quota is still applied, as in etcd
         if (lacksSpace()) outcome = Outcome.UNKNOWN;
     }
 
-    /** Whether it ended because the database is full. */
+    /** Whether it failed because the database is full. */
     public boolean lacksSpace() {
         return status != null && status.message().contains("database space exceeded");
     }
 
-    /** Who asked; one client has one operation at a time. */
+    /** The calling client. Each client has one operation in flight at a time. */
     public int client() {
         return client;
     }
 
-    /** What was asked. */
+    /** The request. */
     public Message request() {
         return request;
     }
 
-    /** When it was sent, true time. */
+    /** When the request was sent, in true time. */
     public long calledNanos() {
         return calledNanos;
     }
 
-    /** When the client heard of the outcome, true time; of no meaning when that is unknown. */
+    /** When the client learned the outcome, in true time; meaningless if the outcome is unknown. */
     public long returnedNanos() {
         return returnedNanos;
     }
 
-    /** What is known of the outcome. */
+    /** The outcome as known to the client. */
     public Outcome outcome() {
         return outcome;
     }
 
-    /** The answer; null unless it was answered. */
+    /** The response; null if none was received. */
     public @Nullable Message response() {
         return response;
     }
 
-    /** The status of one that was not answered; null if it was, or never ended. */
+    /** The error status; null if the operation succeeded or never finished. */
     public @Nullable Status status() {
         return status;
     }

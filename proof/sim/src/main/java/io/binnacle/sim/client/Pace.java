@@ -2,7 +2,7 @@ package io.binnacle.sim.client;
 
 import java.util.SplittableRandom;
 
-/** How long a client rests between an answer and its next request. */
+/** How long a client pauses between a response and its next request. */
 @FunctionalInterface
 interface Pace {
 
@@ -11,12 +11,12 @@ interface Pace {
         return (_, random) -> 1 + random.nextLong(nanosMax);
     }
 
-    /** From now, at this true time. */
+    /** The length of a pause that starts at the given true time. */
     long pauseNanos(long nowNanos, SplittableRandom random);
 
     /**
-     * Nothing for most of the time, then a short while without rest: what comes in a rush is written, applied and told
-     * in large batches.
+     * Mostly idle, with short bursts of back-to-back requests, which are written, applied and reported in large
+     * batches.
      */
     static Pace rushes(SplittableRandom chance) {
         long everyNanos = 8_000_000_000L + chance.nextLong(16_000_000_000L);

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 
-/** What all clients have written down. */
+/** The records of all clients. */
 public final class Records {
 
     private final List<Operation> operations = new ArrayList<>();
@@ -33,64 +33,64 @@ public final class Records {
         return operations;
     }
 
-    /** What watchers heard. */
+    /** The responses that watchers received. */
     public List<WatchLog> watches() {
         return watches;
     }
 
-    /** What became of leases. */
+    /** The lease observations. */
     public LeaseLog leases() {
         return leases;
     }
 
-    /** What members said of the keys of leases. */
+    /** Member responses that list the keys of leases. */
     public List<LeaseTimeToLiveResponse> leaseKeys() {
         return leaseKeys;
     }
 
-    /** Who held locks and led. */
+    /** The lock holders and election leaders. */
     public ClaimLog claims() {
         return claims;
     }
 
-    /** When a user had the right to write. */
+    /** The periods in which a user had write permission. */
     public RightsLog rights() {
         return rights;
     }
 
-    /** When the database was full. */
+    /** The periods in which the database was full. */
     public SpaceLog spaces() {
         return spaces;
     }
 
-    /** Operations of any kind that were answered. */
+    /** The number of operations of any kind that got a response. */
     public int completedCount() {
         int sum = 0;
         for (int count : completed.values()) sum += count;
         return sum;
     }
 
-    /** Those that clients of one kind got answers to. */
+    /** The number of operations by one kind of client that got a response. */
     public int completedCount(ClientKind kind) {
         return completed.getOrDefault(kind, 0);
     }
 
-    /** Whether everything goes well from now on. */
+    /** Whether the fault-free phase has begun. */
     boolean calm() {
         return calm;
     }
 
-    /** Nothing goes wrong any more. */
+    /** Marks the start of the fault-free phase. */
     public void calmDown() {
         calm = true;
     }
 
-    /** Whether clients are to end. */
+    /** Whether clients should stop. */
     public boolean stopping() {
         return stopping;
     }
 
-    /** Has clients begin nothing new. */
+    /** Stops clients from starting new operations. */
     public void stop() {
         stopping = true;
     }
@@ -108,7 +108,7 @@ public final class Records {
         seenRevision = Math.max(seenRevision, revision(operation));
     }
 
-    /** The revision in the header of an answer. */
+    /** The revision in the response header. */
     public static long revision(Operation operation) {
         return switch (operation.response()) {
             case PutResponse put -> put.getHeader().getRevision();
@@ -132,12 +132,12 @@ public final class Records {
         }
     }
 
-    /** Whether some lease may still be there. */
+    /** Whether any lease may still exist. */
     public boolean leasesLive() {
         return !liveLeases.isEmpty();
     }
 
-    /** A lease that may still be there, or 0. */
+    /** A lease that may still exist, or 0. */
     long someLease(SplittableRandom random) {
         return liveLeases.isEmpty() ? 0 : liveLeases.get(random.nextInt(liveLeases.size()));
     }

@@ -10,10 +10,10 @@ import io.binnacle.api.etcdserverpb.TxnRequest;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
-/** What one client asks for: requests that etcd accepts, and that say of every value who wrote it. */
+/** Generates one client's requests. All are valid in etcd, and every value identifies its writer. */
 final class Requests {
 
-    /** What a transaction may hold, less a few. */
+    /** Slightly below the limit on operations per transaction. */
     private static final int MANY_MAX = 120;
 
     private static final Compare.CompareResult[] RESULTS = {
@@ -55,7 +55,7 @@ final class Requests {
         return put;
     }
 
-    /** Streams neither sort nor leave out. */
+    /** Streamed ranges use neither sorting nor filters. */
     RangeRequest range(boolean stream) {
         RangeRequest.Builder range = RangeRequest.newBuilder();
         if (random.nextInt(3) == 0) {
@@ -104,7 +104,7 @@ final class Requests {
         return delete.build();
     }
 
-    /** {@code modRevision} is one that this client has read. */
+    /** {@code modRevision} is a revision that this client has read. */
     TxnRequest txn(long modRevision) {
         if (random.nextInt(mixture.manyEvery()) == 0) return many();
         TxnRequest.Builder txn = TxnRequest.newBuilder();
@@ -113,13 +113,13 @@ final class Requests {
             if (random.nextInt(4) > 0) txn.addCompare(compare(keys.at(place), modRevision));
         }
         int kind = random.nextInt(12);
-        if (kind == 0) return txn.build(); // it asks for the outcome of its comparisons alone
+        if (kind == 0) return txn.build(); // comparisons only
         addOps(kind < 3, place, txn::addSuccess);
         if (random.nextInt(3) > 0) addOps(kind < 3, place, txn::addFailure);
         return txn.build();
     }
 
-    /** Sets many neighbours at once. */
+    /** Puts many adjacent keys at once. */
     private TxnRequest many() {
         TxnRequest.Builder txn = TxnRequest.newBuilder();
         int first = random.nextInt(keys.count());
@@ -153,7 +153,7 @@ final class Requests {
         return compare.setResult(RESULTS[random.nextInt(RESULTS.length)]).build();
     }
 
-    /** A transaction within another, on a key of its own: what comes before it must not decide its comparison. */
+    /** A nested transaction on a separate key, so that earlier operations cannot affect its comparison. */
     private TxnRequest inner(ByteString key) {
         return TxnRequest.newBuilder()
                 .addCompare(Compare.newBuilder()
@@ -166,7 +166,7 @@ final class Requests {
                 .build();
     }
 
-    /** Operations that do not touch a key twice, which etcd refuses. */
+    /** Adds operations without touching any key twice, which etcd would reject. */
     private void addOps(boolean readsOnly, int place, Consumer<RequestOp> to) {
         if (readsOnly || random.nextBoolean()) {
             to.accept(RequestOp.newBuilder()

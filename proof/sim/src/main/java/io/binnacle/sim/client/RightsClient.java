@@ -24,14 +24,12 @@ import io.binnacle.sim.world.World;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
-/** An administrator who switches users on, then grants one of them a right and revokes it, again and again. */
+/** An administrator that enables auth, then repeatedly grants and revokes one user's permission. */
 final class RightsClient {
 
     private static final long SECOND = 1_000_000_000L;
     private static final long TIMEOUT_NANOS = 4 * SECOND;
-    /**
-     * How long after its client has given up a request may still be carried out, by a host that was paused meanwhile.
-     */
+    /** How long after the client gives up a paused host may still execute its request. */
     private static final long LATE_NANOS_MAX = 15 * SECOND;
 
     private static final String ROLE = "writer";
@@ -55,7 +53,7 @@ final class RightsClient {
         this.random = world.stream("rights-client-" + number);
     }
 
-    /** Begins with the users, in the order in which an operator must make them. */
+    /** Sets up the users, in the order an operator has to follow. */
     void begin() {
         add(
                 "root",
@@ -100,7 +98,7 @@ final class RightsClient {
         must("UserGrantRole", request, AuthUserGrantRoleResponse.parser(), then);
     }
 
-    /** Goes on once it is done, be it by an attempt of which nobody heard. */
+    /** Continues once the change has taken effect, even through an attempt whose response was lost. */
     private <T extends Message> void must(String method, Message request, Parser<T> parser, Runnable then) {
         ask("Auth/" + method, request, parser, _ -> then.run(), message -> {
             if (message.contains("already") || message.contains("not granted to the role")) {
@@ -161,7 +159,7 @@ final class RightsClient {
                 () -> lasts(false, this::grant));
     }
 
-    /** The right stays as it is for a while; a read says where in the history that begins. */
+    /** Leaves the permission unchanged for a while. A read finds the revision at which that period starts. */
     private void lasts(boolean had, Runnable then) {
         long from = world.now();
         RangeRequest read =

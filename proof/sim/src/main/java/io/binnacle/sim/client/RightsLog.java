@@ -3,31 +3,31 @@ package io.binnacle.sim.client;
 import java.util.ArrayList;
 import java.util.List;
 
-/** When a user surely had a right, and when he surely had not. */
+/** The periods in which a user definitely had a permission, or definitely did not. */
 public final class RightsLog {
 
-    /** What the keys begin with that are only touched by virtue of that right. */
+    /** The prefix of the keys that are accessed only under that permission. */
     public static final String KEYS = "allowed/";
 
     /**
-     * A time in which the right did not change.
+     * A period in which the permission did not change.
      *
-     * @param had whether there was one
-     * @param fromNanos when its beginning was known, true time
-     * @param untilNanos when somebody began to end it
-     * @param afterRevision the first revision behind this one lies within
-     * @param lastRevision the last one that surely does
+     * @param had whether the user had the permission
+     * @param fromNanos when the period was known to have begun, in true time
+     * @param untilNanos when the change that ended it was initiated
+     * @param afterRevision the period includes the first revision after this one
+     * @param lastRevision the last revision that is definitely in the period
      */
     public record Period(boolean had, long fromNanos, long untilNanos, long afterRevision, long lastRevision) {}
 
     private final List<Period> periods = new ArrayList<>();
 
-    /** Adds a period that is over. */
+    /** Adds a finished period. */
     public void add(Period period) {
         periods.add(period);
     }
 
-    /** All that are over, in order. */
+    /** All finished periods, in order. */
     public List<Period> periods() {
         return periods;
     }

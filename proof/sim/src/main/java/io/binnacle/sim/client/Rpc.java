@@ -18,26 +18,26 @@ import java.io.ByteArrayOutputStream;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Calls of one request with a time limit of the client's own; several messages of an answer are merged into one. */
+/** Makes single-request calls with a client-side timeout. Multiple response messages are merged into one. */
 public final class Rpc {
 
-    /** How a call ended. */
+    /** The outcome of a call. */
     public sealed interface Answer<T> {}
 
-    /** With a response. */
+    /** The call returned a response. */
     public record Answered<T>(T response) implements Answer<T> {}
 
-    /** Without one. */
+    /** The call ended without a response. */
     public record Failed<T>(Status status) implements Answer<T> {}
 
     private final World world;
 
-    /** Calls in this world. */
+    /** Makes calls in the given world. */
     public Rpc(World world) {
         this.world = world;
     }
 
-    /** Calls a method; the answer comes once, after the time limit at the latest. */
+    /** Calls a method. The callback runs exactly once, at the latest when the timeout expires. */
     public <T extends Message> void unary(
             Host host,
             ClientLink link,
@@ -62,7 +62,7 @@ public final class Rpc {
     private static final class Pending<T> implements Replies {
         private final Host host;
         private final String path;
-        /** One who may lack a right. */
+        /** Whether the caller may lack permission. */
         private final boolean guest;
 
         private final Parser<T> parser;
@@ -82,7 +82,7 @@ public final class Rpc {
         @Override
         public long message(Bytes message) {
             try {
-                // the bytes of messages, one after the other, are those of the merged one
+                // concatenated messages parse as one merged message
                 whole.writeBytes(message.toByteArray());
                 response = parser.parseFrom(whole.toByteArray());
             } catch (InvalidProtocolBufferException malformed) {

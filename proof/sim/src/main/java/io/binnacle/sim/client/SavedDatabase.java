@@ -23,7 +23,7 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 
 /**
- * A snapshot that a client has saved: whole by its digest, and a database that opens and holds the keys of its
+ * Verifies a snapshot saved by a client: the digest must match, and the database must open and hold the keys of its
  * revision.
  */
 final class SavedDatabase {
@@ -34,7 +34,7 @@ final class SavedDatabase {
 
     private SavedDatabase() {}
 
-    /** The hash of its keys as a member would give it. */
+    /** The hash of its keys, as a member would report it. */
     static HashKVResponse hash(byte[] saved) {
         int length = saved.length - DIGEST_BYTES;
         if (length <= 0 || length % SECTOR_BYTES != 0) {

@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Fills the database until the cluster takes no more, then makes room as etcd's manual says: delete, compact,
+ * Fills the database until the cluster rejects writes, then frees space as etcd's manual describes: delete, compact,
  * defragment, disarm.
  */
 final class SpaceClient {
@@ -33,7 +33,10 @@ final class SpaceClient {
     private static final ByteString FROM = ByteString.copyFromUtf8("big/");
     private static final ByteString TO = ByteString.copyFromUtf8("big0"); // '/' + 1
     private static final int VALUE_BYTES = 20_000;
-    /** Others write meanwhile, and members start with files that nobody has defragmented. */
+    /**
+     * Several rounds may be needed, since other clients keep writing and members start with files that were not
+     * defragmented.
+     */
     private static final int ROUNDS_MAX = 10;
 
     private final World world;
@@ -42,9 +45,9 @@ final class SpaceClient {
     private final Records records;
     private final int number;
     private final SplittableRandom random;
-    /** Up to here the history is known, so that it may be compacted. */
+    /** The revision up to which the history is known, and so may be compacted. */
     private final LongSupplier knownRevision;
-    /** Whether a request to disarm may still be on its way, of which nobody heard what became. */
+    /** Whether a disarm request with an unknown outcome may still be in flight. */
     private boolean stray;
 
     private int values;
@@ -72,7 +75,7 @@ final class SpaceClient {
         return addresses.hosts().get(random.nextInt(addresses.hosts().size()));
     }
 
-    /** Asks; the answer is null where there is none. */
+    /** Sends a request. On failure the callback gets null. */
     private <T extends Message> void ask(Host host, String method, Message request, Parser<T> parser, Heard<T> then) {
         rpc.unary(
                 host,
@@ -84,7 +87,7 @@ final class SpaceClient {
                 answer -> then.of(answer instanceof Rpc.Answered<T>(T response) ? response : null));
     }
 
-    /** The same of what the history has to explain. */
+    /** Sends a request and records it as an operation that the history must explain. */
     private <T extends Message> void change(
             String method, Message request, Parser<T> parser, Consumer<Operation> then) {
         Operation operation = new Operation(number, request, world.now());
@@ -140,7 +143,7 @@ final class SpaceClient {
     }
 
     private void makeRoom(AlarmResponse alarms) {
-        // asked of a member that does not know yet, or the alarm did not come through
+        // the member is behind, or the alarm was lost
         if (alarms.getAlarmsCount() == 0) {
             records.spaces().full(false);
             next();
@@ -176,7 +179,8 @@ final class SpaceClient {
                 .setPhysical(true)
                 .build();
         change("Compact", request, CompactionResponse.parser(), compacted -> {
-            boolean done = compacted.outcome() != Operation.Outcome.UNKNOWN; // refused where others have compacted more
+            // rejected if others have compacted further
+            boolean done = compacted.outcome() != Operation.Outcome.UNKNOWN;
             later(
                     done
                             ? () -> defragment(knownNanos, new ArrayDeque<>(addresses.hosts()))
@@ -199,7 +203,7 @@ final class SpaceClient {
                 _ -> later(() -> defragment(knownNanos, remaining)));
     }
 
-    /** Disarms every alarm that is raised by now; whoever raises another has no room still. */
+    /** Disarms all current alarms. A member that raises a new one is still out of space. */
     private void disarm() {
         alarms(raised -> disarm(new ArrayDeque<>(raised.getAlarmsList())));
     }

@@ -3,16 +3,16 @@ package io.binnacle.sim.client;
 import java.util.ArrayList;
 import java.util.List;
 
-/** When the cluster surely had the alarm of a full database. */
+/** The periods in which the cluster definitely had a database-full alarm. */
 public final class SpaceLog {
 
-    /** From when a client knew of the alarm until somebody asked for its end, true times. */
+    /** The period, in true time, from when a client learned of the alarm until a disarm was requested. */
     public record Full(long fromNanos, long untilNanos) {}
 
     private final List<Full> times = new ArrayList<>();
     private boolean full;
 
-    /** Whether somebody is still making room. */
+    /** Whether a client is still freeing space. */
     public boolean isFull() {
         return full;
     }
@@ -21,12 +21,12 @@ public final class SpaceLog {
         full = now;
     }
 
-    /** Adds a time that is over. */
+    /** Adds a finished period. */
     public void add(Full time) {
         times.add(time);
     }
 
-    /** All that are over, in order. */
+    /** All finished periods, in order. */
     public List<Full> times() {
         return times;
     }

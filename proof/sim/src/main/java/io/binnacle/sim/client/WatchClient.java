@@ -21,14 +21,16 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/** A client with some watchers on one stream; when the stream breaks it opens another and goes on where it was. */
+/**
+ * A client with several watchers on one stream. If the stream breaks, it opens another and resumes where it left off.
+ */
 final class WatchClient {
 
     private static final long RETRY_NANOS_MAX = 400_000_000L;
     private static final long LIFE_NANOS_MAX = 20_000_000_000L;
     /**
-     * How long progress may be asked for in vain where nothing goes wrong: a report is left out while some watcher is
-     * behind.
+     * How long progress requests may go unanswered in the absence of faults. No notification is sent while any watcher
+     * is behind.
      */
     private static final long PROGRESS_NANOS_MAX = 6_000_000_000L;
 
@@ -37,9 +39,9 @@ final class WatchClient {
     private final Records records;
     private final int number;
     private final List<WatchLog> logs;
-    /** How long, at most, a message keeps this client busy; 0 for one that is always fast. */
+    /** The maximum time this client takes to process a message; 0 for a client that is always fast. */
     private final long slowNanosMax;
-    /** Whether its watchers want the whole history, or what happens from now on. */
+    /** Whether its watchers start at the beginning of the history rather than at the current revision. */
     private final boolean fromBeginning;
 
     private final SplittableRandom random;
@@ -70,7 +72,7 @@ final class WatchClient {
         Stream stream = new Stream(host);
         stream.call =
                 host.call(addresses.link(number, host), "/etcdserverpb.Watch/Watch", headers, Long.MAX_VALUE, stream);
-        if (stream.call == null) return; // the stream hears of its end
+        if (stream.call == null) return; // the stream is notified of the failure
         logs.forEach(stream::create);
         if (!records.stopping()) world.after(1 + random.nextLong(LIFE_NANOS_MAX), stream::leave);
         world.after(1 + random.nextLong(2_000_000_000L), stream::askProgress);
@@ -79,19 +81,17 @@ final class WatchClient {
     private final class Stream implements Replies {
         private final Host host;
         private @Nullable ClientCall call;
-        /**
-         * By the ids that this client chose; an id is never used twice, since that of a compacted watcher stays taken.
-         */
+        /** Keyed by client-chosen watch id. Ids are never reused, because a compacted watcher's id stays taken. */
         private final Map<Long, WatchLog> asked = new HashMap<>();
 
         private final Set<WatchLog> created = new LinkedHashSet<>();
         private long lastId;
         private boolean over;
-        /** Since when progress has been asked for in vain, in good times; 0 if it is not. */
+        /** Since when progress requests have gone unanswered in the fault-free phase; 0 if none is pending. */
         private long askedNanos;
         /**
-         * From where the last of the watchers begins: like etcd, a member tells a stream of no progress before it has
-         * got there.
+         * The highest start revision among the watchers. As in etcd, a member sends the stream no progress until it
+         * reaches that revision.
          */
         private long startRevision;
 
@@ -137,12 +137,12 @@ final class WatchClient {
             send(WatchRequest.newBuilder()
                     .setProgressRequest(WatchProgressRequest.getDefaultInstance())
                     .build());
-            // one that comes while a watcher catches up is not answered
+            // requests are ignored while a watcher catches up
             long pause = records.calm() ? 100_000_000L : 1_000_000_000L;
             world.after(pause + random.nextLong(3 * pause), this::askProgress);
         }
 
-        /** A client that breaks off by itself. */
+        /** Cancels the stream from the client side. */
         void leave() {
             if (over || records.stopping()) return;
             if (call != null) call.cancel();

@@ -5,22 +5,25 @@ import io.binnacle.api.mvccpb.Event;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What one watcher heard, over all the streams that it lived on; the facts of its beginning stay the same. */
+/** The responses that one watcher received across all its streams. Its creation parameters never change. */
 public final class WatchLog {
 
-    /** Something that the watcher heard. */
+    /** A response that the watcher received. */
     public sealed interface Heard {}
 
-    /** It is there, from a revision on that it asked for, or the one after the answer's if it asked for none. */
+    /**
+     * The watcher was created. It starts at the requested revision or, if none was requested, just after the response's
+     * revision.
+     */
     public record Created(long fromRevision) implements Heard {}
 
-    /** Events of one answer, whose header named a revision. */
+    /** The events of one response, with the revision from its header. */
     public record Events(long headerRevision, List<Event> events, boolean fragment, long nanos) implements Heard {}
 
     /** All events up to this revision have been sent. */
     public record Progress(long revision) implements Heard {}
 
-    /** What it wanted was compacted away; the client goes on from this revision. */
+    /** The requested revision was compacted; the client resumes from this revision. */
     public record Compacted(long revision) implements Heard {}
 
     private final String name;
@@ -33,7 +36,7 @@ public final class WatchLog {
     private long nextRevision;
     private long fromRevision;
 
-    /** Of a watcher on a range. */
+    /** Creates the log for a watcher on a range. */
     public WatchLog(
             String name, ByteString key, ByteString rangeEnd, boolean noPuts, boolean noDeletes, boolean prevKv) {
         this.name = name;
@@ -44,7 +47,7 @@ public final class WatchLog {
         this.prevKv = prevKv;
     }
 
-    /** Adds what was heard and moves the revision from which the client would go on. */
+    /** Records a response and advances the revision from which the client would resume. */
     public void add(Heard one) {
         heard.add(one);
         switch (one) {
@@ -61,7 +64,7 @@ public final class WatchLog {
         }
     }
 
-    /** For messages. */
+    /** The name used in messages. */
     public String name() {
         return name;
     }
@@ -86,22 +89,22 @@ public final class WatchLog {
         return noDeletes;
     }
 
-    /** Whether events come with what was there before. */
+    /** Whether events include the previous key-value pair. */
     public boolean prevKv() {
         return prevKv;
     }
 
-    /** The first revision that it must hear of; 0 while it was never created. */
+    /** The first revision the watcher must receive; 0 until it is first created. */
     public long fromRevision() {
         return fromRevision;
     }
 
-    /** The first revision that it has not heard of. */
+    /** The first revision not yet received. */
     public long nextRevision() {
         return nextRevision;
     }
 
-    /** All of it, in order. */
+    /** Everything received, in order. */
     public List<Heard> heard() {
         return heard;
     }

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** All clients of a cluster and what they write down. */
+/** All clients of a cluster and their records. */
 public final class Workload {
 
     private static final int KV_CLIENTS = 6;
@@ -17,7 +17,7 @@ public final class Workload {
     private static final int AUDITORS = 2;
     private static final int WATCH_CLIENTS = 3;
     private static final int WATCHERS = 3;
-    /** Those that come in a rush, all at once. */
+    /** The number of clients that send simultaneous bursts. */
     private static final int CROWD = 16;
 
     private final World world;
@@ -28,14 +28,14 @@ public final class Workload {
     private final boolean fillsUp;
     private int clients = 1;
 
-    /** Clients that know these addresses. */
+    /** Creates a workload whose clients use the given addresses. */
     public Workload(World world, Addresses addresses) {
         this.world = world;
         this.addresses = addresses;
         this.fillsUp = world.stream("space").nextInt(4) == 0;
     }
 
-    /** Starts them all. */
+    /** Starts all clients. */
     public void start() {
         SplittableRandom random = world.stream("workload");
         Keys keys = new Keys(world.stream("keys"));
@@ -96,12 +96,12 @@ public final class Workload {
                 random.nextBoolean());
     }
 
-    /** Whether a client writes until there is no more room, so that members need a quota. */
+    /** Whether a client writes until space runs out, in which case members need a quota. */
     public boolean fillsUp() {
         return fillsUp;
     }
 
-    /** The last revision up to which an auditor and its twin have seen everything. */
+    /** The last revision up to which both auditors have seen everything. */
     public long knownRevision() {
         long known = Long.MAX_VALUE;
         for (WatchLog log : auditors) known = Math.min(known, log.nextRevision() - 1);
@@ -113,17 +113,17 @@ public final class Workload {
         return auditors;
     }
 
-    /** What clients have written down. */
+    /** The clients' records. */
     public Records records() {
         return records;
     }
 
-    /** The hashes that members gave. */
+    /** The hashes reported by members. */
     public HashBook hashes() {
         return hashes;
     }
 
-    /** How many clients there are; their numbers go from 1 to this. */
+    /** The number of clients. They are numbered from 1. */
     public int clients() {
         return clients - 1;
     }

@@ -1,9 +1,9 @@
 /**
- * The clients of a simulated cluster: each asks through the gRPC services over links that break, gives up after a
- * while, and writes down what it asked and what it heard.
+ * The clients of a simulated cluster. Each calls the gRPC services over unreliable links, times out after a while, and
+ * records its requests and responses.
  *
- * <p>Entry point: {@link io.binnacle.sim.client.Workload}. Owning thread: the world's. Must not know: what goes on
- * inside a host.
+ * <p>Entry point: {@link io.binnacle.sim.client.Workload}. Owning thread: the simulation thread. Must not depend on
+ * host internals.
  */
 @NullMarked
 package io.binnacle.sim.client;

@@ -18,20 +18,20 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bit of a log segment that is not what was written, while nobody runs. Whoever opens the log then either finds all
- * that was in it (the bit does not matter) or refuses by name and leaves the files as they are: so it must be whole
- * again once the bit is turned back.
+ * A bit flipped in a log segment while the member is down. Opening the log must either recover its full contents (the
+ * bit is irrelevant) or fail with a specific error and leave the files untouched, so that the log is intact again once
+ * the bit is restored.
  *
- * @param member whose log it is
- * @param at the snapshot above which the log was read
- * @param before what it held
+ * @param member the member that owns the log
+ * @param at the snapshot after which the log was read
+ * @param before the log's contents before the flip
  */
 record BitFlip(Path path, long position, int bit, long member, WalSnapshot at, WalContents before) {
 
     private static final Path LOG = Path.of("/d/data/member/wal");
     private static final int CHUNK_BYTES = 4096;
 
-    /** Turns a bit of some segment; null if there is none with content, or the disk fails anyway. */
+    /** Flips a bit in a random segment. Returns null if no segment has content or the disk is already failing. */
     static @Nullable BitFlip inLog(SimDisk disk, long member, SplittableRandom random) {
         try {
             if (!disk.exists(LOG)) return null;
@@ -54,7 +54,7 @@ record BitFlip(Path path, long position, int bit, long member, WalSnapshot at, W
         }
     }
 
-    /** Up to where the segment holds something; behind that is space made ahead of need. */
+    /** The end of the segment's written data; the rest is preallocated space. */
     private static long written(SimDisk disk, Path path) throws IOException {
         long written = 0;
         try (DiskFile file = disk.open(path, Disk.Open.READ)) {
@@ -71,12 +71,12 @@ record BitFlip(Path path, long position, int bit, long member, WalSnapshot at, W
         return written;
     }
 
-    /** Whether a start that failed said what is wrong, instead of breaking somewhere. */
+    /** Whether a failed start reported the problem rather than crashing at an arbitrary point. */
     static boolean isNamed(Throwable why) {
         return why instanceof StartError || why instanceof IOException;
     }
 
-    /** A member has opened its log, with the bit turned or turned back, and taken it for good. */
+    /** Checks a log that a member has opened and accepted, with the bit either flipped or restored. */
     void judge(SimDisk disk) {
         try {
             WalContents now = WalReading.readOnly(disk, LOG, at);
@@ -92,7 +92,7 @@ record BitFlip(Path path, long position, int bit, long member, WalSnapshot at, W
         }
     }
 
-    /** Turns it back, if the segment is still there. */
+    /** Restores the bit if the segment still exists. */
     void turnBack(SimDisk disk) {
         try {
             if (disk.exists(path)) disk.flipBit(path, position, bit);

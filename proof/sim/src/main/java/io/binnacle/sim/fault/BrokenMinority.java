@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
-/** Fewer than half of the hosts, each broken in a way of its own that does not end by itself. */
+/** A minority of the hosts, each with its own fault that does not clear by itself. */
 final class BrokenMinority {
 
     private enum Trouble {
         DEAD,
         PAUSED,
-        /** Hears nobody, and is heard. */
+        /** Can send but not receive. */
         DEAF,
-        /** Is not heard, and hears. */
+        /** Can receive but not send. */
         MUTE,
         SLOW_DISK
     }
@@ -31,7 +31,7 @@ final class BrokenMinority {
         this.random = random;
     }
 
-    /** Breaks some of the hosts for a while, as long as no other is broken; the answer is the others. */
+    /** Breaks some hosts for a while and returns the rest. No other host may be broken during that time. */
     List<Host> begin(List<Host> hosts, Consumer<Host> slowDisk, long nanos) {
         List<Host> sound = new ArrayList<>(hosts);
         int count = 1 + random.nextInt((hosts.size() - 1) / 2);

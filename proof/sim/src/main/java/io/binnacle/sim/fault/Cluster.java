@@ -6,35 +6,41 @@ import io.binnacle.sim.world.Host;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What faults may do to: the hosts and the links between clients and them. */
+/** The targets of fault injection: the hosts and their links to clients. */
 public interface Cluster {
 
-    /** The hosts of present members. */
+    /** The hosts of the current members. */
     List<Host> hosts();
 
-    /** The host whose member leads; null if nobody knows one. */
+    /** The leader's host; null if no leader is known. */
     @Nullable
     Host leader();
 
-    /** Starts a host's process again as its member. */
+    /** Restarts a host's process as the same member. */
     void restart(Host host);
 
-    /** A machine for a new member. */
+    /** Creates a machine for a new member. */
     Host newHost();
 
-    /** Where other members reach the member of a host. */
+    /** The peer URL of a host's member. */
     String peerUrl(Host host);
 
-    /** The host's member has been added, and its process may start; from now on it is one of the {@link #hosts}. */
+    /**
+     * Called once the host's member has been added and its process may start. The host becomes one of the
+     * {@link #hosts}.
+     */
     void join(Host host, List<Member> members);
 
-    /** Cuts a host off from the others until everything is healed, or for a while once its member is removed. */
+    /** Isolates a host until all faults are healed, or until some time after its member is removed. */
     void cutOff(Host host);
 
-    /** The host's member was removed; its process ends soon, if it has not yet, and its disk is never seen again. */
+    /**
+     * Called once the host's member has been removed. Its process stops soon, if still running, and its disk is never
+     * used again.
+     */
     void retire(Host host);
 
-    /** How many clients there are; their numbers go from 1 to this. */
+    /** The number of clients. They are numbered from 1. */
     int clients();
 
     /** The link between a client and a host. */

@@ -5,7 +5,7 @@ import io.binnacle.io.sim.DiskOperation;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/** What befalls the operations of one disk at present. */
+/** The faults currently injected into one disk's operations. */
 final class DiskTrouble implements DiskFault.Plan {
 
     private static final long SLOW_NANOS_MAX = 150_000_000L;
@@ -19,9 +19,9 @@ final class DiskTrouble implements DiskFault.Plan {
     private boolean processDies;
     private boolean unreadable;
     private boolean syncHangs;
-    /** Changing operations that still succeed before the next failure. */
+    /** The number of mutating operations that will succeed before the next failure. */
     private int remaining;
-    /** What has failed since the last healing; null if nothing has. */
+    /** The fault triggered since the last heal, or null. */
     private @Nullable DiskFault struck;
 
     private @Nullable BitFlip flipped;
@@ -31,7 +31,7 @@ final class DiskTrouble implements DiskFault.Plan {
         this.random = random;
     }
 
-    /** The bit that is turned at present; null if none is. */
+    /** The currently flipped bit, or null. */
     @Nullable
     BitFlip flipped() {
         return flipped;
@@ -46,7 +46,7 @@ final class DiskTrouble implements DiskFault.Plan {
         flipped = null;
     }
 
-    /** What the next start is judged by; null if nothing was turned since the last one. */
+    /** The flip to check at the next start; null if no bit was flipped since the last start. */
     @Nullable
     BitFlip unjudged() {
         return unjudged;
@@ -85,12 +85,12 @@ final class DiskTrouble implements DiskFault.Plan {
         remaining = after;
     }
 
-    /** The next sync takes very long, unless it is taken back before. */
+    /** Makes the next sync take very long, unless this is cleared first. */
     void hangSync(boolean now) {
         syncHangs = now;
     }
 
-    /** Ends all but slowness. */
+    /** Clears all faults except slowness. */
     void heal() {
         processDies = false;
         unreadable = false;
@@ -101,14 +101,12 @@ final class DiskTrouble implements DiskFault.Plan {
         struck = null;
     }
 
-    /** Whether something has failed since the last healing. */
+    /** Whether a fault has been triggered since the last heal. */
     boolean struck() {
         return struck != null;
     }
 
-    /**
-     * Whether a process ended by what was done to this disk since the last healing: what it ended with must name that.
-     */
+    /** Whether a fault on this disk since the last heal explains a crash. The error must mention that fault. */
     boolean explains(Throwable why) {
         return switch (struck) {
             case DiskFault.PowerLoss _ -> says(why, "power lost");
@@ -126,8 +124,8 @@ final class DiskTrouble implements DiskFault.Plan {
     }
 
     /**
-     * Whether the machine goes off with the process; else the next process finds what the cache shows, be it on the
-     * disk or not.
+     * Whether the machine goes down with the process. If not, the next process sees the cached data, whether or not it
+     * reached the disk.
      */
     boolean losesCache() {
         return powerFails;
@@ -160,7 +158,7 @@ final class DiskTrouble implements DiskFault.Plan {
                                                 || kind == DiskOperation.Kind.ALLOCATE
                                                 || kind == DiskOperation.Kind.CREATE);
         if (!concerned || remaining-- > 0) return null;
-        // nothing runs on; what is lost is decided afterwards
+        // halts everything; data loss is determined later
         if (powerFails || processDies) return new DiskFault.PowerLoss();
         return syncFails || unreadable ? new DiskFault.IoError() : new DiskFault.NoSpace();
     }

@@ -1,40 +1,39 @@
 package io.binnacle.sim.fault;
 
-/** What can go wrong. */
+/** The kinds of injected fault. */
 public enum FaultKind {
-    /** A process is killed; the machine goes on. */
+    /** A process is killed; the machine keeps running. */
     KILL,
-    /** A machine loses its power: writes that were not synced are lost, torn or reordered. */
+    /** A machine loses power: unsynced writes are lost, torn or reordered. */
     POWER_LOSS,
-    /** The same at the very moment of a chosen disk operation. */
+    /** A power loss at the exact moment of a chosen disk operation. */
     POWER_LOSS_AT_WRITE,
     /**
-     * A process dies at a chosen disk operation, another goes on from what the cache shows, and the power fails at a
-     * later one.
+     * A process dies at a chosen disk operation, its successor continues from the cached data, and power fails at a
+     * later operation.
      */
     KILL_AT_WRITE,
-    /** A process is asked to end. */
+    /** A process is shut down gracefully. */
     STOP,
-    /** All machines lose their power at once. */
+    /** All machines lose power at once. */
     BLACKOUT,
-    /** A process does not run for a while. */
+    /** A process is suspended for a while. */
     PAUSE,
-    /** One agent of a process stands still for a while; the others go on. */
+    /** One agent in a process stalls for a while; the others keep running. */
     STANDSTILL,
-    /** A disk has no free block left. */
+    /** A disk runs out of space. */
     DISK_FULL,
     /**
-     * Syncs fail: the cache goes on to show what was never written. As after {@link #KILL_AT_WRITE}, the power fails
-     * later.
+     * Syncs fail, but the cache still serves the unwritten data. As after {@link #KILL_AT_WRITE}, power fails later.
      */
     FAILED_SYNC,
     /** A disk is slow for a while. */
     SLOW_DISK,
     /** One sync takes ten seconds. */
     LONG_SYNC,
-    /** A disk refuses to read. */
+    /** Disk reads fail. */
     UNREADABLE,
-    /** A bit of a log segment turns while its machine is off. */
+    /** A bit in a log segment flips while its machine is off. */
     BIT_FLIP,
     /** A clock runs fast or slow. */
     DRIFT,
@@ -44,28 +43,28 @@ public enum FaultKind {
     CLIENT_CUT,
     /** Two hosts cannot reach each other. */
     CUT,
-    /** One host cannot reach another, which can reach it. */
+    /** One host cannot reach another, but the reverse direction works. */
     ONE_WAY_CUT,
-    /** The hosts fall into two groups. */
+    /** The hosts are split into two groups. */
     PARTITION,
-    /** A host is alone. */
+    /** A host is cut off from all others. */
     ISOLATION,
     /** Messages get lost. */
     LOSS,
-    /** Messages take long. */
+    /** Messages are delayed. */
     DELAY,
     /** Messages arrive twice. */
     DUPLICATION,
-    /** Messages overtake each other. */
+    /** Messages arrive out of order. */
     REORDERING,
-    /** The leader hands over. */
+    /** The leader transfers leadership. */
     TRANSFER,
-    /** A member is taken out for good, and a new one comes in. */
+    /** A member is permanently removed and a new one is added. */
     REPLACEMENT,
-    /** The cluster grows or shrinks, a learner comes and goes, or a member moves. */
+    /** The cluster grows or shrinks, a learner joins and leaves, or a member changes its address. */
     RESHAPING,
-    /** All members begin anew on directories in the format of the release before. */
+    /** All members restart on data directories in the previous release's format. */
     OLDER_DATA,
-    /** At the end a minority stays broken for a while, and the others have to go on without it. */
+    /** At the end of the run a minority stays broken for a while, and the others must make progress without it. */
     BROKEN_MINORITY
 }

@@ -16,11 +16,13 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/** Lets one thing after the other go wrong, often to the leader, and puts each right after a while. */
+/** Injects one fault after another, often on the leader, and heals each after a while. */
 public final class Faults {
 
     private static final long SECOND = 1_000_000_000L;
-    /** Changes of a disk, those of the start included, that the next process makes at most before the power fails. */
+    /**
+     * The maximum number of disk mutations, including those at startup, that the next process makes before power fails.
+     */
     private static final int OPERATIONS_ON_CACHE_MAX = 80;
 
     private static final double DRIFT_MAX = 0.04;
@@ -71,19 +73,19 @@ public final class Faults {
     private final PeerNet net;
     private final SplittableRandom random;
     private final Map<Host, DiskTrouble> troubles = new HashMap<>();
-    /** Hosts whose members are taken out because their logs are damaged; they do not start again. */
+    /** Hosts whose members are being removed because of corrupted logs. They are not restarted. */
     private final Set<Host> broken = new HashSet<>();
 
     private final Map<FaultKind, Integer> counts = new EnumMap<>(FaultKind.class);
     private final Weather weather;
-    /** Null where the cluster begins on data of its own release. */
+    /** Null if the cluster starts on data from its own release. */
     private final @Nullable OlderData older;
 
     private boolean over;
     private boolean replacing;
     private long replaceUntilNanos;
 
-    /** Faults of a cluster; none happens before {@link #start}. */
+    /** Creates a cluster's fault injector. Nothing is injected before {@link #start}. */
     public Faults(World world, Cluster cluster, PeerNet net) {
         this.net = net;
         this.world = world;
@@ -93,7 +95,7 @@ public final class Faults {
         this.older = olderData();
     }
 
-    /** The part by which a clock may run fast or slow. */
+    /** The fraction by which a clock may run fast or slow. */
     public static double driftMax() {
         return DRIFT_MAX;
     }
@@ -103,14 +105,14 @@ public final class Faults {
         return counts;
     }
 
-    /** A host is there, and so is its disk. */
+    /** Registers a host and its disk. */
     public void know(Host host) {
         DiskTrouble trouble = new DiskTrouble(world.stream("disk-trouble-" + host.number()));
         troubles.put(host, trouble);
         host.disk().faults(trouble);
     }
 
-    /** Some clusters begin on data of the release before. */
+    /** Some clusters start on data from the previous release. */
     private @Nullable OlderData olderData() {
         return random.nextInt(4) == 0 ? new OlderData(world, cluster, this::stopForOlderData) : null;
     }
@@ -121,7 +123,7 @@ public final class Faults {
         world.note("all members begin anew on older data");
     }
 
-    /** Begins; {@code calmNanos} is when it will have to end. */
+    /** Starts injecting faults; {@code calmNanos} is the time by which they must stop. */
     public void start(long calmNanos) {
         replaceUntilNanos = calmNanos - 10 * SECOND;
         if (older != null) older.begin();
@@ -135,10 +137,10 @@ public final class Faults {
     }
 
     /**
-     * After the end a minority of the hosts is broken once more, until the next {@link #end}.
+     * After faults have stopped, breaks a minority of the hosts again until the next {@link #end}.
      *
-     * @param nanos how long that will be
-     * @return the others, which have to go on without it
+     * @param nanos how long they will stay broken
+     * @return the remaining hosts, which must make progress without them
      */
     public List<Host> breakMinority(long nanos) {
         if (cluster.hosts().size() < 3) return cluster.hosts();
@@ -147,7 +149,7 @@ public final class Faults {
                 .begin(cluster.hosts(), host -> trouble(host).slow(true), nanos);
     }
 
-    /** Nothing new happens, and what is wrong is put right. */
+    /** Stops injecting faults and heals the active ones. */
     public void end() {
         over = true;
         if (older != null) older.end();
@@ -210,7 +212,7 @@ public final class Faults {
             case REPLACEMENT -> replace(host);
             case RESHAPING -> reshape(host);
             case BIT_FLIP -> flip(host);
-            case OLDER_DATA, BROKEN_MINORITY -> false; // happen once, at the beginning and at the end
+            case OLDER_DATA, BROKEN_MINORITY -> false; // one-off faults, at the start and the end
         };
         if (!done) return;
         counts.merge(kind, 1, Integer::sum);
@@ -232,7 +234,7 @@ public final class Faults {
         return true;
     }
 
-    /** A bit of the log turns while its process is down; whoever finds it must say so. */
+    /** Flips a bit in the log while its process is down. A member that detects it must report it. */
     private boolean flip(Host host) {
         if (trouble(host).flipped() != null || host.life() == null) return false;
         long member = host.life().member().id();
@@ -286,7 +288,7 @@ public final class Faults {
         return true;
     }
 
-    /** Not so late that it could outlast the faults. */
+    /** Hangs a sync, unless it could outlast the fault phase. */
     private boolean hang(Host host) {
         if (host.life() == null || world.now() > replaceUntilNanos - SECOND) return false;
         trouble(host).hangSync(true);
@@ -313,7 +315,7 @@ public final class Faults {
         return true;
     }
 
-    /** Puts something right later; what comes after the end is not touched. */
+    /** Schedules a repair, which is skipped if the fault phase has ended by then. */
     private void unlessOver(long nanos, Runnable cure) {
         world.after(nanos, () -> {
             if (!over) cure.run();
@@ -372,7 +374,7 @@ public final class Faults {
         return true;
     }
 
-    /** One at a time, and not so late that it could not be over before everything must be calm. */
+    /** Replaces one member at a time, and only if that can finish before the fault-free phase. */
     private boolean replace(Host host) {
         if (replacing || host.life() == null || cluster.hosts().size() < 3 || world.now() > replaceUntilNanos) {
             return false;
@@ -404,7 +406,7 @@ public final class Faults {
         return true;
     }
 
-    /** Together they decide nothing. */
+    /** Isolates the leader with a learner. The two together cannot commit anything. */
     private void aloneWithLeader(Host learner) {
         Host leader = cluster.leader();
         if (over || leader == null) return;
@@ -415,12 +417,12 @@ public final class Faults {
         }
     }
 
-    /** Whether an operator still changes the cluster. */
+    /** Whether an operator is still changing the cluster. */
     public boolean operating() {
         return replacing || (older != null && !older.done());
     }
 
-    /** A process ended by itself; the answer is whether a fault explains it. Its host starts again later. */
+    /** Handles a process that exited on its own, and returns whether a fault explains it. Its host restarts later. */
     public boolean died(Life life, Throwable why) {
         if (why instanceof Life.Removed) {
             life.host().kill(false);
@@ -429,7 +431,7 @@ public final class Faults {
         return explained(life.host(), why);
     }
 
-    /** A process could not even start; the answer is whether a fault explains it. */
+    /** Handles a process that failed to start, and returns whether a fault explains it. */
     public boolean notStarted(Host host, Throwable why) {
         boolean unanswered =
                 String.valueOf(why.getMessage()).endsWith("could not retrieve cluster information from the given URLs");
@@ -438,7 +440,7 @@ public final class Faults {
         return explained(host, why) || joinsNobody;
     }
 
-    /** A process has opened its files and is about to run: nothing that was in its log may be missing then. */
+    /** Called when a process has opened its files and is about to run. Checks that nothing is missing from its log. */
     public void started(Host host) {
         DiskTrouble trouble = trouble(host);
         BitFlip flip = trouble.unjudged();
@@ -469,9 +471,7 @@ public final class Faults {
         return explained;
     }
 
-    /**
-     * Half of the damaged members give way to new ones, where there is time for that; the others get their bit back.
-     */
+    /** Half of the corrupted members are replaced, if time allows; the others have their bit restored. */
     private boolean replaceBroken(Host host, BitFlip flip) {
         if (over
                 || replacing
@@ -493,7 +493,7 @@ public final class Faults {
         return true;
     }
 
-    /** The kinds that happened and how often, for people. */
+    /** A human-readable list of the fault kinds that occurred and their counts. */
     public static String text(Map<FaultKind, Integer> counts) {
         List<String> parts = new ArrayList<>();
         counts.forEach((kind, count) ->

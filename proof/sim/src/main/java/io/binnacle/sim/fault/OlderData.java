@@ -13,8 +13,9 @@ import java.util.SplittableRandom;
 import java.util.function.Predicate;
 
 /**
- * Members that begin on data of the release before: an operator has the cluster leave its directories as that release
- * wants them, ends all members, and after they have started on these directories lets the cluster's version rise again.
+ * Starts members on data from the previous release. An operator downgrades the cluster's data directories to that
+ * release's format, stops all members, and lets the cluster version rise again once they have restarted on those
+ * directories.
  */
 final class OlderData {
 
@@ -30,7 +31,7 @@ final class OlderData {
     private boolean hurries;
     private boolean done;
 
-    /** Nothing happens yet; {@code stopAll} ends all members in order and has them start again later. */
+    /** Starts nothing yet. {@code stopAll} stops all members gracefully and schedules their restart. */
     OlderData(World world, Cluster cluster, Runnable stopAll) {
         this.world = world;
         this.cluster = cluster;
@@ -39,7 +40,7 @@ final class OlderData {
         this.stopAll = stopAll;
     }
 
-    /** A version can be lowered as soon as there is one. */
+    /** The downgrade can start as soon as the cluster has a version. */
     void begin() {
         if (hurries) {
             done = true;
@@ -48,12 +49,12 @@ final class OlderData {
         ask(DowngradeAction.ENABLE, () -> later(this::untilAllAreOlder));
     }
 
-    /** From now on the cluster is to get back to its own version. */
+    /** Makes the cluster return to its own version. */
     void end() {
         hurries = true;
     }
 
-    /** Whether all members are at their own version again. */
+    /** Whether all members are back at their own version. */
     boolean done() {
         return done;
     }
@@ -62,7 +63,10 @@ final class OlderData {
         world.after(SECOND / 5, step);
     }
 
-    /** An answer says little: a refusal may mean that it is so already, a success that a member knew no better. */
+    /**
+     * The response is inconclusive: a rejection may mean that the change is already in effect, and a success that the
+     * member was out of date.
+     */
     private void ask(DowngradeAction action, Runnable then) {
         Host host = cluster.hosts().get(random.nextInt(cluster.hosts().size()));
         DowngradeRequest request = DowngradeRequest.newBuilder()

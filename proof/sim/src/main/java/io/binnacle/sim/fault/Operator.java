@@ -22,8 +22,8 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
 /**
- * Somebody who changes the membership with etcd's calls, asking whatever member comes to mind. A step of unknown
- * outcome is tried again until an answer shows that it is done.
+ * Changes the membership through etcd's API, sending requests to random members. A step with an unknown outcome is
+ * retried until a response confirms it.
  */
 final class Operator {
 
@@ -42,12 +42,12 @@ final class Operator {
         this.rpc = new Rpc(world);
     }
 
-    /** Who is told of a new member. */
+    /** Callback for a newly added member. */
     interface Joined {
         void as(Host host, long id);
     }
 
-    /** Takes a member out; now and then it cannot be reached any more by then, and never hears of it. */
+    /** Removes a member. Occasionally the member is unreachable by then and never learns of its removal. */
     void remove(Host host, long id, Runnable then) {
         if (cluster.hosts().size() > 2 && random.nextInt(3) == 0) cluster.cutOff(host);
         tryToRemove(host, id, then);
@@ -68,12 +68,15 @@ final class Operator {
         });
     }
 
-    /** Brings a member in on a machine of its own, and waits until it serves. */
+    /** Adds a member on a new machine and waits until it serves. */
     void add(boolean learner, Joined then) {
         add(cluster.newHost(), learner, then);
     }
 
-    /** One that was added unnoticed is refused for its URL, and then found. */
+    /**
+     * If an earlier attempt succeeded unnoticed, the retry is rejected for its duplicate URL and the member is then
+     * looked up.
+     */
     private void add(Host host, boolean learner, Joined then) {
         MemberAddRequest request = MemberAddRequest.newBuilder()
                 .addPeerURLs(cluster.peerUrl(host))
@@ -87,7 +90,7 @@ final class Operator {
                 why -> later(() -> look(host, learner, then)));
     }
 
-    /** Not linearizable: the newcomer may be needed for a quorum. */
+    /** Not linearizable, because the new member may be needed for a quorum. */
     private void look(Host host, boolean learner, Joined then) {
         MemberListRequest request =
                 MemberListRequest.newBuilder().setLinearizable(false).build();
@@ -119,7 +122,7 @@ final class Operator {
         }
     }
 
-    /** Gives a learner its vote. */
+    /** Promotes a learner to a voter. */
     void promote(long id, Runnable then) {
         promote(anybody(), id, then);
     }
@@ -139,7 +142,7 @@ final class Operator {
         });
     }
 
-    /** Has a member reached at these URLs from now on. */
+    /** Updates a member's peer URLs. */
     void move(long id, List<String> peerUrls, Runnable then) {
         MemberUpdateRequest request = MemberUpdateRequest.newBuilder()
                 .setID(id)

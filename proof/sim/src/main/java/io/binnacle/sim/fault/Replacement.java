@@ -5,8 +5,8 @@ import io.binnacle.sim.world.World;
 import java.util.SplittableRandom;
 
 /**
- * A member is taken out, and a new one comes in on a machine of its own: as a learner that is promoted, or with a vote
- * at once.
+ * Removes a member and adds a new one on a new machine, either as a learner that is then promoted or directly as a
+ * voter.
  */
 final class Replacement {
 

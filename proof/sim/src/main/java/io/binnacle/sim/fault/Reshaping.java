@@ -8,8 +8,8 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
 /**
- * The cluster gets another shape: it grows or shrinks by a member, or from three to one, a learner comes and goes, or a
- * member moves.
+ * Reconfigures the cluster: it grows or shrinks by one member or shrinks from three to one, a learner joins and leaves,
+ * or a member changes its address.
  */
 final class Reshaping {
 
@@ -33,10 +33,10 @@ final class Reshaping {
     private final Runnable done;
 
     /**
-     * Nothing happens yet.
+     * Starts nothing yet.
      *
-     * @param host has the member {@code id} and is the one that leaves or moves, if any does
-     * @param aloneWithLeader has the leader and a learner lose all others for a while
+     * @param host the host of member {@code id}, which is the one to leave or move, if any does
+     * @param aloneWithLeader temporarily isolates the leader and a learner from all other members
      */
     Reshaping(
             World world,

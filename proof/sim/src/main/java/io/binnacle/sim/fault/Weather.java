@@ -5,12 +5,13 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * What goes wrong in one cluster: in most much of everything, in some a single thing again and again, in a few nothing.
+ * One cluster's fault profile. Most clusters get plenty of every fault, some get a single kind repeatedly, and a few
+ * get none.
  *
- * @param ofMany kinds that take two hosts, as often as they are to come
- * @param ofOne the others
- * @param gapNanosMax time between two faults
- * @param lastsNanosMax how long most cuts last
+ * @param ofMany kinds that involve two hosts, repeated according to their weight
+ * @param ofOne the other kinds
+ * @param gapNanosMax the maximum time between two faults
+ * @param lastsNanosMax the maximum duration of most network cuts
  */
 record Weather(List<FaultKind> ofMany, List<FaultKind> ofOne, long gapNanosMax, long lastsNanosMax) {
 
@@ -24,7 +25,7 @@ record Weather(List<FaultKind> ofMany, List<FaultKind> ofOne, long gapNanosMax, 
             List<FaultKind> one = List.of(ofOne.get(random.nextInt(ofOne.size())));
             return new Weather(kind == 1 ? List.of() : many, kind == 2 ? List.of() : one, 4 * SECOND, 8 * SECOND);
         }
-        int hundredth = 40 + random.nextInt(100); // from 100 on all of them
+        int hundredth = 40 + random.nextInt(100); // 100 or more keeps all kinds
         return new Weather(
                 some(ofMany, hundredth, random),
                 some(ofOne, hundredth, random),
@@ -38,7 +39,7 @@ record Weather(List<FaultKind> ofMany, List<FaultKind> ofOne, long gapNanosMax, 
         return List.copyOf(some);
     }
 
-    /** Those to choose from. */
+    /** The fault kinds to choose from. */
     List<FaultKind> kinds(boolean many) {
         return many ? ofMany : ofOne;
     }

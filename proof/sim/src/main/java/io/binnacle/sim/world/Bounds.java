@@ -5,20 +5,20 @@ import io.binnacle.mvcc.StoreLimits;
 import java.util.SplittableRandom;
 
 /**
- * What a member does at a time and lets wait: in production so much that the few keys and clients here would never
- * reach it.
+ * A member's batch and queue limits. The production values are too high for a simulation's few keys and clients to
+ * reach.
  *
- * @param member those of the member itself
- * @param loopKeys reads of up to so many keys stay on the event loops
- * @param uncommittedBytes what may wait for the database's disk
- * @param turnNanosMax time that passes at most between two turns that a large entry gives to others
+ * @param member the member's own limits
+ * @param loopKeys reads of up to this many keys stay on the event loops
+ * @param uncommittedBytes the maximum bytes waiting to be written to the database
+ * @param turnNanosMax the maximum time between two yields while a large entry is applied
  */
 public record Bounds(MemberLimits member, int loopKeys, long uncommittedBytes, long turnNanosMax) {
 
-    /** Those of production. */
+    /** The production limits. */
     public static final Bounds WIDE = new Bounds(MemberLimits.DEFAULT, 10_000, 4 << 20, 4_000_000);
 
-    /** Others for each life: no answer may depend on them. */
+    /** Picks random limits for each process run. No response may depend on them. */
     static Bounds draw(SplittableRandom random) {
         if (random.nextInt(5) == 0) return WIDE;
         StoreLimits store = new StoreLimits(

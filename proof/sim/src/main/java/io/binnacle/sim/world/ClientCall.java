@@ -2,15 +2,15 @@ package io.binnacle.sim.world;
 
 import io.binnacle.base.Bytes;
 
-/** A client's call while it lasts; once it has ended all of this is without effect. */
+/** The client's handle on a call. All methods are no-ops once the call has ended. */
 public interface ClientCall {
 
     /** Sends a message. */
     void send(Bytes message);
 
-    /** Says that no more messages come. */
+    /** Signals that no more messages will be sent. */
     void halfClose();
 
-    /** Leaves; nothing more is heard. */
+    /** Cancels the call; nothing more is received. */
     void cancel();
 }

@@ -2,7 +2,7 @@ package io.binnacle.sim.world;
 
 import java.util.SplittableRandom;
 
-/** What lies between one client and one host. */
+/** The network link between one client and one host. */
 public final class ClientLink {
 
     private static final long DELAY_NANOS_MIN = 50_000;
@@ -23,12 +23,12 @@ public final class ClientLink {
         return client;
     }
 
-    /** Whom the client shows a certificate of. */
+    /** The user whose certificate the client presents. */
     public User user() {
         return user;
     }
 
-    /** Whom the client shows a certificate of from now on. */
+    /** Sets the user whose certificate the client presents. */
     public void user(User now) {
         user = now;
     }
@@ -37,12 +37,12 @@ public final class ClientLink {
         return random.nextLong(DELAY_NANOS_MIN, DELAY_NANOS_MAX);
     }
 
-    /** Whether nothing gets through. */
+    /** Whether the link drops all traffic. */
     public boolean isCut() {
         return cut;
     }
 
-    /** Nothing gets through from now on, or everything again. */
+    /** Cuts or restores the link. */
     public void cut(boolean now) {
         cut = now;
     }

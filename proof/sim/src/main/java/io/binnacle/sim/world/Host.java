@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/** A machine with a disk and a clock, and the process on it while there is one. */
+/** A machine with a disk, a clock and at most one running process. */
 public final class Host {
 
     private static final long WALL_MILLIS = 1_700_000_000_000L;
@@ -34,9 +34,9 @@ public final class Host {
     private long pausedUntilNanos;
     private int lives;
     private boolean joined;
-    private int received; // databases
+    private int received; // number of databases received
 
-    /** A machine without a process; {@code number} counts from 1 and is never used twice. */
+    /** Creates a machine with no process. {@code number} starts at 1 and is never reused. */
     public Host(World world, int number, PeerNet net, LifeWatcher watcher) throws IOException {
         this.net = net;
         this.world = world;
@@ -57,64 +57,64 @@ public final class Host {
         return made;
     }
 
-    /** Its number. */
+    /** The host number. */
     public int number() {
         return number;
     }
 
-    /** Its disk. */
+    /** The host's disk. */
     public SimDisk disk() {
         return disk;
     }
 
-    /** Its clock. */
+    /** The host's clock. */
     public SimClock clock() {
         return clock;
     }
 
-    /** The process on it; null while there is none. */
+    /** The running process, or null. */
     public @Nullable Life life() {
         return life;
     }
 
-    /** How many processes it has had. */
+    /** The number of processes started on this host. */
     public int lives() {
         return lives;
     }
 
-    /** Bounds of all processes that start here from now on. */
+    /** Sets the limits for all processes subsequently started on this host. */
     public void bounds(Bounds ofAll) {
         bounds = ofAll;
     }
 
-    /** Null if each process has others. */
+    /** Null if each process picks its own limits. */
     @Nullable
     Bounds bounds() {
         return bounds;
     }
 
-    /** Whether its member came into a cluster that was there, and so may have been a learner. */
+    /** Whether its member joined an existing cluster, and so may have been a learner. */
     public boolean joined() {
         return joined;
     }
 
-    /** True time until which nothing runs here. */
+    /** The true time until which the host is paused. */
     public long pausedUntilNanos() {
         return pausedUntilNanos;
     }
 
-    /** Nothing runs here for some time; what arrives waits. */
+    /** Pauses the host for the given time. Incoming work is queued. */
     public void pause(long nanos) {
         pausedUntilNanos = world.now() + nanos;
     }
 
-    /** Ends a pause, and what holds up single agents. */
+    /** Ends a pause and releases any stalled agents. */
     public void resume() {
         pausedUntilNanos = 0;
         if (life != null) life.release();
     }
 
-    /** Starts the process; observers are told how it went. */
+    /** Starts the process and notifies observers of the outcome. */
     public void start(MemberSetup setup) {
         lives++;
         joined |= setup.joinsExisting();
@@ -132,7 +132,7 @@ public final class Host {
         }
     }
 
-    /** The process dies; with its power the machine loses what was not synced. */
+    /** Kills the process. With a power loss, the machine also loses unsynced data. */
     public void kill(boolean power) {
         Life dying = life;
         life = null;
@@ -144,7 +144,7 @@ public final class Host {
         }
     }
 
-    /** The process is asked to end, and does. */
+    /** Shuts the process down gracefully. */
     public void stop() throws Exception {
         Life ending = life;
         if (ending == null) return;
@@ -158,12 +158,12 @@ public final class Host {
         disk.processCrash();
     }
 
-    /** A new and empty disk. */
+    /** Replaces the disk with an empty one. */
     public void replaceDisk() throws IOException {
         disk = newDisk();
     }
 
-    /** Writes a received database to a file of its own, not to the disk yet; null if that refuses. */
+    /** Writes a received database to a new file without syncing it; null on a disk error. */
     @Nullable
     Path write(byte[] database) {
         Path file = SNAPSHOTS.resolve("tmp" + ++received);
@@ -171,11 +171,11 @@ public final class Host {
             out.write(0, ByteBuffer.wrap(database));
             return file;
         } catch (IOException failed) {
-            return null; // the sender is told; the member itself meets its disk soon enough
+            return null; // the sender is notified; the member hits the disk fault soon anyway
         }
     }
 
-    /** Makes it durable where the member looks for it, or removes it; whether it is there. */
+    /** Makes the file durable where the member expects it, or deletes it. Returns whether it was kept. */
     boolean keep(Path file, long index, boolean wanted) {
         try {
             if (!wanted) {
@@ -193,7 +193,7 @@ public final class Host {
         }
     }
 
-    /** Begins a call to the process here; it may be over at once. */
+    /** Starts a call to this host's process. The call may fail immediately. */
     public @Nullable ClientCall call(
             ClientLink link, String path, Metadata headers, long timeoutNanos, Replies replies) {
         if (life != null && !link.isCut()) return life.call(link, path, headers, timeoutNanos, replies);

@@ -56,7 +56,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One life of a member's process on its host: from a start to an end, of whatever kind. */
+/** One run of a member's process on its host, from startup until it stops or crashes. */
 public final class Life {
 
     /** Where every member keeps its data. */
@@ -66,13 +66,13 @@ public final class Life {
     private static final int REQUEST_BYTES_MAX = 3 << 19;
     private static final int TXN_OPS_MAX = 128;
     private static final long WATCH_PROGRESS_NANOS = 4_000_000_000L;
-    /** Between two rounds of the checks of versions and hashes. */
+    /** The interval between rounds of version and hash checks. */
     private static final long CHECK_NANOS = 5_000_000_000L;
 
     private static final long OFFLOAD_NANOS_MAX = 3_000_000;
     private static final int SEGMENT_BYTES_MIN = 16 << 10;
     private static final int LOG_BUFFER_BYTES = 64 << 10;
-    /** So little that watchers fall behind, are caught up in many rounds and get their answers in fragments. */
+    /** Limits so low that watchers fall behind, take many rounds to catch up, and receive fragmented responses. */
     private static final WatchLimits TIGHT =
             new WatchLimits(8, 32 << 10, 4, 16 << 10, 4, 8 << 10, 3, 40, 16 << 10, 7, 2 << 10, 3, 5_000_000);
 
@@ -95,7 +95,7 @@ public final class Life {
     private @Nullable Throwable failure;
     private boolean inside;
     private boolean ended;
-    /** Whether a large entry lets time pass. */
+    /** Whether a large entry is currently yielding to let time pass. */
     private boolean waiting;
 
     private int callsBegun;
@@ -131,14 +131,14 @@ public final class Life {
         this.peerRoutes = serve(net);
     }
 
-    /** Most logs have segments so short that new ones are begun and old ones deleted. */
+    /** Most logs get segments small enough that new ones are created and old ones deleted. */
     private static WalConfig logConfig(SplittableRandom random) {
         return random.nextInt(4) == 0
                 ? WalConfig.DEFAULT
                 : new WalConfig(SEGMENT_BYTES_MIN + random.nextInt(SEGMENT_BYTES_MIN * 7), LOG_BUFFER_BYTES);
     }
 
-    /** What a member ends with that was removed from its cluster. */
+    /** The exit reason of a member that was removed from its cluster. */
     public static final class Removed extends Exception {
         private static final long serialVersionUID = 1L;
     }
@@ -152,14 +152,16 @@ public final class Life {
                 }));
     }
 
-    /** A process that ended in the middle of an entry: nothing of it runs on. */
+    /** Thrown when a process terminates in the middle of an entry, so that none of its code keeps running. */
     private static final class Ended extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }
 
-    /** In the middle of a large entry the world goes on: other threads and hosts run, messages and requests arrive. */
+    /**
+     * Advances the world in the middle of a large entry: other threads and hosts run, and messages and requests arrive.
+     */
     private void meanwhile() {
-        if (!inside) return; // a start applies nothing
+        if (!inside) return; // startup applies no entries
         Seat waits = running;
         waiting = true;
         inside = false;
@@ -225,7 +227,7 @@ public final class Life {
                 .routes(exchange -> exchange.respond(404, Metadata.EMPTY, Bytes.EMPTY));
     }
 
-    /** A small request reaches the peer port; one that is never answered is given up by whoever asked. */
+    /** Delivers a small request to the peer port. The caller times out if no response is sent. */
     void peerRequest(String method, String path, Metadata headers, Bytes body, SimExchange.Answer answer) {
         if (ended) return;
         SimLoop loop = loops.getFirst();
@@ -243,17 +245,17 @@ public final class Life {
         if (seat != null) seat.wake();
     }
 
-    /** All that runs in this process. */
+    /** All agents in this process. */
     public List<Agent> agents() {
         return List.copyOf(agents);
     }
 
-    /** One agent stands still for some time while the others go on. */
+    /** Stalls one agent for the given time while the others keep running. */
     public void hold(Agent agent, long nanos) {
         for (Seat seat : seats) seat.hold(agent, nanos);
     }
 
-    /** Whatever stood still goes on. */
+    /** Resumes all stalled agents. */
     void release() {
         seats.forEach(Seat::release);
     }
@@ -263,7 +265,7 @@ public final class Life {
         member.publish();
     }
 
-    /** Where it runs. */
+    /** The host this process runs on. */
     public Host host() {
         return host;
     }
@@ -273,12 +275,12 @@ public final class Life {
         return member;
     }
 
-    /** Whether it is in the middle of a large entry, where a process can only be killed. */
+    /** Whether the process is in the middle of a large entry, where it can only be killed. */
     boolean waiting() {
         return waiting;
     }
 
-    /** Whether it is over. */
+    /** Whether the process has terminated. */
     public boolean ended() {
         return ended;
     }
@@ -287,15 +289,12 @@ public final class Life {
         loopSeats.get(index).wake();
     }
 
-    /** What a process does in one go; the answer is how much it was. */
+    /** One uninterrupted piece of a process's work. Returns the amount of work done. */
     interface Step {
         int run() throws Exception;
     }
 
-    /**
-     * Runs something of this process. What fails meanwhile ends the process afterwards, and so does the end of its
-     * machine's power.
-     */
+    /** Runs a step in this process. A failure or power loss during the step terminates the process afterwards. */
     int step(@Nullable Seat seat, Step step) {
         if (ended) return 0;
         running = seat;
@@ -308,7 +307,7 @@ public final class Life {
         } catch (Ended _) {
             work = 1;
         } catch (Exception failed) {
-            // the way in which an agent, or what it has others do, says that its member must stop
+            // how an agent or its delegated work signals a fatal error
             failed(failed);
         }
         running = null;
@@ -321,7 +320,7 @@ public final class Life {
         return work;
     }
 
-    /** Writes a received database and says where; null if that fails. */
+    /** Writes a received database and returns its path; null on failure. */
     @Nullable
     Path receive(byte[] database, Consumer<Path> arrived) {
         AtomicReference<@Nullable Path> written = new AtomicReference<>();
@@ -334,12 +333,12 @@ public final class Life {
         return ended ? null : written.get();
     }
 
-    /** Makes it durable where the member looks for it, or removes it; whether it is there. */
+    /** Makes the file durable where the member expects it, or deletes it. Returns whether it was kept. */
     boolean keep(Path file, long index, boolean wanted) {
         return step(null, () -> host.keep(file, index, wanted) ? 1 : 0) == 1 && !ended;
     }
 
-    /** Whether it has ended, or will as soon as it has done what it is doing. */
+    /** Whether the process has terminated or will after its current step. */
     boolean ending() {
         return ended || failure != null || host.disk().isOff();
     }
@@ -348,7 +347,7 @@ public final class Life {
         if (running != null) running.delay(nanos);
     }
 
-    /** Something could not go on; only the first failure counts. */
+    /** Reports a fatal failure. Only the first one is kept. */
     void failed(Throwable why) {
         if (failure == null) failure = why;
         if (!inside && !ended) die(why);
@@ -363,7 +362,7 @@ public final class Life {
         watcher.turned(this);
     }
 
-    /** All calls break and nothing runs any more. */
+    /** Breaks all calls and stops all execution. */
     void end(long heardNanosMax) {
         ended = true;
         for (SimCall call : List.copyOf(calls)) {
@@ -373,7 +372,7 @@ public final class Life {
         calls.clear();
     }
 
-    /** Ends as a process does that was asked to: agents close, then files. */
+    /** Shuts down gracefully, closing the agents and then the files. */
     void stop() throws Exception {
         for (Agent agent : agents.reversed()) agent.onClose();
         member.close();
@@ -383,7 +382,7 @@ public final class Life {
         calls.remove(call);
     }
 
-    /** Breaks the calls of a link; both sides hear of it within a time. */
+    /** Breaks the calls on a link. Both sides are notified within the given time. */
     public void breakCalls(ClientLink link, long heardNanosMax) {
         for (SimCall call : List.copyOf(calls)) {
             if (call.link() != link) continue;
@@ -391,7 +390,7 @@ public final class Life {
         }
     }
 
-    /** Begins a call of a method, or ends it at once. */
+    /** Starts a call to a method, or fails it immediately. */
     @Nullable
     ClientCall call(ClientLink link, String path, Metadata headers, long timeoutNanos, Replies replies) {
         RpcMethod method = methods.get(path);

@@ -4,27 +4,27 @@ import io.binnacle.mvcc.EventBatch;
 import io.binnacle.raft.Message;
 import java.util.List;
 
-/** Who looks on while processes live and die. */
+/** A listener for process lifecycle events. */
 public interface LifeWatcher {
 
-    /** A process begins to run. */
+    /** Called when a process starts running. */
     void started(Life life);
 
-    /** It could not begin. */
+    /** Called when a process fails to start. */
     void notStarted(Host host, Exception why);
 
-    /** Changes that its readers can see from now on. */
+    /** Called when changes become visible to the process's readers. */
     void changed(Life life, List<EventBatch> batches);
 
-    /** A message leaves it for another member. */
+    /** Called when the process sends a message to another member. */
     void sent(Life life, Message message);
 
-    /** A message of another member reaches it. */
+    /** Called when the process receives a message from another member. */
     void received(Life life, Message message);
 
-    /** One of its threads had a turn. */
+    /** Called after one of the process's threads has taken a turn. */
     void turned(Life life);
 
-    /** It ended by itself. */
+    /** Called when the process exits on its own. */
     void died(Life life, Throwable why);
 }

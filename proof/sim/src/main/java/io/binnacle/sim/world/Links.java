@@ -3,7 +3,7 @@ package io.binnacle.sim.world;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The links between clients and hosts, made when they are first asked for. */
+/** The links between clients and hosts, created on first use. */
 public final class Links {
 
     private record Ends(int client, int host) {}
@@ -12,7 +12,7 @@ public final class Links {
     private final User user;
     private final Map<Ends, ClientLink> links = new HashMap<>();
 
-    /** Of a world without links; clients speak for this user unless they say otherwise. */
+    /** Starts with no links. Clients act as the given user by default. */
     public Links(World world, User user) {
         this.user = user;
         this.world = world;

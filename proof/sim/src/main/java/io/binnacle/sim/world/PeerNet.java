@@ -27,8 +27,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What lies between hosts: carries messages in order and soon, unless told to lose, delay, double or reorder them, or
- * to be cut.
+ * The network between hosts. Delivers messages promptly and in order, unless configured to drop, delay, duplicate or
+ * reorder them, or to cut links.
  */
 public final class PeerNet {
 
@@ -36,12 +36,12 @@ public final class PeerNet {
     private static final long DELAY_NANOS_MAX = 1_000_000;
     private static final int PIECE_BYTES = 64 << 10;
     private static final long PIECE_NANOS = 2_000_000;
-    private static final long SYNC_NANOS_MAX = 50_000_000; // of a received database
+    private static final long SYNC_NANOS_MAX = 50_000_000; // for syncing a received database
 
-    /** A process that can be reached. */
+    /** A reachable process. */
     private record Port(Life life, TransportInbox inbox, OneTransport transport) {}
 
-    /** From one host to another. */
+    /** A one-way link between two hosts. */
     private static final class Way {
         boolean cut;
         long lastNanos;
@@ -61,41 +61,41 @@ public final class PeerNet {
     private long slowNanosMax;
     private int snapshots;
 
-    /** A network on which everything arrives. */
+    /** Creates a network with no faults. */
     public PeerNet(World world, LifeWatcher watcher) {
         this.world = world;
         this.watcher = watcher;
         this.random = world.stream("network");
     }
 
-    /** The part of messages that get lost. */
+    /** Sets the fraction of messages that are dropped. */
     public void loss(double part) {
         loss = part;
     }
 
-    /** The part of messages that arrive twice. */
+    /** Sets the fraction of messages that are duplicated. */
     public void doubling(double part) {
         doubling = part;
     }
 
-    /** The part of messages that later ones may overtake. */
+    /** Sets the fraction of messages that later ones may overtake. */
     public void reordering(double part) {
         reordering = part;
     }
 
-    /** The longest time that a message takes more than usual. */
+    /** Sets the maximum extra delay per message. */
     public void slow(long nanosMax) {
         slowNanosMax = nanosMax;
     }
 
-    /** Cuts or joins the way from one host to another. */
+    /** Cuts or restores the link from one host to another. */
     public void cut(Host from, Host to, boolean now) {
         Way way = way(from.number(), to.number());
         way.cut = now;
         way.sinceNanos = world.now();
     }
 
-    /** Joins everything and carries everything. */
+    /** Restores all links and clears all message faults. */
     public void heal() {
         loss = 0;
         doubling = 0;
@@ -107,7 +107,7 @@ public final class PeerNet {
         }
     }
 
-    /** Snapshots that have arrived. */
+    /** The number of snapshots delivered. */
     public int snapshots() {
         return snapshots;
     }
@@ -121,12 +121,12 @@ public final class PeerNet {
         for (Way way : ways.values()) way.sinceNanos = world.now();
     }
 
-    /** What registered itself on this host is not there after all. */
+    /** Unregisters this host's process, which turned out not to be running. */
     void down(Host host) {
         ports.values().removeIf(port -> port.life().host() == host);
     }
 
-    /** What a member that joins can ask the others. */
+    /** The interface through which a joining member queries the others. */
     RemoteCluster remote() {
         return new RemoteCluster() {
             @Override
@@ -142,7 +142,7 @@ public final class PeerNet {
                 LocalMember one = member(peerUrls);
                 if (one == null) return null;
                 SemVer cluster = one.membership().clusterVersion();
-                // Where none is decided it is as good as that: all members are of this release.
+                // If no cluster version is decided yet, assume this release's, since all members run it.
                 return new Versions(
                         SemVer.SERVER.toString(),
                         (cluster == null ? SemVer.SERVER : cluster).minorOnly().toString());
@@ -156,13 +156,13 @@ public final class PeerNet {
         };
     }
 
-    /** Small requests of a process to the peer ports of others. */
+    /** Sends a process's small requests to other members' peer ports. */
     PeerCalls calls(Life from) {
         return (urls, method, path, headers, body, timeoutNanos, then) ->
                 new SmallRequest(from, timeoutNanos, then).send(urls, method, path, headers, body);
     }
 
-    /** One request on its way there and back; answered once, by its time at the latest. */
+    /** One request's round trip. Completes exactly once, at the latest on timeout. */
     private final class SmallRequest {
         private final Life from;
         private final Consumer<PeerAnswer> then;
@@ -181,7 +181,7 @@ public final class PeerNet {
                 world.after(delay, () -> finish(new PeerAnswer.Failed("connection refused")));
                 return;
             }
-            if (way(from.host().number(), to.host().number()).cut) return; // nobody answers
+            if (way(from.host().number(), to.host().number()).cut) return; // no response
             world.after(
                     delay,
                     () -> to.peerRequest(method, path, headers, body, (status, fields, answer) -> {
@@ -208,10 +208,10 @@ public final class PeerNet {
         return null;
     }
 
-    /** A running member behind one of these URLs, the one that knows most of all. */
+    /** The most up-to-date running member at any of these URLs. */
     private @Nullable LocalMember member(List<String> peerUrls) {
         LocalMember best = null;
-        for (Port port : ports.values()) { // a sorted map, so that it is the same one each time
+        for (Port port : ports.values()) { // a sorted map, so the choice is deterministic
             if (port.life().ended()) continue;
             LocalMember member = port.life().member();
             Member self = member.membership().member(member.id());
@@ -271,8 +271,8 @@ public final class PeerNet {
             if (random.nextDouble() < loss) return;
             Bytes bytes = PeerWire.encode(message);
             deliver(way, message.to(), bytes);
-            // A forwarded proposal that came twice would be carried out twice, in etcd too: its channels, on TCP, do
-            // not do that.
+            // A duplicated forwarded proposal would be applied twice, in etcd too, but its TCP channels never duplicate
+            // messages.
             if (message.type() != MessageType.PROP && random.nextDouble() < doubling) deliver(way, message.to(), bytes);
         }
 
@@ -293,7 +293,7 @@ public final class PeerNet {
                     return;
                 }
                 world.trace().event(world.now(), 100, bytes.hashCode(), to);
-                receiver.transport().known.add(self); // whoever talks to a member says where it can be answered
+                receiver.transport().known.add(self); // a sender advertises its reply address
                 Message arrived = PeerWire.decode(bytes);
                 watcher.received(receiver.life(), arrived);
                 receiver.inbox().received(arrived);
@@ -317,7 +317,7 @@ public final class PeerNet {
             world.after(PIECE_NANOS, () -> read(message, database, new byte[Math.toIntExact(database.length())], 0));
         }
 
-        /** Reads the database piece by piece, as the link would take it, then hands it over. */
+        /** Reads the database in chunks at the link's pace, then delivers it. */
         private void read(Message message, SnapshotSource database, byte[] into, int done) {
             if (life.ended()) return;
             if (done == into.length) {
@@ -376,7 +376,7 @@ public final class PeerNet {
 
         @Override
         public void updatePeer(long id, List<String> peerUrls) {
-            // hosts are reached by the ids of their members
+            // hosts are addressed by member id
         }
 
         @Override
@@ -398,7 +398,7 @@ public final class PeerNet {
             Way to = way(here, there);
             Way from = way(there, here);
             if (to.cut || from.cut) return INACTIVE;
-            // Since true times have no meaning for a member, the age is carried over to its own clock.
+            // True time means nothing to a member, so convert the age to its own clock.
             long age = world.now() - Math.max(to.sinceNanos, from.sinceNanos);
             return life.host().clock().nanoTime() - age;
         }

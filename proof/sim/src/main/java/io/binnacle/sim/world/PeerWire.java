@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** The core's messages as bytes and back, through the codec of the peer protocol. */
+/** Encodes and decodes the Raft core's messages with the peer protocol's codec. */
 final class PeerWire {
 
     private static final EntryType[] ENTRY_TYPES = EntryType.values();

@@ -3,15 +3,15 @@ package io.binnacle.sim.world;
 import io.binnacle.base.Bytes;
 import io.binnacle.rpc.Status;
 
-/** What a client hears of its call. */
+/** Client-side callbacks for a call. */
 public interface Replies {
 
     /**
-     * A message of the service; the answer is the time, in nanoseconds, that the client needs for it before it takes
-     * another.
+     * Receives a message from the service. Returns the time in nanoseconds that the client needs before it accepts the
+     * next one.
      */
     long message(Bytes message);
 
-    /** The call is over; nothing more is heard. */
+    /** Called when the call ends. No further callbacks follow. */
     void ended(Status status);
 }

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * A thread of a process: agents that take turns when woken, when they had work, or when their time has come. A turn
- * costs a little time, one with a slow disk more; now and then only one agent gets a turn, so that hand-overs are seen
- * half done. An agent can be held up while the others go on.
+ * A simulated thread whose agents take a turn when woken, after doing work, or when their timer is due. A turn takes a
+ * little time, and more with a slow disk. Occasionally only one agent gets a turn, which exposes half-finished
+ * handoffs. One agent can be stalled while the others keep running.
  */
 final class Seat implements Waker {
 
@@ -21,9 +21,9 @@ final class Seat implements Waker {
     private final int number;
     private final List<? extends Agent> agents;
     private final SplittableRandom random;
-    /** True times until which agents get no turn. */
+    /** The true time until which each agent is stalled. */
     private final long[] heldUntilNanos;
-    /** The turn that counts; earlier ones that are still queued are void. */
+    /** Identifies the valid turn; earlier turns that are still queued are ignored. */
     private long ticket;
 
     private long dueNanos = Long.MAX_VALUE;
@@ -39,13 +39,13 @@ final class Seat implements Waker {
         this.heldUntilNanos = new long[agents.size()];
     }
 
-    /** An agent stands still for some time, if it has its turns here. */
+    /** Stalls an agent for the given time, if it runs on this thread. */
     void hold(Agent agent, long nanos) {
         int at = agents.indexOf(agent);
         if (at >= 0) heldUntilNanos[at] = world.now() + nanos;
     }
 
-    /** All agents go on. */
+    /** Resumes all agents. */
     void release() {
         Arrays.fill(heldUntilNanos, 0);
         wake();
@@ -56,7 +56,7 @@ final class Seat implements Waker {
         due(Math.max(world.now(), busyUntilNanos) + random.nextLong(TURN_NANOS_MAX));
     }
 
-    /** The disk made this thread wait. */
+    /** Accounts for time this thread spent waiting on the disk. */
     void delay(long nanos) {
         busyUntilNanos = Math.max(busyUntilNanos, world.now()) + nanos;
     }
@@ -71,7 +71,7 @@ final class Seat implements Waker {
     private void turn(long mine) {
         if (mine != ticket || life.ended()) return;
         dueNanos = Long.MAX_VALUE;
-        if (inTurn) return; // a large entry is being applied, which is followed by another turn
+        if (inTurn) return; // applying a large entry; another turn follows it
         if (life.host().pausedUntilNanos() > world.now()) {
             due(life.host().pausedUntilNanos());
             return;

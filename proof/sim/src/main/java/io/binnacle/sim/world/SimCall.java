@@ -20,14 +20,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call: the service's side of it, and through {@link ClientSide} the client's. Messages of one direction keep their
- * order; each takes the time of the link between client and host. What the client has not taken yet closes the window.
+ * The service side of one call; {@link ClientSide} is the client side. Messages stay in order in each direction and are
+ * delayed by the link between client and host. Data the client has not yet consumed counts against the flow-control
+ * window.
  */
 final class SimCall implements Call {
 
     private static final long WINDOW_BYTES = 32 << 10;
     private static final int PIECE_BYTES = 4 << 10;
-    /** What no sound member answers to clients that ask for nothing odd. */
+    /** Codes that a healthy member never returns for ordinary requests. */
     private static final Set<Code> NEVER = EnumSet.of(Code.INTERNAL, Code.DATA_LOSS, Code.UNIMPLEMENTED);
 
     private final World world;
@@ -70,7 +71,7 @@ final class SimCall implements Call {
         this.replies = replies;
     }
 
-    /** What a client does with a call. */
+    /** The client's operations on the call. */
     final class ClientSide implements ClientCall {
 
         @Override
@@ -96,7 +97,7 @@ final class SimCall implements Call {
         }
     }
 
-    /** The client's request is on its way. */
+    /** Sends the client's request to the service. */
     ClientSide begin() {
         toService(() -> {
             if (ended) return;
@@ -118,8 +119,8 @@ final class SimCall implements Call {
     }
 
     /**
-     * A server answers INTERNAL where a service throws, and goes on; only the end of the machine or a database that it
-     * cannot read excuses that.
+     * A server responds with INTERNAL when a service throws, and keeps running. That is acceptable only if the machine
+     * is going down or the database is unreadable.
      */
     private void served(Runnable task) {
         try {
@@ -133,7 +134,7 @@ final class SimCall implements Call {
         }
     }
 
-    /** Hands over what the service has asked for. On the loop. */
+    /** Delivers the messages that the service has requested. Runs on the event loop. */
     private void deliver() {
         while (receiver != null && !ended && allowed > 0 && !inbound.isEmpty()) {
             allowed--;
@@ -145,7 +146,7 @@ final class SimCall implements Call {
         receiver.halfClose();
     }
 
-    /** The call is over before the service finished it. On the loop. */
+    /** Ends the call before the service has finished it. Runs on the event loop. */
     private void end(Status why) {
         if (ended) return;
         ended = true;
@@ -154,7 +155,7 @@ final class SimCall implements Call {
         tell(why);
     }
 
-    /** The connection is gone: both sides hear of it, each after a time of its own. */
+    /** Drops the connection. Each side is notified after its own delay. */
     void breakOff(long clientHearsNanos, long serviceHearsNanos) {
         world.after(serviceHearsNanos, () -> loop.execute(() -> end(new Status(Code.CANCELLED, "context canceled"))));
         world.after(clientHearsNanos, () -> finishAtClient(new Status(Code.UNAVAILABLE, "connection lost")));
@@ -173,9 +174,7 @@ final class SimCall implements Call {
         });
     }
 
-    /**
-     * Whether what arrives now is lost: a connection that lost something to a cut link has nothing behind it either.
-     */
+    /** Whether arriving data is dropped. Once a connection loses data to a cut link, it delivers nothing further. */
     private boolean lost() {
         broken |= link.isCut();
         return broken;
@@ -266,10 +265,10 @@ final class SimCall implements Call {
         pull(new byte[Math.toIntExact(length)], 0, body, null);
     }
 
-    /** A long body is pulled over several turns, as a client's window would have it. */
+    /** Pulls a large body over several turns, as a client's flow-control window would. */
     private void pull(byte[] message, int done, MessageBody body, @Nullable Status then) {
         int at = done;
-        if (ended && finishing == null) { // the client left
+        if (ended && finishing == null) { // the client disconnected
             body.close();
             return;
         }
@@ -279,7 +278,7 @@ final class SimCall implements Call {
                 piece = body.next(PIECE_BYTES);
             } catch (Check.BrokenInvariant fault) {
                 throw fault;
-            } catch (IllegalStateException failed) { // as MessageBody says: the client hears why
+            } catch (IllegalStateException failed) { // per MessageBody's contract, the client gets the reason
                 body.close();
                 end(new Status(Code.INTERNAL, String.valueOf(failed.getMessage())));
                 return;

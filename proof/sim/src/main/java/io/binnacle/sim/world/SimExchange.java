@@ -9,10 +9,13 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** One small request to a member's peer port: a whole body in, a whole answer out. What streams is not offered. */
+/**
+ * One small request to a member's peer port, with a complete request body and a complete response. Streaming is not
+ * supported.
+ */
 final class SimExchange implements HttpExchange {
 
-    /** Who waits for the answer. */
+    /** Callback for the response. */
     interface Answer {
         void answered(int status, Metadata headers, Bytes body);
     }
@@ -105,7 +108,7 @@ final class SimExchange implements HttpExchange {
 
     @Override
     public void onClosed(Runnable gone) {
-        // whoever asked only stops waiting, which nobody here can see
+        // the caller just stops waiting, which is not observable here
     }
 
     @Override

@@ -4,7 +4,7 @@ import io.binnacle.io.Agent;
 import io.binnacle.rpc.Loop;
 import java.util.ArrayDeque;
 
-/** An event loop of a life, as an agent: what it is given runs in order, a turn at a time. */
+/** A process's event loop, implemented as an agent. Tasks run in order, one turn at a time. */
 final class SimLoop implements Loop, Agent {
 
     private static final int TASKS_PER_TURN = 256;

@@ -4,8 +4,7 @@ import java.io.PrintStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A running hash over everything that happens, which two runs of one seed must agree on; shown line by line where
- * wanted.
+ * A running hash of all events, which must be equal for two runs of one seed. Optionally prints the trace line by line.
  */
 public final class Trace {
 
@@ -19,18 +18,18 @@ public final class Trace {
         this.out = out;
     }
 
-    /** Whether lines are shown, so that making them is worth while. */
+    /** Whether lines are printed, and so are worth building. */
     public boolean shown() {
         return out != null;
     }
 
-    /** Something that happened: when, what kind of thing, and two numbers that tell it from others. */
+    /** Records an event: its time, its kind, and two distinguishing numbers. */
     public void event(long nanos, int kind, long a, long b) {
         events++;
         hash = mix(mix(mix(mix(hash, nanos), kind), a), b);
     }
 
-    /** Something rare that is worth a line. */
+    /** Records a rare event that deserves its own line. */
     public void line(long nanos, String text) {
         event(nanos, -1, text.hashCode(), text.length()); // String.hashCode is specified, so it is the same everywhere
         if (out != null) out.printf("%10.6f %s%n", nanos / 1e9, text);
@@ -46,7 +45,7 @@ public final class Trace {
         return hash;
     }
 
-    /** Events so far. */
+    /** The number of events so far. */
     public long events() {
         return events;
     }

@@ -7,11 +7,11 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
-/** Whom a client's certificate names, for clusters that know users; others pay no heed to it. */
+/** The user named in a client's certificate. Ignored by clusters without auth. */
 public enum User {
-    /** Shows no certificate. */
+    /** Presents no certificate. */
     NOBODY(""),
-    /** May do everything. */
+    /** Has all permissions. */
     ROOT("""
         -----BEGIN CERTIFICATE-----
         MIIBLjCB4aADAgECAhQybJ4MgwS99FuubpBVJ1mRopSAjDAFBgMrZXAwDzENMAsG
@@ -23,7 +23,7 @@ public enum User {
         FsL/nWyFGLqxbapRXsZo7T4F
         -----END CERTIFICATE-----
         """),
-    /** May do what is granted. */
+    /** Has only the permissions granted to it. */
     GUEST("""
         -----BEGIN CERTIFICATE-----
         MIIBMDCB46ADAgECAhRc1Gw0oC8dPXbFqIj/Qxif64qQRjAFBgMrZXAwEDEOMAwG
@@ -36,7 +36,7 @@ public enum User {
         -----END CERTIFICATE-----
         """);
 
-    @SuppressWarnings("ImmutableEnumChecker") // List.of gives one that cannot be changed
+    @SuppressWarnings("ImmutableEnumChecker") // List.of returns an immutable list
     private final List<X509Certificate> chain;
 
     User(String pem) {

@@ -10,17 +10,17 @@ import java.security.SecureRandom;
 import java.util.List;
 
 /**
- * How members know users: by the certificate of {@link User}, so nobody has a password, and salts that no seed repeats
- * are never drawn.
+ * Members identify users by their {@link User} certificate, so there are no passwords, and no salts that a seed could
+ * not reproduce.
  */
 final class Users {
 
-    /** The least that there is. */
+    /** The minimum cost. */
     private static final int PASSWORD_COST = 4;
 
     private Users() {}
 
-    /** The service by which users and their rights are changed. */
+    /** The service that manages users and their permissions. */
     static List<RpcMethod> methods(Services services, Offload offload) {
         Passwords passwords = new Passwords(offload, new SecureRandom(), PASSWORD_COST, 1);
         return new AuthService(services, passwords, new Logins(services, passwords, offload)).methods();

@@ -1,24 +1,24 @@
 package io.binnacle.sim.world;
 
-/** Something happened that must never happen. Ends the simulation of its seed. */
+/** Signals that something happened that must never happen. Aborts the seed's simulation. */
 public final class Violation extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final String checker;
 
-    /** Found by a checker, in words. */
+    /** Creates a violation with the checker's name and a description. */
     public Violation(String checker, String what) {
         super(checker + ": " + what);
         this.checker = checker;
     }
 
-    /** The same with its cause. */
+    /** Creates a violation with a cause. */
     public Violation(String checker, String what, Throwable cause) {
         super(checker + ": " + what, cause);
         this.checker = checker;
     }
 
-    /** Who found it. */
+    /** The name of the checker that found it. */
     public String checker() {
         return checker;
     }

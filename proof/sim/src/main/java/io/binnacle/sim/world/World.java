@@ -6,10 +6,10 @@ import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/** Virtual time and the queue of what is to happen in it, drawn from one seed. */
+/** Virtual time and the event queue, driven by one seed. */
 public final class World {
 
-    /** Due at a time; equal times in the order in which they were asked for. */
+    /** A scheduled event. Events due at the same time run in scheduling order. */
     private record Event(long dueNanos, long number, Runnable work) implements Comparable<Event> {
         @Override
         public int compareTo(Event other) {
@@ -29,13 +29,13 @@ public final class World {
     private long busySecond;
     private int busyEvents;
 
-    /** An empty world; what happens is shown on {@code out} unless that is null. */
+    /** Creates an empty world. Events are printed to {@code out} unless it is null. */
     public World(long seed, @Nullable PrintStream out) {
         this.seed = seed;
         this.trace = new Trace(out);
     }
 
-    /** A source of chance for one purpose: drawing more or less for another does not change it. */
+    /** A random stream for one purpose, unaffected by how much is drawn from other streams. */
     public SplittableRandom stream(String purpose) {
         return new SplittableRandom(seed * 0x9E3779B97F4A7C15L ^ (long) purpose.hashCode() << 32 ^ purpose.length());
     }
@@ -55,17 +55,17 @@ public final class World {
         return time.nanos();
     }
 
-    /** What has happened. */
+    /** The event trace. */
     public Trace trace() {
         return trace;
     }
 
-    /** Notes something rare, now. */
+    /** Records a rare event at the current time. */
     public void note(String text) {
         trace.line(time.nanos(), text);
     }
 
-    /** Runs the work at a true time, or now if that is past. */
+    /** Runs the work at the given true time, or at the current time if that has passed. */
     public void at(long nanos, Runnable work) {
         events.add(new Event(Math.max(nanos, time.nanos()), made++, work));
     }
@@ -86,7 +86,7 @@ public final class World {
         }
     }
 
-    /** Runs everything that is due up to a time. */
+    /** Runs all events that are due by the given time. */
     public void runUntil(long nanos) {
         for (Event next = events.peek(); next != null && next.dueNanos() <= nanos; next = events.peek()) {
             events.poll();

@@ -1,9 +1,9 @@
 /**
- * The simulated world: one queue of events in virtual time, hosts with disks and clocks, the threads of a process as
- * seats that take turns, event loops, calls and links between them. Everything that runs on a host is production code.
+ * The simulated world: one event queue in virtual time, hosts with disks and clocks, process threads modeled as seats
+ * that take turns, event loops, calls, and the links between them. Everything that runs on a host is production code.
  *
  * <p>Entry points: {@link io.binnacle.sim.world.World}, {@link io.binnacle.sim.world.Host}. Owning thread: the one that
- * runs the world. Must not know: what clients ask for and what is checked.
+ * runs the world. Must not depend on the client workload or the checks.
  */
 @NullMarked
 package io.binnacle.sim.world;

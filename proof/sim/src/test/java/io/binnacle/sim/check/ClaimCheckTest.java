@@ -20,7 +20,7 @@ final class ClaimCheckTest {
         ClaimCheck.check(story.history, log, leases, 0.04);
     }
 
-    /** A client enters a queue with a lease of 5 s that is granted at once. */
+    /** A client joins a queue with a 5 s lease that is granted immediately. */
     private void enters(String key, long lease) {
         leases.add(new LeaseLog.Promised(lease, 0, 5));
         story.happens(Story.put(key, "", lease));

@@ -18,7 +18,7 @@ import io.binnacle.api.mvccpb.KeyValue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What the judge of answers takes for right, as etcd answers it. */
+/** The model's expected responses match etcd's. */
 final class KvModelTest {
 
     private final Story story = new Story();

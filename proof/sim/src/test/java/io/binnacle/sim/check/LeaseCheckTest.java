@@ -70,7 +70,7 @@ final class LeaseCheckTest {
         LeaseCheck.checkEnds(log, 0, 0, SECOND);
 
         log.add(new LeaseLog.There(1, 6 * SECOND + 1));
-        LeaseCheck.checkEnds(log, 0, SECOND + 1, SECOND); // then a new leader had let it begin anew
+        LeaseCheck.checkEnds(log, 0, SECOND + 1, SECOND); // passes if a new leader reset the lease
         assertThatThrownBy(() -> LeaseCheck.checkEnds(log, 0, 0, SECOND))
                 .isInstanceOf(Violation.class)
                 .hasMessageContaining("had to be gone");

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** A history made by hand: what happened to the store, and what clients say of it. */
+/** A hand-written history: the store's changes and the clients' observations. */
 final class Story {
 
     final KvHistory history = new KvHistory();
@@ -51,7 +51,7 @@ final class Story {
         return RangeRequest.newBuilder().setKey(bytes(key)).build();
     }
 
-    /** The store carries out a request as its next revision. */
+    /** Applies a request to the store as its next revision. */
     Message happens(Message request) {
         long revision = history.revision() + 1;
         KvModel.Effect effect = KvModel.run(request, state, revision, history::state);
@@ -65,13 +65,13 @@ final class Story {
         return Objects.requireNonNull(effect.response());
     }
 
-    /** The store carries it out, and a client hears of it. */
+    /** Applies a request and records that a client received the response. */
     void done(Message request, long called, long returned) {
         Message response = happens(request);
         answered(request, response, history.revision(), called, returned);
     }
 
-    /** A client says that it got this answer. */
+    /** Records that a client received the given response. */
     void answered(Message request, Message response, long revision, long called, long returned) {
         Operation operation = new Operation(1, request, called);
         ResponseHeader header =
@@ -89,14 +89,14 @@ final class Story {
         operations.add(operation);
     }
 
-    /** A client never heard what became of it. */
+    /** Records a request whose outcome the client never learned. */
     void unknown(Message request, long called) {
         Operation operation = new Operation(1, request, called);
         operation.failed(new Status(Code.UNAVAILABLE, "gone"), called + 1);
         operations.add(operation);
     }
 
-    /** A client says that it read this pair. */
+    /** A range response containing the given pairs. */
     static RangeResponse found(KeyValue... pairs) {
         return RangeResponse.newBuilder()
                 .addAllKvs(Arrays.asList(pairs))
@@ -114,7 +114,7 @@ final class Story {
         return KvCheck.check(history, operations, watched);
     }
 
-    /** What a watcher of a range is told of these revisions, in one answer. */
+    /** A single response to a range watcher with the events of these revisions. */
     WatchLog.Events events(long... revisions) {
         List<Event> events = new ArrayList<>();
         for (long revision : revisions) events.addAll(history.changes(revision));

@@ -1,4 +1,4 @@
-/** The judges judged: histories known to be good pass, and each kind of bad one is found. */
+/** Tests for the checkers: known-good histories pass, and each kind of bad history is detected. */
 @NullMarked
 package io.binnacle.sim.check;
 

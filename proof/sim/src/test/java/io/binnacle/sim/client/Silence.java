@@ -10,10 +10,10 @@ import io.binnacle.sim.world.World;
 import java.io.IOException;
 import java.util.List;
 
-/** Looks on where nothing is to happen. */
+/** A listener for tests in which no events are expected. */
 final class Silence implements LifeWatcher {
 
-    /** A machine on which nothing has run. */
+    /** A host that has never run a process. */
     static Host host() throws IOException {
         World world = new World(1, null);
         Silence silence = new Silence();

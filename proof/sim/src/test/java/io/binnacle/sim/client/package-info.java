@@ -1,4 +1,4 @@
-/** Tests of the clients. */
+/** Tests for the simulated clients. */
 @NullMarked
 package io.binnacle.sim.client;
 

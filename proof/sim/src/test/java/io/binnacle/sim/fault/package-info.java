@@ -1,4 +1,4 @@
-/** Tests of the faults. */
+/** Tests for fault injection. */
 @NullMarked
 package io.binnacle.sim.fault;
 

@@ -25,7 +25,7 @@ class LifeTest {
         ((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).setLevel(Level.OFF);
     }
 
-    /** Kills whoever died, as faults do. */
+    /** Kills the host of a process that died, as the fault injector does. */
     private static final class Deaths implements LifeWatcher {
         final List<Throwable> reasons = new ArrayList<>();
 

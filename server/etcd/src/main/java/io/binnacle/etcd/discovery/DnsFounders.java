@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/** The founders of a cluster as SRV records name them, encrypted ones before plain ones. */
+/** Discovers a cluster's initial members from SRV records, listing TLS members before plaintext ones. */
 public final class DnsFounders {
 
     private static final Logger LOG = LoggerFactory.getLogger(DnsFounders.class);
@@ -27,11 +27,11 @@ public final class DnsFounders {
     private final SrvRecords records;
 
     /**
-     * For one member.
+     * Creates a lookup for one member.
      *
-     * @param name of this member, which its own record is given
-     * @param domain whose records are asked for
-     * @param advertised peer URLs of this member, by which its own record is known
+     * @param name this member's name, assigned to its own record
+     * @param domain the domain to query
+     * @param advertised this member's peer URLs, which identify its own record
      */
     public DnsFounders(String name, String domain, List<String> advertised, SrvRecords records) {
         this.name = name;
@@ -40,15 +40,15 @@ public final class DnsFounders {
         this.records = records;
     }
 
-    /** What one service's records gave: the founders, or why there are none. */
+    /** The lookup result for one service: the members found, or the reason for failure. */
     private record Answer(List<String> founders, String failure) {}
 
     /**
-     * Asks for both services.
+     * Looks up both services.
      *
-     * @param suffix of the services' names; empty for none
-     * @return {@code name=url} of each founder
-     * @throws StartError in etcd's words if neither service has records that can be used
+     * @param suffix service name suffix; empty for none
+     * @return {@code name=url} for each initial member
+     * @throws StartError with etcd's message if neither service has usable records
      */
     public List<String> find(String suffix) throws StartError {
         String ending = suffix.isEmpty() ? "" : "-" + suffix;

@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A registry that is an ordinary etcd. */
+/** A registry backed by an ordinary etcd. */
 public final class EtcdRegistry implements Registry {
 
     private final Channel channel;
@@ -38,11 +38,11 @@ public final class EtcdRegistry implements Registry {
     }
 
     /**
-     * Connects to it, and logs in where a user is named.
+     * Connects, and authenticates if a user is given.
      *
-     * @param requestNanos how long the answer to a request may take
+     * @param requestNanos request timeout
      * @param user empty for none
-     * @throws Unanswered if the login fails
+     * @throws Unanswered if authentication fails
      */
     public static EtcdRegistry open(ChannelSettings settings, long requestNanos, String user, String password)
             throws Unanswered, InterruptedException {
@@ -138,7 +138,7 @@ public final class EtcdRegistry implements Registry {
         Call call = channel.start("/etcdserverpb." + method, metadata, System.nanoTime() + requestNanos);
         call.send(request.toByteArray(), true);
         byte[] reply = call.take();
-        // The status comes behind the reply.
+        // The status follows the response.
         if (reply == null || call.take() != null) throw unanswered(call);
         Status status = call.status();
         if (status == null || !status.ok()) throw unanswered(call);

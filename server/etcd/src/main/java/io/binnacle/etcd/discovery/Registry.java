@@ -5,35 +5,36 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is needed of the etcd through which the members of a new cluster find each other. One thread; every call waits.
+ * The operations needed from the etcd that acts as a new cluster's discovery service. Single-threaded; every call
+ * blocks.
  */
 public interface Registry extends AutoCloseable {
 
     /**
-     * A key with its value.
+     * A key-value pair.
      *
-     * @param created the revision with which the key came to be
+     * @param created the key's create revision
      */
     record Entry(String key, String value, long created) {}
 
     /**
-     * Some keys.
+     * The keys returned by a query.
      *
-     * @param revision of the store when it was asked
+     * @param revision the store revision at the time of the query
      */
     record Entries(List<Entry> all, long revision) {}
 
-    /** The service did not answer, or refused. */
+    /** The service did not respond or rejected the request. */
     final class Unanswered extends Exception {
         private static final long serialVersionUID = 1L;
 
-        /** With the service's words, or what kept it from answering. */
+        /** Takes the service's error message, or the reason it did not respond. */
         public Unanswered(String why) {
             super(why);
         }
     }
 
-    /** The value of a key; null where there is none. */
+    /** The value of a key; null if the key does not exist. */
     @Nullable
     String value(String key) throws Unanswered, InterruptedException;
 
@@ -44,12 +45,12 @@ public interface Registry extends AutoCloseable {
     void put(String key, String value) throws Unanswered, InterruptedException;
 
     /**
-     * Gives every change of keys with a prefix, from a revision on, to {@code enough} until that says so. A removal is
-     * an entry without a value.
+     * Watches a prefix from a revision, passing each change to {@code enough} until it returns true. A deletion is an
+     * entry without a value.
      */
     void follow(String prefix, long from, Predicate<Entry> enough) throws Unanswered, InterruptedException;
 
-    /** Lets go of the service. */
+    /** Disconnects from the service. */
     @Override
     void close();
 }

@@ -13,20 +13,20 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * Finds the founders of a cluster through another etcd: each member registers itself under the cluster's token and
- * waits until there are as many as the operator wrote there. One thread, which waits as long as it takes.
+ * Discovers a cluster's initial members through another etcd: each member registers under the cluster's token and waits
+ * until the size set by the operator is reached. Single-threaded; blocks indefinitely.
  */
 public final class ServiceFounders {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServiceFounders.class);
     private static final String REGISTRY = "/_etcd/registry/";
-    /** The pause before a repetition doubles with each, up to this power of two, in seconds. */
+    /** The backoff doubles with each retry, up to two to this power, in seconds. */
     private static final int PAUSE_POWER_MAX = 8;
 
     /** Waits between two attempts. */
     @FunctionalInterface
     public interface Pause {
-        /** Waits for that long. */
+        /** Sleeps for the given time. */
         void seconds(long seconds) throws InterruptedException;
     }
 
@@ -49,10 +49,10 @@ public final class ServiceFounders {
     private long revision;
 
     /**
-     * For one member.
+     * Creates a discovery client for one member.
      *
-     * @param memberId in hexadecimal digits, as it would be were the member alone
-     * @param endpoints of the service, for the log
+     * @param memberId the hexadecimal id the member would have in a single-member cluster
+     * @param endpoints the service's endpoints, for logging
      */
     public ServiceFounders(Registry registry, String token, List<String> endpoints, String memberId, Pause pause) {
         this.registry = registry;
@@ -69,9 +69,9 @@ public final class ServiceFounders {
     /**
      * Registers this member and waits for the others.
      *
-     * @param self name and peer URLs of this member, {@code name=url,name=url}
-     * @return those of all founders
-     * @throws Refused if the cluster is full, or what the operator wrote is of no use
+     * @param self this member's name and peer URLs, {@code name=url,name=url}
+     * @return the names and peer URLs of all initial members
+     * @throws Refused if the cluster is full or the operator's configuration is invalid
      */
     public String join(String self) throws Refused, InterruptedException {
         try {
@@ -98,8 +98,8 @@ public final class ServiceFounders {
     }
 
     /**
-     * How many founders there are to be; on the way those that are registered are read, and whether there is room for
-     * this one.
+     * Returns the expected cluster size. Also reads the registered members and checks that there is a slot for this
+     * one.
      */
     private int check() throws Refused, InterruptedException {
         while (true) {
@@ -164,7 +164,7 @@ public final class ServiceFounders {
         event.log(why.isEmpty() ? "found peer from discovery service" : why);
         if (!why.isEmpty()) return;
         members.add(entry);
-        // if too many come at once, the first ones are the founders
+        // if too many register at once, the earliest win
         members.sort(Comparator.comparingLong(Entry::created));
     }
 
@@ -199,7 +199,7 @@ public final class ServiceFounders {
                 return members.size() >= size;
             });
         } catch (Unanswered _) {
-            pause.seconds(1); // the service went away: what is there already is found again, and passed over
+            pause.seconds(1); // service lost; the retry skips entries already seen
             return;
         }
         line(LOG.atInfo())

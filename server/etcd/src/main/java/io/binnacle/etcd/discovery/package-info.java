@@ -1,9 +1,9 @@
 /**
- * How the members of a new cluster find each other without being told: through SRV records of the domain name system,
- * or through another etcd where they register themselves.
+ * Cluster discovery: the members of a new cluster find each other through DNS SRV records or by registering with
+ * another etcd.
  *
- * <p>Entry points are {@code DnsFounders} and {@code ServiceFounders}, called once by {@code boot} on the starting
- * thread, which waits. It knows nothing of the member that is to be started.
+ * <p>The entry points are {@code DnsFounders} and {@code ServiceFounders}, which {@code boot} calls once, blocking the
+ * startup thread. This package does not depend on the member being started.
  */
 @NullMarked
 package io.binnacle.etcd.discovery;

@@ -5,8 +5,8 @@ import ch.qos.logback.core.encoder.EncoderBase;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Lines for readers: time, level, logger, caller, message and the fields as a JSON object, parted by tabs; what is
- * empty is left out. A stack trace follows on lines of its own.
+ * The human-readable log format: time, level, logger, caller, message and the fields as a JSON object, separated by
+ * tabs. Empty parts are omitted. A stack trace follows on separate lines.
  */
 final class ConsoleLines extends EncoderBase<ILoggingEvent> {
 

@@ -9,13 +9,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Sends each line to systemd's journal as one datagram of its native protocol, with etcd's fields: the priority of the
- * line's level, the package of its caller, the program. What the journal does not take goes to standard error.
+ * Sends each line to systemd's journal as one native-protocol datagram with etcd's fields: the level's priority, the
+ * caller's package and the program name. Lines the journal rejects go to standard error.
  */
 final class JournalStream implements LineOutput {
 
     private static final String PROGRAM = "etcd";
-    /** Level and caller of a line in either shape. */
+    /** Extracts the level and caller from a line in either format. */
     private static final Pattern PARTS = Pattern.compile(
             "^(?:\\{\"level\":\"(?<level>\\w+)\".*?\"caller\":\"(?<caller>[^\"]*)\"|\\S+\t(?<word>\\w+)\t(?:\\w+"
                     + "\t)?(?<place>\\S+\\.java:\\d+)\t).*",
@@ -55,7 +55,7 @@ final class JournalStream implements LineOutput {
         return out.toByteArray();
     }
 
-    /** syslog's numbers. */
+    /** Maps a level to its syslog priority. */
     private static String priority(String level) {
         return switch (level) {
             case "debug" -> "7";

@@ -6,8 +6,8 @@ import io.binnacle.base.GoJson;
 import java.nio.charset.StandardCharsets;
 
 /**
- * One JSON object a line, shaped like etcd's: {@code level}, {@code ts}, {@code logger} (of the few that have a name),
- * {@code caller}, {@code msg}, then the event's fields in their order, at last a stack trace from level error up.
+ * One JSON object per line, in etcd's format: {@code level}, {@code ts}, {@code logger} (for the few named loggers),
+ * {@code caller}, {@code msg}, the event's fields in order, and finally a stack trace at error level and above.
  */
 public final class JsonLines extends EncoderBase<ILoggingEvent> {
 

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.event.KeyValuePair;
 
-/** Gives the log's lines, in one of the shapes, to one output. */
+/** Formats log events and passes them to one output. */
 final class LineAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
 
-    /** How long the end of the process, or of this output, waits for the last lines. */
+    /** How long to wait for pending lines when the process exits or this output closes. */
     private static final long LAST_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
     private final Encoder<ILoggingEvent> shape;
@@ -33,7 +33,7 @@ final class LineAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
         return shape.encode(event);
     }
 
-    /** The process may be gone right after a line that says so, hence that one is waited for. */
+    /** Flushes fatal and panic lines, since the process may exit right after them. */
     @Override
     protected void append(ILoggingEvent event) {
         outlet.put(shape.encode(event));

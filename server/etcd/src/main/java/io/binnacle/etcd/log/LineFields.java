@@ -10,10 +10,10 @@ import java.util.Collection;
 import java.util.Locale;
 import org.slf4j.event.KeyValuePair;
 
-/** The parts of a line that both shapes have, as etcd writes them. No state. */
+/** The fields common to both log formats, written as in etcd. Stateless. */
 final class LineFields {
 
-    /** Loggers of our own classes carry the class name; only short names are shown. */
+    /** Loggers named after our own classes are omitted; only short logger names are shown. */
     private static final String OWN_PREFIX = "io.binnacle.";
 
     private static final int FRAMES_MAX = 32;
@@ -46,7 +46,7 @@ final class LineFields {
         return logger.startsWith(OWN_PREFIX) ? "" : logger;
     }
 
-    /** Last part of the package, file and line. */
+    /** The last package segment, file name and line number. */
     static String caller(ILoggingEvent event) {
         StackTraceElement[] frames = event.getCallerData();
         if (frames == null || frames.length == 0) return "unknown:0";
@@ -61,7 +61,8 @@ final class LineFields {
     }
 
     /**
-     * Where the event came from; empty below level error. An exception's own trace goes before the place of the line.
+     * The exception's stack trace if there is one. Otherwise the log call's stack trace, which is empty below error
+     * level.
      */
     static String stackTrace(ILoggingEvent event) {
         if (event.getThrowableProxy() != null) return ThrowableProxyUtil.asString(event.getThrowableProxy());
@@ -80,7 +81,8 @@ final class LineFields {
     }
 
     /**
-     * The event's fields in their order, without braces; {@code ": "} and {@code ", "} part them where they are spaced.
+     * Appends the event's fields in order, without braces. Spaced output uses {@code ": "} and {@code ", "} as
+     * separators.
      */
     static void appendFields(StringBuilder line, ILoggingEvent event, boolean spaced) {
         if (event.getKeyValuePairs() == null) return;

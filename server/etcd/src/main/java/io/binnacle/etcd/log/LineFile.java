@@ -6,12 +6,12 @@ import java.nio.channels.FileChannel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file that lines are appended to. After a write that failed it is opened anew, and a line of which only a part was
- * written is ended, so that the next one stands alone.
+ * Appends lines to a file. After a failed write, it reopens the file and terminates any partial line so that the next
+ * line starts cleanly.
  */
 final class LineFile implements LineOutput {
 
-    /** Opens the file to append to it. */
+    /** Opens the file for appending. */
     interface Opening {
         FileChannel open() throws IOException;
     }
@@ -55,12 +55,12 @@ final class LineFile implements LineOutput {
         }
     }
 
-    /** What the file holds; 0 where it cannot be opened. */
+    /** The file size in bytes; 0 if the file is not open. */
     long bytes() throws IOException {
         return channel == null ? 0 : channel.size();
     }
 
-    /** Goes on in the file that is under the name by then; the old one stays in use if there can be none. */
+    /** Switches to the file currently at the path. If that cannot be opened, the old file stays in use. */
     void reopen() throws IOException {
         FileChannel next = opening.open();
         FileChannel before = channel;

@@ -3,10 +3,13 @@ package io.binnacle.etcd.log;
 import java.io.Closeable;
 import java.io.IOException;
 
-/** Where lines end up. A write that fails loses its line; the next one may go well. One thread writes and closes. */
+/**
+ * A destination for log lines. A failed write loses its line, but later writes may succeed. Written and closed by a
+ * single thread.
+ */
 interface LineOutput extends Closeable {
 
-    /** Writes one line with its line break; may take as long as the reader does. */
+    /** Writes one line, including its line break. May block on a slow reader. */
     void write(byte[] line) throws IOException;
 
     @Override

@@ -1,6 +1,6 @@
 package io.binnacle.etcd.log;
 
-/** The log cannot be set up as asked for; the message is etcd's. */
+/** Logging cannot be configured as requested; the message is etcd's. */
 public final class LogError extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -11,7 +11,7 @@ public final class LogError extends Exception {
         this.panic = panic;
     }
 
-    /** Whether etcd ends with a panic, hence exit code 2, and not with a refusal. */
+    /** Whether etcd panics in this case (exit code 2) rather than reporting an ordinary error. */
     public boolean isPanic() {
         return panic;
     }

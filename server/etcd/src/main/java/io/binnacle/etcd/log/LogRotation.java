@@ -6,23 +6,23 @@ import io.binnacle.base.json.Json;
 import java.util.Map;
 
 /**
- * When a log file is set aside, as {@code --log-rotation-config-json} says it.
+ * Log rotation settings from {@code --log-rotation-config-json}.
  *
- * @param bytesMax of the file; it is set aside before a line that would go beyond
- * @param daysMax how long one set aside is kept; 0 for ever
- * @param backupsMax how many set aside are kept; 0 for all
- * @param localTime whether the names of those set aside carry local time instead of UTC
- * @param compress whether those set aside are compressed
+ * @param bytesMax maximum file size; the file is rotated before a line would exceed it
+ * @param daysMax days to keep rotated files; 0 for no limit
+ * @param backupsMax number of rotated files to keep; 0 for all
+ * @param localTime whether rotated file names use local time instead of UTC
+ * @param compress whether rotated files are compressed
  */
 public record LogRotation(long bytesMax, int daysMax, int backupsMax, boolean localTime, boolean compress) {
 
-    /** What the flag says when it is not given. */
+    /** The flag's default value. */
     public static final String DEFAULT_JSON =
             "{\"maxsize\": 100, \"maxage\": 0, \"maxbackups\": 0, \"localtime\": false, \"compress\": false}";
 
     private static final int MEGABYTES_DEFAULT = 100;
 
-    /** The text cannot be read; the message is etcd's. */
+    /** The flag's value is invalid; the message is etcd's. */
     public static final class Invalid extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -31,7 +31,7 @@ public record LogRotation(long bytesMax, int daysMax, int backupsMax, boolean lo
         }
     }
 
-    /** Reads the flag's text. Unknown keys are passed over, as by etcd. */
+    /** Parses the flag's value. Unknown keys are ignored, as in etcd. */
     public static LogRotation of(String json) throws Invalid {
         Json object = read(json);
         if (object.kind() != Json.Kind.OBJECT && object.kind() != Json.Kind.NULL) {
@@ -72,7 +72,7 @@ public record LogRotation(long bytesMax, int daysMax, int backupsMax, boolean lo
         };
     }
 
-    /** Keys match in any case of letters; the last one counts. */
+    /** Keys are case-insensitive; the last match wins. */
     private static Json find(Json object, String key) {
         Json found = object.get(key);
         for (Map.Entry<String, Json> each : object.fields().entrySet()) {

@@ -4,13 +4,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where lines go and how they look; named as etcd's flags.
+ * Log outputs and format, named after etcd's flags.
  *
- * @param level the least level that is written, in any case of letters; empty means info
- * @param outputs {@code default}, {@code stderr}, {@code stdout}, {@code systemd/journal} or paths of files; at least
- *     one
- * @param console whether lines are in the console's shape instead of JSON
- * @param rotation of the one file among the outputs; null for none
+ * @param level the minimum level, case-insensitive; empty means info
+ * @param outputs {@code default}, {@code stderr}, {@code stdout}, {@code systemd/journal} or file paths; at least one
+ * @param console whether to use the console format instead of JSON
+ * @param rotation rotation settings for the single file output; null for none
  */
 public record LogSettings(
         String level,
@@ -18,13 +17,13 @@ public record LogSettings(
         boolean console,
         @Nullable LogRotation rotation) {
 
-    /** What is used until the flags are read: JSON on standard error. */
+    /** The settings used until the flags are read: JSON on standard error. */
     public static final LogSettings BUILT_IN = new LogSettings("info", List.of("stderr"), false, null);
 
-    /** The output that stands for standard error, alone only. */
+    /** An alias for standard error that cannot be combined with other outputs. */
     public static final String DEFAULT = "default";
 
-    /** The output that is the journal of systemd. */
+    /** The output name for systemd's journal. */
     public static final String JOURNAL = "systemd/journal";
 
     /** Copies the list. */

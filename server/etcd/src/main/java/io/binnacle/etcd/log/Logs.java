@@ -25,10 +25,10 @@ import org.slf4j.MarkerFactory;
 /** Sets up the process's log. */
 public final class Logs {
 
-    /** Marks an event as the last before the process ends. */
+    /** Marks the last event before the process exits. */
     public static final Marker FATAL = MarkerFactory.getMarker("FATAL");
 
-    /** Marks an event as the last before the process ends with exit code 2, where etcd panics. */
+    /** Marks the last event before the process exits with code 2, in cases where etcd panics. */
     public static final Marker PANIC = MarkerFactory.getMarker("PANIC");
 
     private static final String NOWHERE = "/dev/null";
@@ -36,10 +36,10 @@ public final class Logs {
     private Logs() {}
 
     /**
-     * Replaces whatever was set up by these settings. The level is judged after everything else, as by etcd.
+     * Replaces the current logging configuration. As in etcd, the level is validated after the other logging flags.
      *
-     * @param journal takes lines for the journal of systemd; asked only where they are to go there
-     * @throws LogError if an output cannot be opened or the level does not exist; nothing was changed then
+     * @param journal systemd's journal; used only if it is a configured output
+     * @throws LogError if an output cannot be opened or the level is unknown; the configuration is then unchanged
      */
     public static void setUp(LogSettings settings, Journal journal) throws LogError {
         Least least = Least.of(settings.level());
@@ -70,14 +70,11 @@ public final class Logs {
             appender.start();
             root.addAppender(appender);
         }
-        // Netty's own chatter is none of an operator's business below a warning.
+        // Netty's messages below warning level are just noise to operators.
         context.getLogger("io.netty").setLevel(least.level().isGreaterOrEqual(Level.WARN) ? least.level() : Level.WARN);
     }
 
-    /**
-     * Waits until what was logged is written, as before the process ends; an output that takes nothing is not waited
-     * for.
-     */
+    /** Waits until pending lines are written, for example before the process exits. Gives up on a stuck output. */
     public static void flush() {
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
         context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME)
@@ -87,12 +84,12 @@ public final class Logs {
                 });
     }
 
-    /** The way to systemd's journal. Any thread. */
+    /** A connection to systemd's journal. Thread-safe. */
     public interface Journal {
-        /** Why there is none, in Go's words; empty where there is one. */
+        /** Go's error message if the journal is unavailable; otherwise empty. */
         String absence();
 
-        /** Sends a message of its native protocol. */
+        /** Sends a message in the journal's native protocol. */
         void send(byte[] datagram) throws IOException;
     }
 
@@ -113,7 +110,7 @@ public final class Logs {
         }
     }
 
-    /** The least level that passes, with etcd's three above {@code error}. */
+    /** Filters by minimum level, including etcd's three levels above {@code error}. */
     private static final class Least extends Filter<ILoggingEvent> {
         private final String word;
 

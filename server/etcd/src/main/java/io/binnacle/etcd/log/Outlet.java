@@ -9,18 +9,18 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 
 /**
- * The lines on their way to one output, written by a thread of its own. So nobody waits for an output whose reader is
- * stuck: what finds no room is lost. So is what the output refuses. The next line that it takes comes after one that
- * says how many are missing. Any thread.
+ * Queues lines for one output and writes them on a dedicated thread, so that a stuck reader does not block callers.
+ * Lines are dropped if the queue is full or the write fails, and the next line written is preceded by a notice of how
+ * many were lost. Thread-safe.
  */
 final class Outlet {
 
-    /** What may wait. */
+    /** Maximum queued bytes. */
     private static final long BYTES_MAX = 4 << 20;
-    /** How long a line waits for room where the output still takes others. */
+    /** How long a line waits for queue space while the output is still making progress. */
     private static final long ROOM_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** A line, and how many are missing before it. */
+    /** A line and the number of lines dropped before it. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Waiting(long missing, byte[] line) {}
 
@@ -45,9 +45,9 @@ final class Outlet {
     }
 
     /**
-     * Begins to write.
+     * Starts the writer thread.
      *
-     * @param missingLine the line that says that so many are missing
+     * @param missingLine formats the notice for a number of dropped lines
      */
     static Outlet open(LineOutput output, LongFunction<byte[]> missingLine) {
         Outlet outlet = new Outlet(output, missingLine);
@@ -55,7 +55,7 @@ final class Outlet {
         return outlet;
     }
 
-    /** Takes a line, which nobody changes from then on. */
+    /** Queues a line, which must not be modified afterwards. */
     void put(byte[] line) {
         lock.lock();
         try {
@@ -75,7 +75,7 @@ final class Outlet {
         }
     }
 
-    /** Waits until all that was put before is written or refused, but no longer than this. */
+    /** Waits, up to the timeout, until all previously queued lines have been written or have failed. */
     void flush(long nanosMax) {
         lock.lock();
         try {
@@ -86,7 +86,7 @@ final class Outlet {
         }
     }
 
-    /** Waits, whoever interrupts; false if the time ran out. The lock is held. */
+    /** Waits uninterruptibly and returns false on timeout. The caller must hold the lock. */
     private boolean await(BooleanSupplier enough, long nanosMax) {
         boolean interrupted = false;
         long start = System.nanoTime();
@@ -103,7 +103,7 @@ final class Outlet {
         return enough.getAsBoolean();
     }
 
-    /** Ends the thread once it has written what waits; that is waited for, but no longer than this. */
+    /** Stops the thread once it has drained the queue, waiting up to the timeout for that. */
     void close(long nanosMax) {
         lock.lock();
         try {
@@ -134,11 +134,11 @@ final class Outlet {
         try (output) {
             if (untold > 0) output.write(missingLine.apply(untold));
         } catch (IOException _) {
-            return; // nobody is left to tell
+            return; // nowhere left to report it
         }
     }
 
-    /** What comes next; an empty line at the end. */
+    /** The next queued line; an empty line once the outlet is closed and drained. */
     private Waiting next() {
         lock.lock();
         try {
@@ -152,7 +152,7 @@ final class Outlet {
         }
     }
 
-    /** How many lines are missing afterwards and not yet told of. */
+    /** Writes a line and returns the number of dropped lines still unreported. */
     private long write(byte[] line, long before) {
         long untold = before;
         try {
@@ -160,7 +160,7 @@ final class Outlet {
             untold = 0;
             output.write(line);
             return 0;
-        } catch (IOException | RuntimeException | Error _) { // the next line is told that this one is missing
+        } catch (IOException | RuntimeException | Error _) { // reported as missing before the next line
             return untold + 1;
         }
     }

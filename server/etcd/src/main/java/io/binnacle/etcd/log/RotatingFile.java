@@ -26,9 +26,9 @@ import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A log file that is set aside under the time's name, {@code base-2006-01-02T15-04-05.000.ext}, before it grows beyond
- * its limit, with etcd's names, modes and rules for how many are kept. Old files are compressed and removed on a thread
- * of their own, never more than one.
+ * A log file that is rotated to a timestamped name, {@code base-2006-01-02T15-04-05.000.ext}, before it exceeds its
+ * size limit. Names, file modes and retention rules match etcd. Old files are compressed and removed by at most one
+ * background thread.
  */
 final class RotatingFile implements LineOutput {
 
@@ -56,7 +56,7 @@ final class RotatingFile implements LineOutput {
         this.lines = lines;
     }
 
-    /** Opens the file to append to it, and its folder where there is none. */
+    /** Opens the file for appending, creating its directory if needed. */
     static RotatingFile open(Path file, LogRotation rotation) throws IOException {
         Path absolute = file.toAbsolutePath();
         Path folder = absolute.getParent();
@@ -88,20 +88,20 @@ final class RotatingFile implements LineOutput {
             if (Files.exists(file)) Files.move(file, folder.resolve(prefix + TIME.format(now) + extension));
             lines.reopen();
         } catch (IOException _) {
-            return; // rather a file beyond its limit than no lines; the next line tries again
+            return; // better to exceed the limit than lose lines; the next line retries
         }
         boolean nothingToDo = rotation.backupsMax() == 0 && rotation.daysMax() == 0 && !rotation.compress();
         if (nothingToDo || (tidier != null && tidier.isAlive())) return;
         tidier = Thread.ofPlatform().name("log-rotation").daemon().start(this::tidyQuietly);
     }
 
-    /** Waits until what the last rotation left behind is removed or compressed. */
+    /** Waits for the last rotation's removal and compression of old files to finish. */
     void awaitTidied() throws InterruptedException {
         Thread running = tidier;
         if (running != null) running.join();
     }
 
-    /** A failure leaves old files where they are; the next rotation tries again. There is no log to tell it to. */
+    /** A failure leaves the old files in place for the next rotation to retry. There is nowhere to log it. */
     private void tidyQuietly() {
         try {
             tidy();
@@ -128,7 +128,7 @@ final class RotatingFile implements LineOutput {
 
     private record Backup(Path path, LocalDateTime time) {}
 
-    /** Files set aside, the newest first; what has another name is none of ours. */
+    /** The rotated files, newest first. Files that do not match the naming pattern are ignored. */
     private List<Backup> backups() throws IOException {
         List<Backup> backups = new ArrayList<>();
         try (DirectoryStream<Path> all = Files.newDirectoryStream(folder)) {

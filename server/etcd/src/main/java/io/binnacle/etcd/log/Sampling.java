@@ -6,9 +6,8 @@ import ch.qos.logback.core.spi.FilterReply;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * Leaves out lines that repeat themselves too fast: of each level and message the first hundred of a second pass, then
- * every hundredth. Messages share a fixed number of counters by their hash, as in etcd, so memory does not grow. Any
- * thread.
+ * Samples rapidly repeating lines: for each level and message, the first hundred per second pass, then every hundredth.
+ * As in etcd, messages are hashed to a fixed number of counters, so memory is bounded. Thread-safe.
  */
 final class Sampling extends Filter<ILoggingEvent> {
 
@@ -18,7 +17,7 @@ final class Sampling extends Filter<ILoggingEvent> {
     private static final int COUNT_BITS = 24;
     private static final long COUNT_MASK = (1L << COUNT_BITS) - 1;
 
-    /** The second in the high bits, how many lines it had in the low ones. */
+    /** Each counter holds the second in its high bits and that second's line count in its low bits. */
     private final AtomicLongArray counters = new AtomicLongArray(COUNTERS);
 
     @Override

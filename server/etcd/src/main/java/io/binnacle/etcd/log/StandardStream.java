@@ -8,8 +8,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Standard output or error, whatever the program around has put there. Such a stream remembers for ever that something
- * failed, so after a failure a new one writes to where the process's own lead.
+ * Standard output or error, honouring any redirection by the host program. A PrintStream's error flag is permanent, so
+ * after a failure a new stream is opened on the process's own file descriptor.
  */
 final class StandardStream implements LineOutput {
 

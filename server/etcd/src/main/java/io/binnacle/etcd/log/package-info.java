@@ -1,9 +1,9 @@
 /**
- * The process's own log: lines in etcd's two shapes, JSON and console, to standard output, standard error, files and
- * journald; rotation of a file; which lines are left out when there are too many.
+ * Process logging: etcd's two formats, JSON and console, written to standard output, standard error, files and
+ * journald, with file rotation and sampling of excessive output.
  *
- * <p>Entry point is {@code Logs}, called by {@code boot} before anything else. Lines are made on the thread that logs
- * and written by one for each output ({@code Outlet}). It knows nothing of the member.
+ * <p>The entry point is {@code Logs}, which {@code boot} calls before anything else. Lines are formatted on the calling
+ * thread and written by one thread per output ({@code Outlet}). This package does not depend on the member.
  */
 @NullMarked
 package io.binnacle.etcd.log;

@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The collector that spans go to, over OTLP on plain gRPC. What it cannot take at the moment is sent again for half a
- * minute, then dropped; the first failure in a row is told, and the end of the row. {@link #export} runs on the
- * batches' one thread and may wait there.
+ * Exports spans to a collector using OTLP over plaintext gRPC. Transient failures are retried for half a minute, then
+ * the spans are dropped. Only the first of consecutive failures and the recovery are logged. {@link #export} runs on
+ * the single batching thread and may block it.
  */
 final class Collector implements SpanExporter {
 
@@ -32,7 +32,7 @@ final class Collector implements SpanExporter {
     private static final long EXPORT_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
     private static final long PAUSE_MILLIS_MIN = 1_000;
     private static final long PAUSE_MILLIS_MAX = 16_000;
-    /** What OTLP lets a sender try again. */
+    /** The status codes that OTLP defines as retryable. */
     private static final Set<Code> MOMENTARY = EnumSet.of(
             Code.UNAVAILABLE, Code.DEADLINE_EXCEEDED, Code.CANCELLED, Code.ABORTED, Code.OUT_OF_RANGE, Code.DATA_LOSS);
 
@@ -63,7 +63,7 @@ final class Collector implements SpanExporter {
                 work -> Thread.ofPlatform().daemon().name("tracing").unstarted(work)));
     }
 
-    /** Whether it did not take what was sent last. */
+    /** Whether the last export attempt failed. */
     boolean isMissing() {
         return missing;
     }
@@ -90,7 +90,7 @@ final class Collector implements SpanExporter {
     private Status send(byte[] request) throws InterruptedException {
         Call call = channel.start(EXPORT, headers, System.nanoTime() + EXPORT_NANOS_MAX);
         call.send(request, true);
-        while (call.take() != null) {} // what it says of spans that it does not want is nothing to act on
+        while (call.take() != null) {} // reports of rejected spans are not actionable
         return Check.present(call.status());
     }
 
@@ -110,7 +110,7 @@ final class Collector implements SpanExporter {
 
     @Override
     public CompletableResultCode flush() {
-        return CompletableResultCode.ofSuccess(); // nothing is kept here
+        return CompletableResultCode.ofSuccess(); // nothing is buffered here
     }
 
     @Override

@@ -7,14 +7,14 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What OpenTelemetry's own variables add.
+ * Additional settings from OpenTelemetry's environment variables.
  *
- * @param headers metadata of each request to the collector, such as a key that it asks for
- * @param attributes of the member in all that it sends
+ * @param headers metadata sent with each request to the collector, such as a key it requires
+ * @param attributes the member's attributes, attached to everything it sends
  */
 public record SenderFacts(Map<String, String> headers, Map<String, String> attributes) {
 
-    /** What these variables say. */
+    /** Reads the settings from the given environment variables. */
     public static SenderFacts of(Map<String, String> environment) {
         Map<String, String> headers = new LinkedHashMap<>();
         for (String variable : new String[] {"OTEL_EXPORTER_OTLP_HEADERS", "OTEL_EXPORTER_OTLP_TRACES_HEADERS"}) {
@@ -24,7 +24,7 @@ public record SenderFacts(Map<String, String> headers, Map<String, String> attri
         return new SenderFacts(headers, pairs(environment.getOrDefault("OTEL_RESOURCE_ATTRIBUTES", "")));
     }
 
-    /** {@code a=1,b=2} with values as in URLs; what is not a pair is left out, as by other senders. */
+    /** Parses {@code a=1,b=2} with URL-encoded values. Like other exporters, skips anything that is not a pair. */
     private static Map<String, String> pairs(String text) {
         Map<String, String> pairs = new LinkedHashMap<>();
         for (String pair : text.split(",", -1)) {

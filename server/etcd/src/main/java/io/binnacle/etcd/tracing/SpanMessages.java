@@ -24,16 +24,16 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Writes spans as OTLP's ExportTraceServiceRequest ({@code opentelemetry/proto/trace/v1/trace.proto}). Belongs to one
+ * Encodes spans as OTLP's ExportTraceServiceRequest ({@code opentelemetry/proto/trace/v1/trace.proto}). Confined to one
  * thread.
  */
 final class SpanMessages {
 
-    /** That the next flag says something, and the flag: whether the parent is in another process. */
+    /** Span flags: the first marks the second as valid; the second means that the parent is in another process. */
     private static final int HAS_IS_REMOTE = 0x100;
 
     private static final int IS_REMOTE = 0x200;
-    /** Kinds of spans, and the one status that is said. */
+    /** Span kinds, and the only status code that is sent. */
     private static final int INTERNAL = 1;
 
     private static final int SERVER = 2;
@@ -41,7 +41,7 @@ final class SpanMessages {
 
     private final ProtoWriter out = new ProtoWriter(1 << 14);
 
-    /** One request with all spans, grouped by who made them. */
+    /** Encodes all spans into one request, grouped by resource and instrumentation scope. */
     byte[] request(Collection<SpanData> spans) {
         Map<Resource, Map<InstrumentationScopeInfo, List<SpanData>>> groups = spans.stream()
                 .collect(Collectors.groupingBy(

@@ -20,12 +20,15 @@ import io.opentelemetry.context.propagation.TextMapGetter;
 import java.util.ArrayDeque;
 
 /**
- * A call that is followed, and stands for the transport's call meanwhile: its span, and those of the work within. On
- * the call's loop.
+ * Wraps the transport's call while it is traced, holding the call's span and the spans of the work within it. Confined
+ * to the call's event loop.
  */
 final class TracedCall implements ForwardingCall, CallTrace {
 
-    /** Pieces of work open at once in one call, such as a stream's watchers; further ones are not recorded. */
+    /**
+     * Maximum number of work spans open at once in one call, such as a stream's watchers. Further spans are not
+     * recorded.
+     */
     private static final int OPEN_MAX = 100;
 
     private static final TextMapGetter<Metadata> FIELDS =
@@ -45,7 +48,7 @@ final class TracedCall implements ForwardingCall, CallTrace {
         this.context = parent.with(span);
     }
 
-    /** Begins a call that is followed where its client or chance wants it. */
+    /** Starts a call, tracing it if the client requests that or the sampler selects it. */
     static CallReceiver start(RpcMethod method, Call call, Tracer calls, Tracer work) {
         Context parent = W3CTraceContextPropagator.getInstance().extract(Context.root(), call.headers(), FIELDS);
         String name = method.service() + "/" + method.method();
@@ -67,7 +70,7 @@ final class TracedCall implements ForwardingCall, CallTrace {
         return new Receiver(traced, method.handler().start(traced));
     }
 
-    /** Hears of an end that the service did not make. */
+    /** Detects when the call is ended by something other than the service. */
     private record Receiver(TracedCall call, CallReceiver told) implements CallReceiver {
 
         @Override
@@ -127,7 +130,7 @@ final class TracedCall implements ForwardingCall, CallTrace {
     }
 
     private void over(Status status) {
-        if (!span.isRecording()) return; // it has ended before
+        if (!span.isRecording()) return; // already ended
         open.forEach(Span::end);
         open.clear();
         span.setAttribute("rpc.response.status_code", status.code().name());
@@ -135,7 +138,7 @@ final class TracedCall implements ForwardingCall, CallTrace {
         span.end();
     }
 
-    /** What OpenTelemetry's conventions take for an error of the server; the others are the client's. */
+    /** Whether OpenTelemetry's conventions treat the code as a server error rather than a client error. */
     private static boolean isFault(Code code) {
         return switch (code) {
             case UNKNOWN, DEADLINE_EXCEEDED, UNIMPLEMENTED, INTERNAL, UNAVAILABLE, DATA_LOSS -> true;

@@ -12,12 +12,12 @@ import io.opentelemetry.sdk.trace.samplers.Sampler;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Follows the calls of a member's clients, and sends what it has seen to a collector. Safe for all threads. */
+/** Traces a member's client calls and exports the spans to a collector. Thread-safe. */
 public final class Tracing implements AutoCloseable {
 
     private static final double MILLION = 1e6;
     private static final long FLUSH_SECONDS = 3;
-    /** Keys may be as long as a request, and thousands of spans wait to be sent. */
+    /** Capped because a key can be as long as a request, and thousands of spans may be queued for export. */
     private static final int ATTRIBUTE_CHARS_MAX = 8192;
 
     private final Collector collector;
@@ -29,16 +29,16 @@ public final class Tracing implements AutoCloseable {
         this.collector = collector;
         this.provider = provider;
         this.calls = provider.get("io.binnacle.rpc");
-        this.work = provider.get("go.etcd.io/etcd"); // searches for a member's own spans use this name
+        this.work = provider.get("go.etcd.io/etcd"); // queries for a member's internal spans use this name
     }
 
     /**
-     * Begins; nothing is sent yet, and nobody needs to listen.
+     * Starts tracing. Nothing is sent yet, so the collector need not be running.
      *
-     * @param address of the collector, {@code host:port}
+     * @param address the collector's {@code host:port}
      * @param instanceId empty for none
-     * @param samplingPerMillion of a million calls whose client has not decided, how many are followed
-     * @param facts what the environment adds
+     * @param samplingPerMillion calls traced per million, among those whose client made no sampling decision
+     * @param facts additional settings from the environment
      */
     public static Tracing start(
             String address, String serviceName, String instanceId, int samplingPerMillion, SenderFacts facts) {
@@ -61,7 +61,7 @@ public final class Tracing implements AutoCloseable {
                         .build());
     }
 
-    /** The same methods, whose calls are followed. */
+    /** Wraps the methods so that their calls are traced. */
     public List<RpcMethod> follow(List<RpcMethod> methods) {
         return methods.stream()
                 .map(method -> new RpcMethod(
@@ -72,7 +72,7 @@ public final class Tracing implements AutoCloseable {
                 .toList();
     }
 
-    /** Sends what is left, if the collector was there the last time. */
+    /** Flushes the remaining spans if the collector was reachable on the last attempt. */
     @Override
     public void close() {
         if (collector.isMissing()) collector.close();

@@ -15,10 +15,13 @@ import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.common.AttributesBuilder;
 import org.jspecify.annotations.Nullable;
 
-/** What etcd's spans tell of a piece of work: its name and facts of the request, in etcd's words. */
+/** The span name and request attributes for a unit of work, named as in etcd. */
 record WorkFacts(String name, Attributes attributes) {
 
-    /** Of work as services name it; null for what has no span of its own, and for a request that is none. */
+    /**
+     * Describes a unit of work, given the name that services use for it. Returns null if the work has no span of its
+     * own or the request is malformed.
+     */
     static @Nullable WorkFacts of(String work, Bytes request) {
         try {
             return switch (work) {
@@ -57,7 +60,7 @@ record WorkFacts(String name, Attributes attributes) {
                 default -> null;
             };
         } catch (ProtoFormatException malformed) {
-            return null; // the client is told by the service
+            return null; // the service reports the error to the client
         }
     }
 

@@ -1,7 +1,8 @@
 /**
- * Distributed tracing: spans of clients' calls, sent to an OpenTelemetry collector. Entry point:
- * {@link io.binnacle.etcd.tracing.Tracing}. The one package that knows OpenTelemetry's library; nothing of it is loaded
- * unless tracing is on. Knows the ports of calls and the messages of the API, no service and no store.
+ * Distributed tracing: exports spans of client calls to an OpenTelemetry collector. Entry point:
+ * {@link io.binnacle.etcd.tracing.Tracing}. This is the only package that uses the OpenTelemetry library, which is not
+ * loaded unless tracing is enabled. Depends on the call interfaces and API messages, but not on any service or the
+ * store.
  */
 @org.jspecify.annotations.NullMarked
 package io.binnacle.etcd.tracing;

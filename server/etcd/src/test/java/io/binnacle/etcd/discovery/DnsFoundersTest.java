@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Founders from SRV records are named and refused as by etcd. */
+/** Founding members from SRV records are named and validated as in etcd. */
 class DnsFoundersTest {
 
     private static final String PLAIN = "etcd-server";

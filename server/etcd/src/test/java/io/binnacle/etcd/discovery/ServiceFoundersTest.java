@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Members that share a token find each other through the service, in the order of their coming. */
+/** Members that share a token find each other through the discovery service, in order of arrival. */
 class ServiceFoundersTest {
 
     private static final String SIZE = "/_etcd/registry/t/_config/size";
@@ -64,7 +64,7 @@ class ServiceFoundersTest {
         assertThat(pauses).startsWith(2L, 4L, 8L, 16L, 32L, 64L, 128L, 256L, 256L);
     }
 
-    /** A service in memory, whose keys also come while somebody waits for them. */
+    /** An in-memory discovery service whose keys can also appear while a caller is waiting for them. */
     private static final class Memory implements Registry {
         private final Map<String, Entry> entries = new TreeMap<>();
         private final List<String[]> coming = new ArrayList<>();

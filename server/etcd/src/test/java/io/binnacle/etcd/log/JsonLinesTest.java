@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** A log line has the shape that etcd's readers expect. */
+/** Log lines have the format that consumers of etcd's logs expect. */
 class JsonLinesTest {
 
     @Test

@@ -18,13 +18,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Lines go where the settings say, in the shape and from the level they say. */
+/** Log lines follow the configured outputs, format and minimum level. */
 class LogsTest {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogsTest.class);
     private static final Journal NO_JOURNAL = new Journal("none", new ArrayList<>());
 
-    /** A journal that keeps what it is sent. */
+    /** A journal that records the datagrams it receives. */
     private record Journal(String absence, List<String> sent) implements Logs.Journal {
         @Override
         public void send(byte[] datagram) {

@@ -11,14 +11,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Lines reach their output, and an output that is stuck or refuses them holds nobody up. */
+/** Lines reach their output, and a stuck or failing output never blocks callers. */
 class OutletTest {
 
     private static final long LONG_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    /**
-     * Keeps what it takes: nothing before it is let go, and not those of the writes, counted from 0, that it refuses.
-     */
+    /** Records the lines written. Blocks until released, and rejects selected writes, numbered from 0. */
     private static final class Output implements LineOutput {
         private final CountDownLatch letGo = new CountDownLatch(1);
         private final List<String> lines = new ArrayList<>(); // read after a flush
@@ -79,7 +77,7 @@ class OutletTest {
 
     @Test
     void linesThatAreRefusedAreCountedBeforeTheNextOneThatIsTaken() {
-        output.refused = Set.of(1, 2); // a line, then the one that would say so
+        output.refused = Set.of(1, 2); // a line, then the notice that it was lost
         output.letGo.countDown();
 
         for (String line : new String[] {"a", "lost", "lost", "b", "c"}) outlet.put(bytes(line));

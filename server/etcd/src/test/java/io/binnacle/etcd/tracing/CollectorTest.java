@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A collector that has no time at first, and what the environment adds to requests. */
+/** Tests an initially busy collector, and the request data that comes from the environment. */
 @Timeout(60)
 class CollectorTest {
 

@@ -34,12 +34,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Reads that a proxy answers for itself, in front of a real member. */
+/** Tests reads that a proxy serves locally, in front of a real member. */
 @Timeout(120)
 class LeasingKvTest {
 
     private static final ProxySettings SETTINGS = new ProxySettings("ns/", "host", "", "", 0, 0, false, "leasing/");
-    /** Fewer would show little. */
+    /** The minimum for the test to be meaningful. */
     private static final long HELD_READS_MIN = 100;
 
     private static final long WRITING_NANOS_MIN = TimeUnit.SECONDS.toNanos(6);
@@ -75,7 +75,7 @@ class LeasingKvTest {
         return reply;
     }
 
-    /** The value of a key; empty where there is none. */
+    /** The key's value; empty if the key does not exist. */
     private static String read(ProxyUnderTest proxy, String key) throws Exception {
         RangeResponse found = RangeResponse.parseFrom(ask(
                 proxy, "KV/Range", RangeRequest.newBuilder().setKey(utf8(key)).build()));
@@ -131,7 +131,7 @@ class LeasingKvTest {
                     .getID();
             ask(proxy, "KV/Put", put("k", "leased").toBuilder().setLease(lease).build());
 
-            // until it has expired, which the member tells nobody
+            // until it expires, which the member does not announce
             while (!read(proxy, "k").isEmpty()) Thread.onSpinWait();
         }
     }
@@ -171,14 +171,14 @@ class LeasingKvTest {
         }
     }
 
-    /** Reads that did not go to the cluster. */
+    /** The number of reads served without contacting the cluster. */
     private static long heldReads(List<ProxyUnderTest> proxies) {
         return proxies.stream().mapToLong(each -> each.proxy().heldReads()).sum();
     }
 
     /**
-     * Writes through one proxy for a while, then through the other; on a busy machine for as long as it takes to see
-     * enough.
+     * Writes through one proxy for a while, then through the other. On a busy machine, continues until enough has been
+     * observed.
      */
     private static Void write(Pair pair, List<ProxyUnderTest> proxies, SplittableRandom random, BooleanSupplier enough)
             throws Exception {
@@ -188,14 +188,14 @@ class LeasingKvTest {
                 ran < WRITING_NANOS_MIN || (ran < WRITING_NANOS_MAX && !enough.getAsBoolean());
                 ran = System.nanoTime() - begun) {
             if (random.nextInt(200) == 0) proxy = proxies.get(random.nextInt(2));
-            // lets readers have what is held
+            // lets readers hit the cache
             if (random.nextInt(3) == 0) TimeUnit.MILLISECONDS.sleep(random.nextInt(10));
             pair.write(proxy, random);
         }
         return null;
     }
 
-    /** Two keys with what they have been, one writer, and any number of readers. */
+    /** Two keys with their value histories, one writer, and any number of readers. */
     private static final class Pair {
         private final String name;
         // guarded by this
@@ -214,7 +214,7 @@ class LeasingKvTest {
             String value = String.valueOf(begun.get(0).size() + begun.get(1).size());
             int at = random.nextInt(2);
             switch (random.nextInt(500)) {
-                case 0 -> { // a range takes both keys from whoever holds them
+                case 0 -> { // a range delete takes both keys from their holders
                     begin(0, "");
                     begin(1, "");
                     var _ = DeleteRangeResponse.parseFrom(ask(
@@ -263,7 +263,7 @@ class LeasingKvTest {
             for (int at = 0; at < 2; at++) done[at] = begun.get(at).size() - 1;
         }
 
-        /** A read may see what was there when it began, or anything that was written since. */
+        /** A read may see the value that was current when it began, or any value written since. */
         void check(ProxyUnderTest proxy, int at) throws Exception {
             int from;
             synchronized (this) {

@@ -18,16 +18,19 @@ import org.jspecify.annotations.Nullable;
 public final class Alarms {
 
     /**
-     * What is raised.
+     * The currently raised alarms.
      *
-     * @param raised all alarms, by type and then member id (unsigned)
-     * @param noSpace whether any NOSPACE alarm is raised, of whatever member
-     * @param corrupt whether any CORRUPT alarm is raised, of whatever member
+     * @param raised all alarms, sorted by type and then by unsigned member id
+     * @param noSpace whether any member has a NOSPACE alarm
+     * @param corrupt whether any member has a CORRUPT alarm
      */
     public record Active(List<AlarmMember> raised, boolean noSpace, boolean corrupt) {
         static final Active NONE = new Active(List.of(), false, false);
 
-        /** What a raised alarm forbids: CORRUPT everything that changes, NOSPACE what needs room. Null for nothing. */
+        /**
+         * The rejection caused by the raised alarms, or null if there is none. CORRUPT blocks all changes; NOSPACE
+         * blocks those that need space.
+         */
         public @Nullable Refusal refusal(boolean needsRoom) {
             if (corrupt) return Refusal.CORRUPT;
             return needsRoom && noSpace ? Refusal.NO_SPACE : null;
@@ -52,7 +55,7 @@ public final class Alarms {
         this.counts = counts;
     }
 
-    /** Loads what the backend holds; {@code counts} counts what is raised and cleared from now on. */
+    /** Loads the alarms from the backend; {@code counts} records those raised and cleared afterwards. */
     public static Alarms restore(Backend backend, MemberCounts counts) {
         Alarms alarms = new Alarms(backend, counts);
         for (Bytes key : Records.all(backend, Bucket.ALARM).keySet()) {
@@ -63,16 +66,16 @@ public final class Alarms {
         return alarms;
     }
 
-    /** The raised alarms now. */
+    /** The currently raised alarms. */
     public Active active() {
         return active;
     }
 
-    /** Raises an alarm; one that is raised already stays as it is. The type must not be NONE. */
+    /** Raises an alarm, unless it is already raised. The type must not be NONE. */
     AlarmMember activate(long member, int type) {
         AlarmMember alarm =
                 AlarmMember.newBuilder().setMemberID(member).setAlarmValue(type).build();
-        counts.alarmed(type, member, 1); // a repeated one too, as etcd's series has it
+        counts.alarmed(type, member, 1); // counts repeats too, like etcd's metric
         if (raised.putIfAbsent(idOf(alarm), alarm) == null) {
             backend.put(Bucket.ALARM, Bytes.of(alarm.toByteArray()), Bytes.EMPTY);
             publish();

@@ -28,10 +28,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out the normal entries of the log, one after the other. Apply agent only.
+ * Applies normal log entries sequentially. Apply agent only.
  *
- * <p>Each request passes the same checks in the same order, visible in {@link #permitted}: alarms, permission, then the
- * request itself; the quota is looked at before and told after, since an entry in the log is applied whatever its size.
+ * <p>Every request goes through the same checks in the same order, as laid out in {@link #permitted}: alarms,
+ * permissions, then the request itself. The quota is checked beforehand but reported afterwards, since an entry in the
+ * log is applied regardless of its size.
  */
 public final class Applier {
 
@@ -50,7 +51,7 @@ public final class Applier {
     private final Quota quota;
     private final ApplyEvents events;
 
-    /** The parts of the state; all belong to the apply agent from now on. */
+    /** Creates an applier over the given state, all of which is then owned by the apply agent. */
     public Applier(
             MvccStore store,
             KvExecutor kv,
@@ -72,7 +73,7 @@ public final class Applier {
         this.events = events;
     }
 
-    /** What became of an entry, and the compaction it started if the outcome waits for its end. */
+    /** An entry's outcome, plus the compaction it started if the response must wait for that to finish. */
     public record Applied(Outcome outcome, @Nullable CompactionJob physical) {
         Applied(Outcome outcome) {
             this(outcome, null);
@@ -80,11 +81,11 @@ public final class Applier {
     }
 
     /**
-     * Carries out an entry that no earlier run has applied.
+     * Applies an entry that no earlier run has applied.
      *
-     * @param answered whether somebody waits for the answer on this member
-     * @param nowNanos the monotonic clock, for the expiry of leases on a leader
-     * @throws UnreadableEntry if it is no request that any release of etcd would accept
+     * @param answered whether a client on this member is waiting for the response
+     * @param nowNanos the monotonic time, used for lease expiry on the leader
+     * @throws UnreadableEntry if no etcd release would accept the entry as a request
      */
     public Applied apply(long index, RaftRequest request, boolean answered, long nowNanos) {
         Identity who = request.header() == null
@@ -214,7 +215,7 @@ public final class Applier {
                 }
             }
             case UNRECOGNIZED -> {
-                // ends a process of etcd's, at each replay; here it changes nothing
+                // crashes etcd on every replay; a no-op here
                 return refused(Refusal.UNKNOWN_METHOD);
             }
         }
@@ -225,7 +226,7 @@ public final class Applier {
         return new Permissions(auth.view(), leases);
     }
 
-    /** Tells watchers, and turns the store's answer into ours. */
+    /** Notifies watchers and converts the store's outcome to ours. */
     private Outcome changed(io.binnacle.mvcc.Outcome outcome) {
         return switch (outcome) {
             case io.binnacle.mvcc.Outcome.Refused(var why) -> new Outcome.Refused(KvRefusals.of(why));
@@ -238,7 +239,7 @@ public final class Applier {
         };
     }
 
-    /** A write that found no room is done all the same; its client is told that there was none. */
+    /** A write that exceeds the quota is still applied, but its client gets a no-space error. */
     private Applied afterWrite(Outcome outcome, boolean room) {
         boolean done = !(outcome instanceof Outcome.Refused(Refusal why)) || why == Refusal.ANSWER_TOO_LONG;
         if (room || !done) return new Applied(outcome);

@@ -2,13 +2,13 @@ package io.binnacle.member.apply;
 
 import io.binnacle.mvcc.EventBatch;
 
-/** What applying tells the rest of the member. Called by the apply agent, in log order; must not block. */
+/** Notifications from the applier to the rest of the member. Called by the apply agent in log order; must not block. */
 public interface ApplyEvents {
 
-    /** A transaction changed keys; readers may not see them before the batch's view is published. */
+    /** A transaction changed keys. The changes must not be visible to readers until the batch's view is published. */
     void changed(EventBatch batch);
 
-    /** A write was applied although the database is over its quota, and no alarm says so yet. */
+    /** A write was applied while the database is over its quota, and no alarm has been raised yet. */
     void quotaExceeded();
 
     /** The cluster version was lowered: a snapshot on disk is needed before the members change. */

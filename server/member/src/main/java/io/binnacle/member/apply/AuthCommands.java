@@ -32,8 +32,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries that manage or show users and roles: who may make them, what they change, and how they are answered.
- * Apply agent only.
+ * Handles entries that manage or query users and roles: checks permissions, applies the changes and builds the
+ * responses. Apply agent only.
  */
 final class AuthCommands {
 
@@ -46,10 +46,10 @@ final class AuthCommands {
     }
 
     /**
-     * Carries out one request of the kinds from {@code AUTH_ENABLE} to {@code AUTH_ROLE_REVOKE_PERMISSION}.
+     * Applies a request of any kind from {@code AUTH_ENABLE} to {@code AUTH_ROLE_REVOKE_PERMISSION}.
      *
-     * @param index that of its entry
-     * @param nowNanos the monotonic clock, for the life of tokens
+     * @param index the entry's index
+     * @param nowNanos the monotonic time, used for token expiry
      */
     Outcome apply(long index, RaftRequest.Kind kind, Bytes request, Identity who, long nowNanos)
             throws InvalidProtocolBufferException {
@@ -136,8 +136,8 @@ final class AuthCommands {
     }
 
     /**
-     * The end of a login whose password was checked by the member that took it. What a request of this kind without the
-     * beginning of a token asks for is only whether the user may log in: its token is made elsewhere.
+     * Completes a login whose password was checked by the member that received it. A request without a token prefix
+     * only checks that the user may log in; its token is created elsewhere.
      */
     private Outcome authenticate(InternalAuthenticateRequest request, AuthView view, long index, long nowNanos) {
         if (!view.enabled()) return new Outcome.Refused(Refusal.AUTH_NOT_ENABLED);
@@ -181,7 +181,7 @@ final class AuthCommands {
         return refusal == null ? OK : new Outcome.Refused(refusal);
     }
 
-    /** As clients can read them. */
+    /** Converts names to a form that clients can decode. */
     private static List<String> names(Collection<String> names) {
         return names.stream().map(RawText::shown).toList();
     }

@@ -29,12 +29,12 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Users, roles and the switch, as changed by log entries and stored in the buckets {@code auth}, {@code authUsers} and
- * {@code authRoles}. Owned by the apply agent; every change makes a new {@link AuthView}, which other threads read.
- * Names are {@link RawText}.
+ * Users, roles and the auth-enabled flag, modified by log entries and stored in the buckets {@code auth},
+ * {@code authUsers} and {@code authRoles}. Owned by the apply agent; every change creates a new {@link AuthView} for
+ * other threads to read. Names are {@link RawText}.
  *
- * <p>A change returns null, or why it was refused and nothing changed. Each successful change but enabling raises the
- * revision by one.
+ * <p>Mutating methods return null on success, or the reason for rejection, in which case nothing changed. Every
+ * successful change except enabling auth increments the revision.
  */
 public final class AuthStore {
 
@@ -53,7 +53,7 @@ public final class AuthStore {
         this.view = view;
     }
 
-    /** Loads what the backend holds. */
+    /** Loads the auth state from the backend. */
     public static AuthStore restore(Backend backend) {
         boolean enabled = Objects.equals(Records.get(backend, Bucket.AUTH, ENABLED_KEY), ON);
         Bytes revision = Records.get(backend, Bucket.AUTH, REVISION_KEY);
@@ -71,7 +71,7 @@ public final class AuthStore {
         long at = revision == null ? 0 : revision.longAt(0);
         SimpleTokens tokens = new SimpleTokens();
         AuthStore store = new AuthStore(backend, tokens, new AuthView(enabled, at, users, roles, tokens));
-        // the first start writes it, as etcd's does
+        // written on first start, as in etcd
         if (at == 0) store.writeRevision(new AuthView(enabled, 1, users, roles, tokens));
         return store;
     }
@@ -81,14 +81,14 @@ public final class AuthStore {
         return view;
     }
 
-    /** The logins that are valid on this member; no replicated state. */
+    /** The tokens valid on this member. They are not replicated state. */
     SimpleTokens tokens() {
         return tokens;
     }
 
     /**
-     * Takes over the logins of a state that this one follows: a received database says nothing of them. Those of users
-     * who are no more or have another password since end, as where the entries were applied.
+     * Carries over the tokens of the state this one replaces, since a received database contains none. Tokens of users
+     * who have since been deleted or changed their password are invalidated, as on members that applied the entries.
      */
     public void keepLogins(AuthStore former) {
         tokens = former.tokens;
@@ -106,8 +106,8 @@ public final class AuthStore {
     }
 
     /**
-     * Whether a user or a role may have this name, which becomes a key of the database. A longer one in the log changes
-     * nothing: no member of etcd gets past such an entry, so there is no other state to be equal to.
+     * Whether a user or role name is short enough to be a database key. A log entry with a longer name is a no-op: no
+     * etcd member gets past such an entry, so there is no other state to match.
      */
     public static boolean isStorable(String name) {
         return name.length() <= Backend.KEY_BYTES_MAX && RawText.bytes(name).length <= Backend.KEY_BYTES_MAX;
@@ -239,7 +239,8 @@ public final class AuthStore {
         Role role = view.roles().get(request.getName());
         if (role == null) return Refusal.ROLE_NOT_FOUND;
         List<Permission> permissions = new ArrayList<>(role.getKeyPermissionList());
-        int first = 0; // only the first entry with the key is compared, as by etcd 3.7: all members must store the same
+        // only the first entry with this key is compared, as in etcd 3.7: all members must store identical data
+        int first = 0;
         while (first < permissions.size() && compare(permissions.get(first).getKey(), permission.getKey()) < 0) first++;
         boolean same = first < permissions.size()
                 && permissions.get(first).getKey().equals(permission.getKey())
@@ -297,7 +298,7 @@ public final class AuthStore {
         return bytes(a).compareTo(bytes(b));
     }
 
-    /** The bcrypt text that a request carries in base64, or null if it is not base64. */
+    /** Decodes the base64 bcrypt hash in a request; returns null if it is not valid base64. */
     private static @Nullable ByteString hashOf(String base64) {
         try {
             return ByteString.copyFrom(Base64.getDecoder().decode(base64));
@@ -332,7 +333,7 @@ public final class AuthStore {
         backend.put(Bucket.AUTH_USERS, bytes(user.getName()), record(user));
     }
 
-    /** The user as etcd stores it; protobuf-java writes no text that is not UTF-8. */
+    /** Encodes the user as etcd stores it; protobuf-java cannot write strings that are not UTF-8. */
     private static Bytes record(User user) {
         if (user.getRolesList().stream().allMatch(RawText::isUtf8)) return Bytes.of(user.toByteArray());
         ProtoWriter record = new ProtoWriter(user.getSerializedSize());

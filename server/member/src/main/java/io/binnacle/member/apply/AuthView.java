@@ -10,9 +10,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Users, roles and permissions at one moment: immutable but for a cache, so safe for all threads.
+ * A snapshot of users, roles and permissions. Immutable apart from a cache, and thread-safe.
  *
- * <p>Permission rules are those of the etcd API.
+ * <p>Permission rules follow the etcd API.
  */
 public final class AuthView {
 
@@ -48,38 +48,39 @@ public final class AuthView {
         return enabled;
     }
 
-    /** Grows with every change of users and roles; 1 at first. */
+    /** Starts at 1 and increases with every change to users or roles. */
     public long revision() {
         return revision;
     }
 
-    /** All users by name; not to be changed. */
+    /** All users by name. Do not modify. */
     public SortedMap<String, User> users() {
         return users;
     }
 
-    /** All roles by name; not to be changed. */
+    /** All roles by name. Do not modify. */
     public SortedMap<String, Role> roles() {
         return roles;
     }
 
-    /** The logins that are valid on this member, now rather than at the view's moment. */
+    /** The tokens currently valid on this member. They are live state, not part of the snapshot. */
     public SimpleTokens tokens() {
         return tokens;
     }
 
-    /** Whether {@code who} may read [key, rangeEnd); null if so. */
+    /** Checks that {@code who} may read [key, rangeEnd); returns null if allowed. */
     public @Nullable Refusal mayRead(Identity who, Bytes key, Bytes rangeEnd) {
         return permits(who, key, rangeEnd, false);
     }
 
-    /** Whether {@code who} may change [key, rangeEnd); null if so. */
+    /** Checks that {@code who} may write [key, rangeEnd); returns null if allowed. */
     public @Nullable Refusal mayWrite(Identity who, Bytes key, Bytes rangeEnd) {
         return permits(who, key, rangeEnd, true);
     }
 
     /**
-     * Whether {@code who} may do what only the holders of role root may; null if so. The revision plays no part here.
+     * Checks that {@code who} may perform operations reserved for the root role; returns null if allowed. The auth
+     * revision is not checked.
      */
     public @Nullable Refusal mayAdminister(Identity who) {
         if (!enabled) return null;
@@ -89,7 +90,7 @@ public final class AuthView {
         return hasRoot(user) ? null : Refusal.PERMISSION_DENIED;
     }
 
-    /** Whether credentials were resolved against older users and roles than these. */
+    /** Whether the credentials were resolved at an older auth revision than this view's. */
     public boolean isOutdated(Identity who) {
         return enabled && who.authRevision() != 0 && Long.compareUnsigned(who.authRevision(), revision) < 0;
     }
@@ -132,7 +133,7 @@ public final class AuthView {
                         read.add(key, end);
                         write.add(key, end);
                     }
-                    case UNRECOGNIZED -> {} // stored as it came, gives no right
+                    case UNRECOGNIZED -> {} // stored as received, but grants nothing
                 }
             }
         }

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The entries about cluster version, members' attributes and downgrade. Apply agent only. */
+/** Applies entries for the cluster version, member attributes and downgrades. Apply agent only. */
 final class ClusterCommands {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterCommands.class);
@@ -54,8 +54,8 @@ final class ClusterCommands {
     }
 
     /**
-     * A request of the store before version 3, as releases up to 3.5 write for these same two purposes. What their
-     * clients write into that store with {@code --enable-v2} changes nothing here.
+     * Applies a v2 store request, which releases up to 3.5 use to set the cluster version and member attributes. Client
+     * writes to that store under {@code --enable-v2} are ignored.
      */
     Outcome applyLegacy(Request request) {
         Matcher attributes = LEGACY_ATTRIBUTES.matcher(request.getPath());
@@ -73,7 +73,7 @@ final class ClusterCommands {
                     .addKeyValue("path", MessageText.of(request.getPath()))
                     .log("a member serves API version 2; its keys are not kept here");
         }
-        toldOfOldStore = true; // there may be two such requests a second
+        toldOfOldStore = true; // log once: these can arrive twice a second
         return OK;
     }
 

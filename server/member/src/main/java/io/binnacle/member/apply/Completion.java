@@ -1,18 +1,18 @@
 package io.binnacle.member.apply;
 
 /**
- * Takes the outcome of a command, once. Called by the agent that has it, mostly the apply agent: hand it on to the
- * call's loop and return.
+ * Receives a command's outcome, once. Called by the agent that produced it, usually the apply agent, so implementations
+ * should hand it to the call's loop and return.
  */
 @FunctionalInterface
 public interface Completion {
 
-    /** The command was carried out or refused. */
+    /** The command was applied or rejected. */
     void complete(Outcome outcome);
 
     /**
-     * Whether somebody still waits for the outcome: asked, on any agent's thread, before a command that has waited long
-     * enters the log.
+     * Whether the caller is still waiting for the outcome. Checked, on any agent's thread, before a long-delayed
+     * command enters the log.
      */
     default boolean wanted() {
         return true;

@@ -16,8 +16,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies entries that change the membership: validates them against the members as they are, stores what they change
- * and says what the consensus core is to be told. Apply agent only.
+ * Applies membership change entries: validates them against the current members, stores the result and returns the
+ * change to pass to the consensus core. Apply agent only.
  */
 public final class ConfChanges {
 
@@ -27,7 +27,7 @@ public final class ConfChanges {
     private final Backend backend;
     private final int learnersMax;
 
-    /** {@code learnersMax}: how many learners there may be. */
+    /** {@code learnersMax}: the maximum number of learners. */
     public ConfChanges(Membership membership, Backend backend, int learnersMax) {
         this.membership = membership;
         this.backend = backend;
@@ -35,14 +35,14 @@ public final class ConfChanges {
     }
 
     /**
-     * What became of a change.
+     * The result of a membership change.
      *
-     * @param change for the core; one that was refused names nobody, and so changes nothing there
-     * @param requestId by which the proposer waits; 0 for none
+     * @param change the change for the consensus core; a rejected change has no node id, which makes it a no-op there
+     * @param requestId the id the proposer is waiting on; 0 for none
      */
     public record Applied(ConfChange change, long requestId, Outcome outcome) {}
 
-    /** Applies the entry's change, or refuses it. */
+    /** Applies or rejects the entry's change. */
     public Applied apply(long index, @Nullable Bytes data) {
         ConfChange change = read(index, data);
         Refusal refusal = carryOut(index, change);
@@ -105,7 +105,7 @@ public final class ConfChanges {
         }
     }
 
-    /** Whether the change of this entry gives a learner its vote. */
+    /** Whether this entry's change promotes a learner to a voter. */
     public static boolean isPromotion(long index, ConfChange change) {
         Bytes context = change.context() == null ? Bytes.EMPTY : change.context();
         try {
@@ -115,7 +115,7 @@ public final class ConfChanges {
         }
     }
 
-    /** The record that etcd keeps of who votes, in its form: lists left out when empty. */
+    /** Stores the voting configuration in etcd's format, which omits empty lists. */
     private void storeConfState() {
         List<String> voters = new ArrayList<>();
         List<String> learners = new ArrayList<>();

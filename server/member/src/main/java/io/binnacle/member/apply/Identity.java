@@ -1,10 +1,10 @@
 package io.binnacle.member.apply;
 
 /**
- * Who asks, as captured when the request was admitted.
+ * The caller's identity, captured when the request was admitted.
  *
- * @param user the user name, empty without credentials
- * @param authRevision the revision of users and roles at which the credentials were resolved; 0 without credentials
+ * @param user the user name; empty without credentials
+ * @param authRevision the auth revision at which the credentials were resolved; 0 without credentials
  */
 public record Identity(String user, long authRevision) {
 

@@ -7,15 +7,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A union of key intervals, merged where they overlap or touch, that tells whether it covers another interval whole.
+ * A union of key intervals, merged where they overlap or touch, for testing whether another interval is fully covered.
  * Immutable.
  */
 final class KeyIntervals {
 
-    /** Half open; no end means up to the last key there could be. */
+    /** A half-open interval; a null end means unbounded. */
     private record Interval(Bytes from, @Nullable Bytes to) {
 
-        /** Reads etcd's pair: an empty end is the one key, a single zero byte everything from it on. */
+        /**
+         * Interprets etcd's key and range end: an empty end means just the key, and a single zero byte means all keys
+         * from that key onwards.
+         */
         static Interval of(Bytes key, Bytes end) {
             if (end.isEmpty()) return new Interval(key, key.append((byte) 0));
             if (end.length() == 1 && end.at(0) == 0) return new Interval(key, null);
@@ -34,8 +37,8 @@ final class KeyIntervals {
     }
 
     /**
-     * Whether the interval lies within the union. An interval that ends at or before its key is judged like the key
-     * alone, as etcd does.
+     * Whether the interval lies within the union. As in etcd, an interval that ends at or before its key is treated as
+     * that single key.
      */
     boolean cover(Bytes key, Bytes end) {
         Interval asked = Interval.of(key, end);

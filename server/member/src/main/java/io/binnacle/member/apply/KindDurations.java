@@ -10,9 +10,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A histogram for each kind of request and whether it succeeded, made when it is first needed. Safe for all threads.
- */
+/** Lazily created duration histograms, by request kind and success or failure. Thread-safe. */
 public final class KindDurations {
 
     private final Supplier<Histogram> empty;
@@ -23,17 +21,17 @@ public final class KindDurations {
         this.empty = empty;
     }
 
-    /** Filled once, then only read, so that threads may look things up without a lock. */
+    /** Filled once and read-only afterwards, so lookups need no lock. */
     private static Map<Kind, AtomicReference<@Nullable Histogram>> slots() {
         Map<Kind, AtomicReference<@Nullable Histogram>> slots = new EnumMap<>(Kind.class);
         for (Kind kind : Kind.values()) slots.put(kind, new AtomicReference<>());
         return slots;
     }
 
-    /** Hears of each histogram that has observations. */
+    /** Visits each histogram that has observations. */
     @FunctionalInterface
     public interface Visitor {
-        /** Of requests of a kind that succeeded, or that did not. */
+        /** Visits the durations of the successful or failed requests of one kind. */
         void visit(Kind kind, boolean succeeded, Histogram durations);
     }
 
@@ -48,7 +46,7 @@ public final class KindDurations {
         histogram.observeNanos(nanos);
     }
 
-    /** All that were ever needed. */
+    /** Visits every histogram created so far. */
     public void forEach(Visitor visitor) {
         forEach(failed, false, visitor);
         forEach(succeeded, true, visitor);
@@ -62,7 +60,7 @@ public final class KindDurations {
         });
     }
 
-    /** The kind as etcd names it, such as {@code LeaseGrant}; {@code Unknown} for those that it does not name. */
+    /** etcd's name for the kind, such as {@code LeaseGrant}, or {@code Unknown} if it has none. */
     public static String nameOf(Kind kind) {
         if (kind == Kind.NONE || kind == Kind.LEGACY) return "Unknown";
         StringBuilder name = new StringBuilder();

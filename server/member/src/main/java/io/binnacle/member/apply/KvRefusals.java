@@ -4,13 +4,14 @@ import io.binnacle.base.Bytes;
 import io.binnacle.mvcc.KvRefusal;
 import io.binnacle.mvcc.ResponseBody;
 
-/** From the store's words to the member's. */
+/** Converts the store's results to the member's types. */
 public final class KvRefusals {
 
     private KvRefusals() {}
 
     /**
-     * The member's refusal for one of the store's; the two of range streams have texts of their own and no place here.
+     * Maps a store rejection to the member's. The two range stream rejections have their own messages and must not be
+     * passed here.
      */
     public static Refusal of(KvRefusal why) {
         return switch (why) {
@@ -29,7 +30,7 @@ public final class KvRefusals {
         };
     }
 
-    /** A body of the apply loop in one piece. */
+    /** Reads a response body from the apply loop into a single buffer. */
     static Bytes whole(ResponseBody body) {
         try (body) {
             if (body instanceof ResponseBody.Whole whole) return whole.bytes();

@@ -13,17 +13,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Lease {
 
-    /** The expiry of a lease that this member does not let expire, not being the leader. */
+    /** The expiry of every lease on a member that is not the leader and therefore does not expire leases. */
     static final long NEVER = Long.MAX_VALUE;
 
     private final long id;
     private final long ttlSeconds;
     private final ConcurrentSkipListSet<Bytes> keys = new ConcurrentSkipListSet<>();
-    /** Left of the time to live at the last checkpoint; 0 means all of it. */
+    /** The remaining TTL at the last checkpoint; 0 means the full TTL. */
     private volatile long checkpointedSeconds;
 
     private volatile long expiryNanos = NEVER;
-    // guarded by keys; null while there are none, since there may be many leases
+    // guarded by keys; null if empty, since there may be many leases
     private @Nullable Set<Runnable> endListeners;
     private boolean ended; // guarded by keys
 
@@ -33,17 +33,17 @@ public final class Lease {
         this.checkpointedSeconds = checkpointedSeconds;
     }
 
-    /** Its id; any number but 0. */
+    /** The lease id; never 0. */
     public long id() {
         return id;
     }
 
-    /** The time to live in seconds that it was granted. */
+    /** The granted TTL in seconds. */
     public long ttlSeconds() {
         return ttlSeconds;
     }
 
-    /** Left of the time to live, in seconds, at the last checkpoint; 0 if there was none. */
+    /** The remaining TTL in seconds at the last checkpoint; 0 if there was no checkpoint. */
     public long checkpointedSeconds() {
         return checkpointedSeconds;
     }
@@ -58,16 +58,16 @@ public final class Lease {
         return expiryNanos;
     }
 
-    /** Left until the expiry at a given moment, negative after it. */
+    /** The time remaining until expiry at the given instant; negative once expired. */
     public long remainingNanos(long nowNanos) {
         return expiryNanos == NEVER ? NEVER : expiryNanos - nowNanos;
     }
 
     /**
-     * Calls back once when the lease has ended, at once, on this thread, if it has; or when this member no longer
-     * decides about leases: then {@link Leases#renew} says so.
+     * Calls the listener once when the lease ends, or immediately on this thread if it already has. The listener is
+     * also called if this member stops managing leases, which {@link Leases#renew} then reports.
      *
-     * @return takes the listener back: to be run by who stops waiting before
+     * @return an action that unregisters the listener, to run if the caller stops waiting early
      */
     public Runnable whenEnded(Runnable listener) {
         synchronized (keys) {
@@ -89,7 +89,7 @@ public final class Lease {
         }
     }
 
-    /** How many wait for its end. */
+    /** The number of listeners waiting for the lease to end. */
     int endListeners() {
         synchronized (keys) {
             return endListeners == null ? 0 : endListeners.size();
@@ -111,7 +111,7 @@ public final class Lease {
         release();
     }
 
-    /** Lets those go who wait for the end here. */
+    /** Notifies and removes the listeners waiting for the lease to end. */
     void release() {
         Set<Runnable> waiting;
         synchronized (keys) {

@@ -19,18 +19,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * All leases, stored in the bucket {@code lease}.
  *
- * <p>The apply agent grants, ends, attaches and lets expire; any thread may look up and renew. Which leases exist and
- * what is attached to them is replicated state; when they expire is a matter of the leader's clock alone, so the time
- * is always an argument. Never iterated where order would reach the state.
+ * <p>The apply agent grants, revokes and expires leases and attaches keys; any thread may look up and renew them. The
+ * set of leases and their attached keys are replicated state. Expiry depends only on the leader's clock, so the time is
+ * always passed as an argument. Iteration order never affects replicated state.
  */
 public final class Leases implements LeaseBook {
 
     /** The longest time to live, in seconds. */
     public static final long TTL_SECONDS_MAX = 9_000_000_000L;
 
-    /** How many leases a new leader lets expire within one second: three quarters of what the revoker manages. */
+    /** The maximum number of expiries a new leader schedules per second: three quarters of the revoker's throughput. */
     private static final int EXPIRIES_PER_SECOND_AFTER_PROMOTION = 750;
-    /** Two centuries from the clock's zero, with room for a second in which expiries are spread. */
+    /**
+     * The latest expiry: two centuries from the clock's origin, with headroom for the second over which expiries are
+     * spread.
+     */
     private static final long LAST_NANOS = Lease.NEVER - TimeUnit.DAYS.toNanos(1);
 
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -41,7 +44,7 @@ public final class Leases implements LeaseBook {
     private final MemberCounts counts;
     private final long ttlSecondsMin;
     private final ConcurrentHashMap<Long, Lease> byId = new ConcurrentHashMap<>();
-    /** A lease is here once, at a moment not later than its expiry; renewing does not touch it. Apply agent only. */
+    /** Each lease has one entry, due no later than its expiry; renewals do not update it. Apply agent only. */
     private final PriorityQueue<Due> due =
             new PriorityQueue<>(Comparator.comparingLong(Due::expiryNanos).thenComparingLong(Due::id));
 
@@ -54,10 +57,10 @@ public final class Leases implements LeaseBook {
     }
 
     /**
-     * Loads what the backend holds; attachments are told later by {@link #attach}.
+     * Loads the leases from the backend. Keys are attached later through {@link #attach}.
      *
-     * @param ttlSecondsMin to which shorter times to live are raised: one and a half election timeouts, rounded up
-     * @param counts where grants, renewals and ends are counted
+     * @param ttlSecondsMin the minimum TTL, to which shorter ones are raised: 1.5 election timeouts, rounded up
+     * @param counts the metrics for grants, renewals and revocations
      */
     public static Leases restore(Backend backend, long ttlSecondsMin, MemberCounts counts) {
         Leases leases = new Leases(backend, ttlSecondsMin, counts);
@@ -70,17 +73,17 @@ public final class Leases implements LeaseBook {
         return leases;
     }
 
-    /** What a grant came to. */
+    /** The result of a grant. */
     sealed interface Grant {
         /** Granted with this effective time to live. */
         record Granted(long ttlSeconds) implements Grant {}
 
-        /** Refused; nothing changed. */
+        /** Rejected; nothing changed. */
         record Denied(Refusal why) implements Grant {}
     }
 
     Grant grant(long id, long ttlSeconds, long nowNanos) {
-        // etcd's answer; our clients' requests get an id before
+        // as in etcd; our clients' requests are assigned an id earlier
         if (id == 0) return new Grant.Denied(Refusal.LEASE_NOT_FOUND);
         if (ttlSeconds > TTL_SECONDS_MAX) return new Grant.Denied(Refusal.LEASE_TTL_TOO_LARGE);
         if (byId.containsKey(id)) return new Grant.Denied(Refusal.LEASE_EXISTS);
@@ -93,7 +96,7 @@ public final class Leases implements LeaseBook {
         return new Grant.Granted(lease.ttlSeconds());
     }
 
-    /** Ends a lease; its keys are deleted by the caller, in the same entry and before this. */
+    /** Ends a lease. The caller must delete its keys first, in the same entry. */
     void end(Lease lease) {
         byId.remove(lease.id());
         counts.leasesRevoked.increment();
@@ -101,7 +104,7 @@ public final class Leases implements LeaseBook {
         lease.end();
     }
 
-    /** Notes how much of a lease was left; stored only if {@code persist}. Unknown ids are passed over. */
+    /** Records a lease's remaining TTL, and stores it only if {@code persist} is set. Unknown ids are ignored. */
     void checkpoint(long id, long remainingSeconds, boolean persist) {
         Lease lease = byId.get(id);
         if (lease == null) return;
@@ -109,24 +112,25 @@ public final class Leases implements LeaseBook {
         if (persist) store(lease, remainingSeconds);
     }
 
-    /** The lease of that id, or null. */
+    /** The lease with the given id, or null. */
     public @Nullable Lease find(long id) {
         return byId.get(id);
     }
 
-    /** All leases, in no order. */
+    /** All leases, in no particular order. */
     public Collection<Lease> all() {
         return byId.values();
     }
 
-    /** Whether this member lets leases expire and renews them. */
+    /** Whether this member is responsible for expiring and renewing leases. */
     public boolean primary() {
         return primary;
     }
 
     /**
-     * Starts the expiry of all leases, on becoming leader: each gets what was left of it at its last checkpoint, or its
-     * whole time, and {@code extendNanos} more, since nobody could renew meanwhile. Crowded expiries are spread out.
+     * Starts lease expiry when this member becomes leader. Each lease gets its last checkpointed remaining TTL, or else
+     * its full TTL, plus {@code extendNanos} because clients could not renew in the meantime. Clustered expiries are
+     * spread out.
      */
     public void promote(long extendNanos, long nowNanos) {
         primary = true;
@@ -149,7 +153,7 @@ public final class Leases implements LeaseBook {
         }
     }
 
-    /** Stops all expiry, on losing the leadership. */
+    /** Stops lease expiry when this member loses leadership. */
     public void demote() {
         primary = false;
         due.clear();
@@ -159,7 +163,7 @@ public final class Leases implements LeaseBook {
         }
     }
 
-    /** What a renewal came to. */
+    /** The result of a renewal. */
     public sealed interface Renewal {
         /** Renewed for this many seconds. */
         record Renewed(long ttlSeconds) implements Renewal {}
@@ -168,19 +172,19 @@ public final class Leases implements LeaseBook {
         record Unknown() implements Renewal {}
 
         /**
-         * Renewed here, but the next leader would go on from what was left at a checkpoint: {@link Leases#wholeAgain}
-         * has to be in the log first.
+         * Renewed locally, but the next leader would resume from a checkpointed TTL, so {@link Leases#wholeAgain} must
+         * be in the log first.
          */
         record Checkpointed() implements Renewal {}
 
-        /** It has expired and is about to be revoked; renewed it cannot be any more. */
+        /** The lease has expired and is about to be revoked; it can no longer be renewed. */
         record Expired(Lease lease) implements Renewal {}
 
         /** This member is not the leader. */
         record NotPrimary() implements Renewal {}
     }
 
-    /** The request that has all members forget what was left of a lease at its last checkpoint. */
+    /** Builds the request that clears a lease's checkpointed TTL on all members. */
     public static Bytes wholeAgain(long id) {
         return Bytes.of(LeaseCheckpointRequest.newBuilder()
                 .addCheckpoints(LeaseCheckpoint.newBuilder().setID(id))
@@ -188,7 +192,7 @@ public final class Leases implements LeaseBook {
                 .toByteArray());
     }
 
-    /** Gives a lease its whole time again, from now on. For any thread. */
+    /** Resets a lease to its full TTL, starting at the given time. Thread-safe. */
     public Renewal renew(long id, long nowNanos) {
         if (!primary) return new Renewal.NotPrimary();
         Lease lease = byId.get(id);
@@ -200,7 +204,7 @@ public final class Leases implements LeaseBook {
         return new Renewal.Renewed(lease.ttlSeconds());
     }
 
-    /** Takes up to {@code most} leases that have expired; one that still exists in a while is given out again. */
+    /** Returns up to {@code most} expired leases. A lease that still exists after a retry delay is returned again. */
     public List<Long> takeExpired(int most, long nowNanos) {
         List<Long> expired = new ArrayList<>();
         while (expired.size() < most) {
@@ -236,10 +240,7 @@ public final class Leases implements LeaseBook {
         if (lease != null) lease.keys().remove(key);
     }
 
-    /**
-     * The moment that much later; the last one there is where the clock does not reach that far, as with the longest
-     * times to live.
-     */
+    /** Adds a duration to a time, saturating on overflow, which the longest TTLs can cause. */
     private static long after(long nowNanos, long nanos) {
         long then = nowNanos + nanos;
         return then < nowNanos ? LAST_NANOS : then;

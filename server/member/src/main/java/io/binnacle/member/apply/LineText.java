@@ -6,25 +6,25 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
 /**
- * Text for one field of a log line. What clients send may be as long as a request, so the text ends at a length, and
- * what comes after that costs nothing. One thread.
+ * Builds the text of one log field. Client data can be as long as a request, so the text is truncated at a maximum
+ * length and anything added beyond it costs nothing. Not thread-safe.
  */
 final class LineText {
 
-    /** Where the text is cut off. */
+    /** The length at which the text is truncated. */
     static final int CHARS_MAX = 8192;
 
     private static final String CUT = "...";
-    /** Of one char of Java's. */
+    /** The maximum UTF-8 length of one Java char. */
     private static final int UTF8_BYTES_MAX = 3;
-    /** What a field follows at once. */
+    /** Characters that a field may follow without a space. */
     private static final String OPENERS = " {<";
 
     private static final HexFormat HEX = HexFormat.of();
 
     private final StringBuilder text = new StringBuilder();
 
-    /** Whether nothing more will be seen of what is added. */
+    /** Whether further additions will be discarded. */
     boolean isFull() {
         return text.length() > CHARS_MAX;
     }
@@ -34,7 +34,7 @@ final class LineText {
         return this;
     }
 
-    /** A blank, unless there is one, or nothing to part from what follows. */
+    /** Appends a space, unless there already is one or no separator is needed. */
     LineText blank() {
         boolean needed = !text.isEmpty() && OPENERS.indexOf(text.charAt(text.length() - 1)) < 0;
         return needed ? add(" ") : this;
@@ -46,8 +46,8 @@ final class LineText {
     }
 
     /**
-     * Text in quotation marks. What does not print is written as escapes, and so are all bytes beyond ASCII if they are
-     * not UTF-8.
+     * Appends quoted text. Unprintable characters are escaped, as are all non-ASCII bytes if the input is not valid
+     * UTF-8.
      */
     LineText quote(Bytes bytes) {
         if (isFull()) return this;
@@ -86,7 +86,7 @@ final class LineText {
         }
     }
 
-    /** What was added, up to the greatest length; three dots stand for the rest. */
+    /** The text, truncated to the maximum length with an ellipsis if necessary. */
     @Override
     public String toString() {
         if (!isFull()) return text.toString();

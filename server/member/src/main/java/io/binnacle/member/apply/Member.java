@@ -7,13 +7,13 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * A member of the cluster as its log entries and the bucket {@code members} hold it.
+ * A cluster member, as stored in log entries and the bucket {@code members}.
  *
- * @param id unsigned
- * @param peerUrls where other members reach it
- * @param learner whether it has no vote
- * @param name as it published itself; empty until it has started once
- * @param clientUrls where clients reach it, as it published them; empty until then
+ * @param id the unsigned member id
+ * @param peerUrls the URLs other members use to reach it
+ * @param learner whether it is a non-voting member
+ * @param name the name it published; empty until its first start
+ * @param clientUrls the client URLs it published; empty until its first start
  */
 public record Member(long id, List<String> peerUrls, boolean learner, String name, List<String> clientUrls) {
 
@@ -28,12 +28,12 @@ public record Member(long id, List<String> peerUrls, boolean learner, String nam
         return Long.toHexString(id);
     }
 
-    /** This member with what it published about itself. */
+    /** Returns a copy with the attributes the member published. */
     public Member withAttributes(String newName, List<String> newClientUrls) {
         return new Member(id, peerUrls, learner, newName, newClientUrls);
     }
 
-    /** This member with other peer URLs. */
+    /** Returns a copy with the given peer URLs. */
     public Member withPeerUrls(List<String> urls) {
         return new Member(id, urls, learner, name, clientUrls);
     }
@@ -43,7 +43,7 @@ public record Member(long id, List<String> peerUrls, boolean learner, String nam
         return new Member(id, peerUrls, false, name, clientUrls);
     }
 
-    /** The JSON that etcd stores: its names, its order, empty fields left out. */
+    /** Encodes the member as the JSON that etcd stores: same field names and order, with empty fields omitted. */
     public Bytes toJson() {
         StringBuilder json = new StringBuilder(128).append("{\"id\":").append(Long.toUnsignedString(id));
         json.append(",\"peerURLs\":");
@@ -55,18 +55,18 @@ public record Member(long id, List<String> peerUrls, boolean learner, String nam
     }
 
     /**
-     * Reads such a JSON; unknown fields are passed over.
+     * Parses a member from JSON, ignoring unknown fields.
      *
-     * @throws IOException if it is not a JSON object or has no id
+     * @throws IOException if the input is not a JSON object or has no id
      */
     public static Member fromJson(Bytes json) throws IOException {
         return of(Json.parse(json));
     }
 
     /**
-     * The same of a JSON that has been parsed.
+     * Reads a member from already parsed JSON.
      *
-     * @throws IOException if it is not an object or has no id
+     * @throws IOException if the value is not an object or has no id
      */
     public static Member of(Json json) throws IOException {
         return new Member(

@@ -22,16 +22,16 @@ public final class Membership {
     private static final Bytes CLUSTER_VERSION = Bytes.utf8("clusterVersion");
     private static final Bytes DOWNGRADE = Bytes.utf8("downgrade");
 
-    /** A downgrade that has been asked for; {@code target} is empty when none is. */
+    /** The requested downgrade; {@code target} is empty if there is none. */
     public record Downgrade(boolean enabled, String target) {
         static final Downgrade NONE = new Downgrade(false, "");
     }
 
     /**
-     * The cluster as it is known here.
+     * This member's view of the cluster.
      *
-     * @param members by ascending unsigned id
-     * @param removed ids that were members and never may be again
+     * @param members sorted by unsigned id
+     * @param removed the ids of former members, which can never rejoin
      * @param clusterVersion null until the leader has decided it
      */
     public record State(
@@ -40,7 +40,7 @@ public final class Membership {
             @Nullable SemVer clusterVersion,
             Downgrade downgrade) {
 
-        /** The member of that id, or null. */
+        /** The member with the given id, or null. */
         public @Nullable Member member(long id) {
             for (Member member : members) {
                 if (member.id() == id) return member;
@@ -48,7 +48,7 @@ public final class Membership {
             return null;
         }
 
-        /** How many members have a vote. */
+        /** The number of voting members. */
         public int voters() {
             return (int) members.stream().filter(member -> !member.learner()).count();
         }
@@ -63,7 +63,7 @@ public final class Membership {
         this.backend = backend;
     }
 
-    /** Loads what the backend holds. */
+    /** Loads the membership from the backend. */
     public static Membership restore(Backend backend) {
         Membership membership = new Membership(backend);
         Records.all(backend, Bucket.MEMBERS).forEach((key, json) -> {
@@ -94,12 +94,15 @@ public final class Membership {
         }
     }
 
-    /** The newest state. For any thread. */
+    /** The latest state. Thread-safe. */
     public State state() {
         return state;
     }
 
-    /** Whether a member may be added, or a learner promoted if {@code promote}; null if so. */
+    /**
+     * Checks that a member may be added or, if {@code promote} is set, that a learner may be promoted; returns null if
+     * allowed.
+     */
     @Nullable
     Refusal mayAdd(Member member, boolean promote, int learnersMax) {
         if (removed.contains(member.id())) return Refusal.MEMBER_NOT_FOUND;
@@ -114,13 +117,13 @@ public final class Membership {
         return member.learner() && learners >= learnersMax ? Refusal.TOO_MANY_LEARNERS : null;
     }
 
-    /** Whether a member may be removed; null if so. */
+    /** Checks that a member may be removed; returns null if allowed. */
     @Nullable
     Refusal mayRemove(long id) {
         return removed.contains(id) || !members.containsKey(id) ? Refusal.MEMBER_NOT_FOUND : null;
     }
 
-    /** Whether a member may get these peer URLs; null if so. */
+    /** Checks that a member may use these peer URLs; returns null if allowed. */
     @Nullable
     Refusal mayUpdate(Member member) {
         if (mayRemove(member.id()) != null) return Refusal.MEMBER_NOT_FOUND;
@@ -141,7 +144,7 @@ public final class Membership {
         publish(state.clusterVersion(), state.downgrade());
     }
 
-    /** Makes a member a voter; apply agent, or before it runs. */
+    /** Promotes a member to a voter. Call on the apply agent or before it starts. */
     public void promote(long id) {
         put(Check.present(members.get(id)).promoted());
     }
@@ -154,7 +157,7 @@ public final class Membership {
         publish(state.clusterVersion(), state.downgrade());
     }
 
-    /** Notes what a member published; one that has been removed is passed over. */
+    /** Records the attributes a member published. Ignored if the member has been removed. */
     void setAttributes(long id, String name, List<String> clientUrls) {
         Member member = members.get(id);
         if (member != null) put(member.withAttributes(name, clientUrls));

@@ -23,9 +23,9 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests as etcd's log lines show them: the text format of Go's protobuf library, but with lengths in place of
- * values, and without passwords and tokens. Whatever a client has sent, the text ends at a length, and costs no more
- * than that. For lines that are rare.
+ * Formats requests as etcd logs them: in the text format of Go's protobuf library, but with lengths instead of values
+ * and without passwords or tokens. The text's length and the cost of building it are bounded, whatever the client sent.
+ * Intended for infrequent log lines.
  */
 public final class MessageText {
 
@@ -33,7 +33,7 @@ public final class MessageText {
 
     private MessageText() {}
 
-    /** A request with its header, from the log. */
+    /** Formats a request from the log, including its header. */
     public static String of(RaftRequest request) {
         LineText text = new LineText();
         switch (request.kind()) {
@@ -44,14 +44,14 @@ public final class MessageText {
         return text.toString();
     }
 
-    /** A request about keys, without a header. */
+    /** Formats a key-value request, without a header. */
     public static String of(Op request) {
         LineText text = new LineText();
         new OperationText(text).add(request);
         return text.toString();
     }
 
-    /** What a client has written, such as the name of a user. */
+    /** Formats client-supplied text, such as a user name. */
     public static String of(String words) {
         return new LineText().add(words).toString();
     }
@@ -87,7 +87,7 @@ public final class MessageText {
         }
     }
 
-    /** The request; null if it cannot be read, which whoever carried it out has told. */
+    /** Parses the request. Returns null if it is malformed, which the code that applied it has already reported. */
     private static @Nullable Message message(FieldDescriptor field, Bytes request) {
         if (field.getJavaType() != FieldDescriptor.JavaType.MESSAGE) return null;
         try {
@@ -102,9 +102,7 @@ public final class MessageText {
         }
     }
 
-    /**
-     * Of requests that are not shown whole, what is: no hash of a password, nor the letters that a token begins with.
-     */
+    /** The loggable part of requests that are not logged in full. Password hashes and token prefixes are omitted. */
     private static @Nullable String part(Message request) {
         return switch (request) {
             case LeaseGrantRequest grant -> "ttl:" + grant.getTTL() + "-second id:" + HEX.toHexDigits(grant.getID());

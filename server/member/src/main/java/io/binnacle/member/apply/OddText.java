@@ -18,10 +18,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads messages of the log and the database, also those that members of etcd take from their clients and protobuf-java
- * does not. One kind has texts that are not UTF-8: etcd 3.5 and 3.6 take such names of users, roles and members. They
- * are kept byte for byte, as {@link RawText}. The other has unknown groups nested over 100 deep, which Go's library
- * keeps; here they are left out.
+ * Parses messages from the log and the database, including two kinds that etcd members accept from clients but
+ * protobuf-java rejects. The first has strings that are not UTF-8, which etcd 3.5 and 3.6 accept as user, role and
+ * member names; these are preserved byte for byte as {@link RawText}. The second has unknown groups nested more than
+ * 100 deep, which Go's library keeps; these are dropped.
  */
 final class OddText {
 
@@ -30,9 +30,9 @@ final class OddText {
     private OddText() {}
 
     /**
-     * Reads a message.
+     * Parses a message.
      *
-     * @throws InvalidProtocolBufferException if it is not one, whatever its texts
+     * @throws InvalidProtocolBufferException if it is malformed regardless of its string contents
      */
     static <T extends Message> T parse(Bytes message, Parser<T> parser) throws InvalidProtocolBufferException {
         try {
@@ -60,7 +60,7 @@ final class OddText {
         }
     }
 
-    /** Goes a call deeper for each level of the types, none of which holds itself. */
+    /** Recurses once per nested message type; none of the types is recursive. */
     private static Bytes readable(Bytes message, Descriptor type) {
         ProtoWriter readable = new ProtoWriter(message.length());
         ProtoReader reader = new ProtoReader(message);
@@ -81,7 +81,7 @@ final class OddText {
         return readable.toBytes();
     }
 
-    /** Puts the texts as they are into what was read without them. */
+    /** Restores the original strings in a message that was parsed without them. */
     private static Message.Builder withTexts(Message.Builder read, Bytes message) {
         Map<FieldDescriptor, Integer> counts = new HashMap<>();
         ProtoReader reader = new ProtoReader(message);

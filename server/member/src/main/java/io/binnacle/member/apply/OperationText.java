@@ -15,7 +15,7 @@ import io.binnacle.base.Bytes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Requests about keys in the form of {@link MessageText}, added to a text. One thread. */
+/** Appends key-value requests to a text in the {@link MessageText} format. Not thread-safe. */
 final class OperationText {
 
     private static final int VALUE_FIELD = 7;
@@ -26,7 +26,7 @@ final class OperationText {
         this.text = text;
     }
 
-    /** The request's fields. */
+    /** Appends the request's fields. */
     void add(Op request) {
         switch (request) {
             case Range range -> range(range);
@@ -64,10 +64,10 @@ final class OperationText {
         flag("prev_kv", put.prevKv());
         flag("ignore_value", put.ignoreValue());
         flag("ignore_lease", put.ignoreLease());
-        text.blank(); // etcd writes one behind each field here
+        text.blank(); // etcd writes a space after each field here
     }
 
-    /** Goes a call deeper for each nested transaction, but no longer than there is room for its text. */
+    /** Recurses into nested transactions, but only until the text is full. */
     private void txn(Txn txn) {
         text.add("compare:<");
         for (int at = 0; at < txn.compares().size() && !text.isFull(); at++) {

@@ -2,7 +2,7 @@ package io.binnacle.member.apply;
 
 import io.binnacle.base.Bytes;
 
-/** What became of a command: the answer for its client, or why there is none. */
+/** The result of a command: the response for its client, or the reason it was rejected. */
 public sealed interface Outcome {
 
     /**
@@ -13,6 +13,6 @@ public sealed interface Outcome {
      */
     record Done(long revision, Bytes body) implements Outcome {}
 
-    /** The command was refused; nothing changed, unless the reason says otherwise. */
+    /** The command was rejected. Nothing changed, unless the reason says otherwise. */
     record Refused(Refusal why) implements Outcome {}
 }

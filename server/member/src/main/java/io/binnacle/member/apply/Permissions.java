@@ -13,26 +13,29 @@ import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether somebody may carry out a request. Each check answers null for yes, or the refusal. Cheap while authentication
- * is off.
+ * Permission checks for requests. Each returns null if the request is allowed, or the reason for rejection. Cheap while
+ * authentication is disabled.
  */
 public final class Permissions {
 
     private final AuthView auth;
     private final Leases leases;
 
-    /** For one moment's users and roles; leases are looked up as they are. */
+    /** Checks against a snapshot of users and roles; leases are looked up live. */
     public Permissions(AuthView auth, Leases leases) {
         this.auth = auth;
         this.leases = leases;
     }
 
-    /** Reading a range. */
+    /** Checks a range read. */
     public @Nullable Refusal range(Identity who, Range range) {
         return auth.mayRead(who, range.key(), range.rangeEnd());
     }
 
-    /** A put: the key, the keys that share its lease, and reading what was there if that is asked for. */
+    /**
+     * Checks a put: write access to the key and to all keys sharing its lease, and read access if the previous value is
+     * requested.
+     */
     public @Nullable Refusal put(Identity who, Put put) {
         if (!auth.enabled()) return null;
         Refusal refusal = auth.mayWrite(who, put.key(), Bytes.EMPTY);
@@ -41,17 +44,20 @@ public final class Permissions {
         return refusal;
     }
 
-    /** A deletion. */
+    /** Checks a deletion. */
     public @Nullable Refusal deleteRange(Identity who, DeleteRange delete) {
         Refusal refusal = auth.mayWrite(who, delete.key(), delete.rangeEnd());
         if (refusal == null && delete.prevKv()) refusal = auth.mayRead(who, delete.key(), delete.rangeEnd());
         return refusal;
     }
 
-    /** A transaction: all compares and the operations of both branches, nested ones where they stand. */
+    /**
+     * Checks a transaction: all comparisons and the operations of both branches, descending into nested transactions as
+     * they occur.
+     */
     public @Nullable Refusal txn(Identity who, Txn txn) {
         if (!auth.enabled()) return null;
-        ArrayDeque<Iterator<Op>> open = new ArrayDeque<>(); // clients nest transactions deeper than a thread's stack is
+        ArrayDeque<Iterator<Op>> open = new ArrayDeque<>(); // no recursion: deep nesting would overflow the stack
         Refusal refusal = begin(who, txn, open);
         while (refusal == null && !open.isEmpty()) {
             if (!open.getFirst().hasNext()) {
@@ -69,7 +75,7 @@ public final class Permissions {
         return refusal;
     }
 
-    /** Judges the compares; the operations come next. */
+    /** Checks the comparisons and queues the operations to be checked next. */
     private @Nullable Refusal begin(Identity who, Txn txn, ArrayDeque<Iterator<Op>> open) {
         for (Compare compare : txn.compares()) {
             Refusal refusal = auth.mayRead(who, compare.key(), compare.rangeEnd());
@@ -81,8 +87,7 @@ public final class Permissions {
     }
 
     /**
-     * Changing every key that is attached to a lease, as revoking or renewing it would; a lease that is not there is no
-     * bar.
+     * Checks write access to every key attached to a lease, as required to revoke or renew it. A missing lease passes.
      */
     public @Nullable Refusal leaseKeys(Identity who, long leaseId) {
         if (!auth.enabled() || auth.mayAdminister(who) == null) return null;
@@ -95,7 +100,7 @@ public final class Permissions {
         return null;
     }
 
-    /** Seeing that these keys are attached to a lease. */
+    /** Checks that the caller may see these keys attached to a lease. */
     public @Nullable Refusal leaseKeysVisible(Identity who, Collection<Bytes> keys) {
         if (!auth.enabled() || auth.mayAdminister(who) == null) return null;
         for (Bytes key : keys) {
@@ -105,7 +110,7 @@ public final class Permissions {
         return null;
     }
 
-    /** What every user with valid credentials may do. */
+    /** Checks an operation that is open to any authenticated user. */
     public @Nullable Refusal anyUser(Identity who) {
         return auth.enabled() && who.authRevision() == 0 ? Refusal.USER_EMPTY : null;
     }

@@ -9,40 +9,40 @@ import io.binnacle.backend.Backend;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How large the database may grow. What counts is the live pages and the bytes not committed yet: what a compaction has
- * freed can be written again, and a fast writer does not overshoot. The file may be a little larger, since free pages
- * that lie apart fit no long value. Safe for all threads.
+ * The database size limit. Usage is live pages plus uncommitted bytes, so space freed by compaction can be reused and a
+ * fast writer cannot overshoot. The file itself may be somewhat larger, since scattered free pages cannot hold large
+ * values. Thread-safe.
  */
 public final class Quota {
 
     private static final long PUT_OVERHEAD_BYTES = 256;
-    /** The file may exceed the limit by this fraction of it. */
+    /** The file may exceed the limit by the limit divided by this value. */
     private static final long APART_PARTS = 4;
-    /** What a lease costs. */
+    /** The quota cost of a lease. */
     public static final long LEASE_BYTES = 64;
 
     private final Backend backend;
     private final long limitBytes;
 
-    /** A limit in bytes; negative for none. */
+    /** Creates a quota with a limit in bytes; negative means unlimited. */
     public Quota(Backend backend, long limitBytes) {
         this.backend = backend;
         this.limitBytes = limitBytes;
     }
 
-    /** Whether a request of this cost in bytes may come in; one that costs nothing always may. */
+    /** Whether to admit a request with this cost in bytes. Zero-cost requests are always admitted. */
     public boolean admits(long costBytes) {
         if (costBytes == 0 || limitBytes < 0) return true;
         return backend.liveBytes() + backend.uncommittedBytes() + costBytes < limitBytes
                 && backend.sizeBytes() < limitBytes + limitBytes / APART_PARTS;
     }
 
-    /** What a put costs. */
+    /** The quota cost of a put. */
     public static long costOf(Put put) {
         return PUT_OVERHEAD_BYTES + put.key().length() + put.value().length();
     }
 
-    /** What a transaction costs: the dearer of its branches, nested ones included. */
+    /** The quota cost of a transaction: that of its more expensive branch, including nested transactions. */
     public static long costOf(Txn txn) {
         Level level = new Level(txn, null);
         while (true) {
@@ -60,7 +60,10 @@ public final class Quota {
         }
     }
 
-    /** A transaction under way, and the one that it stands in: clients nest them deeper than a thread's stack is. */
+    /**
+     * A transaction being traversed, linked to its enclosing one. Avoids recursion, since clients can nest deeply
+     * enough to overflow the stack.
+     */
     private static final class Level {
         private final Txn txn;
         private final @Nullable Level outer;
@@ -73,7 +76,7 @@ public final class Quota {
             this.outer = outer;
         }
 
-        /** The next operation, first those of success; null after the last. */
+        /** The next operation, success branch first; null after the last. */
         @Nullable
         Op next() {
             int at = taken++;
@@ -82,7 +85,7 @@ public final class Quota {
             return at - successes < txn.failure().size() ? txn.failure().get(at - successes) : null;
         }
 
-        /** Counts for the operation taken last. */
+        /** Adds the cost of the most recently returned operation. */
         void add(long bytes) {
             if (taken <= txn.success().size()) {
                 successBytes += bytes;
@@ -92,8 +95,8 @@ public final class Quota {
         }
     }
 
-    /** Whether a put stands in either branch, at any depth. */
+    /** Whether either branch contains a put, at any depth. */
     public static boolean hasPut(Txn txn) {
-        return costOf(txn) > 0; // nothing else costs anything
+        return costOf(txn) > 0; // only puts have a cost
     }
 }

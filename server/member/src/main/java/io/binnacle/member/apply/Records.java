@@ -8,7 +8,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Reads small buckets whole, at start. */
+/** Reads small buckets in full at startup. */
 final class Records {
 
     private Records() {}

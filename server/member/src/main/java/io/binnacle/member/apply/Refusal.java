@@ -1,8 +1,8 @@
 package io.binnacle.member.apply;
 
 /**
- * Why a command, read or call is refused. The texts and codes that clients see belong to the services, which map each
- * of these exhaustively.
+ * The reason a command, read or call was rejected. Client-visible messages and codes are defined by the services, which
+ * map these values exhaustively.
  */
 public enum Refusal {
     /** A key of zero length. */
@@ -17,45 +17,45 @@ public enum Refusal {
     TOO_MANY_OPERATIONS,
     /** A key changed twice on one path of a transaction. */
     DUPLICATE_KEY,
-    /** A sort order or target outside the enumeration. */
+    /** An invalid sort order or target. */
     INVALID_SORT_OPTION,
-    /** The revision lies below the compaction. */
+    /** The revision has been compacted. */
     COMPACTED,
-    /** The revision lies in the future. */
+    /** The revision is in the future. */
     FUTURE_REVISION,
     /** The database is over its quota. */
     NO_SPACE,
     /** The corruption alarm is raised. */
     CORRUPT,
-    /** No lease of that id. */
+    /** The lease does not exist. */
     LEASE_NOT_FOUND,
-    /** A lease of that id exists. */
+    /** A lease with that id already exists. */
     LEASE_EXISTS,
     /** A time to live above nine billion seconds. */
     LEASE_TTL_TOO_LARGE,
-    /** The request is longer than a log entry may be. */
+    /** The request exceeds the maximum size of a log entry. */
     REQUEST_TOO_LARGE,
-    /** More is committed than applied, by too much. */
+    /** The applied index is too far behind the commit index. */
     TOO_MANY_REQUESTS,
-    /** User root is missing. */
+    /** The root user does not exist. */
     ROOT_USER_MISSING,
-    /** User root lacks role root. */
+    /** The root user lacks the root role. */
     ROOT_ROLE_MISSING,
-    /** A user of that name exists. */
+    /** A user with that name already exists. */
     USER_EXISTS,
     /** No user name, or no credentials. */
     USER_EMPTY,
-    /** No user of that name. */
+    /** The user does not exist. */
     USER_NOT_FOUND,
-    /** A role of that name exists. */
+    /** A role with that name already exists. */
     ROLE_EXISTS,
-    /** No role of that name. */
+    /** The role does not exist. */
     ROLE_NOT_FOUND,
     /** No role name. */
     ROLE_EMPTY,
-    /** No permission in the request. */
+    /** The request does not specify a permission. */
     PERMISSION_NOT_GIVEN,
-    /** The user may not do this. */
+    /** The user lacks the required permission. */
     PERMISSION_DENIED,
     /** The user does not have that role. */
     ROLE_NOT_GRANTED,
@@ -67,13 +67,13 @@ public enum Refusal {
     AUTH_NOT_ENABLED,
     /** The token is unknown. */
     INVALID_AUTH_TOKEN,
-    /** Not allowed while authentication is on, or an invalid range of a permission. */
+    /** The operation is not allowed while authentication is enabled, or a permission's range is invalid. */
     INVALID_AUTH_MANAGEMENT,
-    /** The credentials are older than the newest change of users and roles. */
+    /** The credentials predate the latest change to users or roles. */
     AUTH_OLD_REVISION,
-    /** A password hash that is none. */
+    /** The password hash is invalid. */
     NO_PASSWORD_USER,
-    /** The client says in bytes that are not text, which release of the API it speaks. */
+    /** The API version sent by the client is not valid text. */
     INVALID_CLIENT_API_VERSION,
     /** No leader is known. */
     NO_LEADER,
@@ -85,33 +85,33 @@ public enum Refusal {
     STOPPED,
     /** The call waited longer than the request timeout. */
     TIMEOUT,
-    /** The same, and the leader had just failed. */
+    /** A timeout shortly after the leader failed. */
     TIMEOUT_LEADER_FAIL,
-    /** The same, and the connection to the leader or the quorum was lost. */
+    /** A timeout after the connection to the leader or the quorum was lost. */
     TIMEOUT_CONNECTION_LOST,
     /** The member did not catch up with the log in time. */
     TIMEOUT_WAIT_APPLIED,
-    /** The leader takes no proposals now: it is handing over, or was removed. */
+    /** The leader is not accepting proposals: it is transferring leadership or was removed. */
     PROPOSAL_DROPPED,
-    /** The proposal could not even be taken before the deadline. */
+    /** The deadline passed before the proposal was even accepted. */
     DEADLINE_EXCEEDED,
-    /** The client gave up. */
+    /** The client cancelled the call. */
     CANCELED,
-    /** The target of a leader transfer is no voting member. */
+    /** The target of a leader transfer is not a voting member. */
     BAD_LEADER_TRANSFEREE,
     /** A version that is not X.Y or X.Y.Z. */
     WRONG_DOWNGRADE_VERSION_FORMAT,
-    /** Not the version one minor below. */
+    /** The target is not exactly one minor version lower. */
     INVALID_DOWNGRADE_TARGET,
     /** The cluster version is not decided yet. */
     CLUSTER_VERSION_UNAVAILABLE,
     /** A downgrade is under way. */
     DOWNGRADE_IN_PROCESS,
-    /** An action number outside the enumeration. */
+    /** An unknown action number. */
     UNKNOWN_METHOD,
-    /** A member of that id exists. */
+    /** A member with that id already exists. */
     MEMBER_EXISTS,
-    /** No member of that id. */
+    /** The member does not exist. */
     MEMBER_NOT_FOUND,
     /** A peer URL that another member uses. */
     PEER_URL_EXISTS,
@@ -121,20 +121,20 @@ public enum Refusal {
     TOO_MANY_LEARNERS,
     /** The learner's log is too far behind the leader's. */
     LEARNER_NOT_READY,
-    /** Peer URLs that are none. */
+    /** The peer URLs are invalid. */
     MEMBER_BAD_URLS,
     /** Too few members have started for the cluster to keep a quorum after the change. */
     NOT_ENOUGH_STARTED,
     /** Too few members have been connected long enough for the cluster to keep a quorum after the change. */
     UNHEALTHY,
-    /** The request was carried out, but its answer is too long to be given. */
+    /** The request was applied, but its response is too large to return. */
     ANSWER_TOO_LONG,
-    /** What was to be sorted finds no room in memory. */
+    /** There is not enough memory to sort the result. */
     NO_SORT_MEMORY,
-    /** A learner does not do this. */
+    /** Learners do not support this request. */
     NOT_SUPPORTED_FOR_LEARNER,
     /** The new leader was not elected before the client gave up. */
     TIMEOUT_LEADER_TRANSFER,
-    /** This member took itself for the leader and cannot be sure. */
+    /** This member believed it was the leader but cannot confirm it. */
     NOT_PRIMARY
 }

@@ -13,12 +13,13 @@ public record SemVer(long major, long minor, long patch) {
             "(?<major>[0-9]+)\\.(?<minor>[0-9]+)\\.(?<patch>[0-9]+)(-[0-9A-Za-z.-]*)?(\\+[0-9A-Za-z.-]*)?");
     private static final Pattern SHORT = Pattern.compile("(?<major>[0-9]+)\\.(?<minor>[0-9]+)");
 
-    /** What this program says it is wherever etcd says its version. */
+    /** The version this program reports wherever etcd reports its own. */
     public static final SemVer SERVER = Check.present(parse(Release.ETCD));
 
     /**
-     * Reads {@code X.Y} or {@code X.Y.Z}, the latter with a pre-release or build after it, which is dropped; null if
-     * the text is neither or a number has more than 63 bits. Takes what etcd takes: leading zeros, and empty suffixes.
+     * Parses {@code X.Y} or {@code X.Y.Z}; the latter may have a pre-release or build suffix, which is dropped. Returns
+     * null if the text matches neither form or a number exceeds 63 bits. Like etcd, accepts leading zeros and empty
+     * suffixes.
      */
     public static @Nullable SemVer parse(String text) {
         Matcher full = FULL.matcher(text);
@@ -40,12 +41,12 @@ public record SemVer(long major, long minor, long patch) {
         return new SemVer(major, minor, 0);
     }
 
-    /** The version one minor below; the caller knows that there is one. */
+    /** The previous minor version. The caller must ensure that there is one. */
     public SemVer oneMinorBelow() {
         return new SemVer(major, minor - 1, 0);
     }
 
-    /** Whether major and minor lie below the other's. */
+    /** Whether this version is lower than the other, comparing major and minor only. */
     public boolean isBelow(SemVer other) {
         return major != other.major ? major < other.major : minor < other.minor;
     }

@@ -8,16 +8,19 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The logins that are valid on this member: tokens made where a login's entry is applied, so every member knows the
- * same ones. They are kept in memory only and end by themselves when nobody has used them here for a while.
+ * The login tokens valid on this member. Tokens are created when a login's entry is applied, so every member has the
+ * same ones. They are kept only in memory and expire after going unused on this member for a while.
  *
- * <p>The apply agent makes and drops them; any thread may ask who stands behind one.
+ * <p>The apply agent creates and removes tokens; any thread may look up a token's user.
  */
 public final class SimpleTokens {
 
     private static final long TTL_DEFAULT_NANOS = TimeUnit.SECONDS.toNanos(300);
     private static final long SWEEP_NANOS = TimeUnit.SECONDS.toNanos(1);
-    /** Beyond this many an older login ends early: each has cost a password check, so only an attack gets here. */
+    /**
+     * Beyond this many tokens, an older one is evicted. Each costs a password check, so only an attack reaches this
+     * limit.
+     */
     private static final int LOGINS_MAX = 1 << 20;
 
     private static final class Login {
@@ -37,12 +40,12 @@ public final class SimpleTokens {
 
     SimpleTokens() {}
 
-    /** Sets how long a token lives without being used; before the agents run. */
+    /** Sets how long an unused token stays valid. Call before the agents run. */
     public void ttlNanos(long nanos) {
         ttlNanos = nanos;
     }
 
-    /** Makes the token of a login. */
+    /** Creates the token for a login. */
     String assign(String prefix, long index, String user, long nowNanos) {
         if (nowNanos - sweptNanos >= SWEEP_NANOS) sweep(nowNanos);
         Iterator<Map.Entry<String, Login>> any = byToken.entrySet().iterator();
@@ -64,17 +67,20 @@ public final class SimpleTokens {
         return nowNanos - login.usedNanos >= ttlNanos;
     }
 
-    /** Ends the logins of these users. */
+    /** Invalidates the tokens of these users. */
     void forget(Set<String> users) {
         if (!users.isEmpty()) byToken.values().removeIf(login -> users.contains(login.user));
     }
 
-    /** Ends all logins. */
+    /** Invalidates all tokens. */
     void forgetAll() {
         byToken.clear();
     }
 
-    /** Who logged in with this token, which so lives on; null if it is not valid here. Any thread. */
+    /**
+     * Returns the token's user and extends its lifetime, or returns null if the token is not valid on this member.
+     * Thread-safe.
+     */
     public @Nullable String userOf(String token, long nowNanos) {
         Login login = byToken.get(token);
         if (login == null || isOver(login, nowNanos)) return null;
@@ -83,9 +89,10 @@ public final class SimpleTokens {
     }
 
     /**
-     * The index of the entry that made a token: until that is applied here, nothing can be said of it.
+     * The index of the entry that created a token. The token cannot be validated until this member has applied that
+     * entry.
      *
-     * @return -1 if the text is not a token of this kind
+     * @return -1 if the text is not a simple token
      */
     public static long indexOf(String token) {
         int dot = token.indexOf('.');

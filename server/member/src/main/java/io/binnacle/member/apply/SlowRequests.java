@@ -17,8 +17,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * Counts how long requests take to be carried out and says of those that took too long, or failed. It takes no part in
- * what they do. Safe for all threads.
+ * Records request durations and logs slow or failed requests. Has no effect on the requests themselves. Thread-safe.
  */
 public final class SlowRequests {
 
@@ -36,12 +35,15 @@ public final class SlowRequests {
     private volatile Function<Refusal, String> texts = Refusal::name;
     private volatile Supplier<ResponseHeader> headers = () -> new ResponseHeader(0, 0, 0, 0);
 
-    /** Counts here. */
+    /** Records into the given metrics. */
     public SlowRequests(MemberCounts counts) {
         this.counts = counts;
     }
 
-    /** Sets what counts as too long, what clients are told of a refusal, and what answers begin with now. */
+    /**
+     * Sets the slow request threshold, the client-visible rejection messages and the source of the current response
+     * header.
+     */
     public void configure(
             long tooLongNanos, Function<Refusal, String> refusalTexts, Supplier<ResponseHeader> answerHeaders) {
         limitNanos = tooLongNanos;
@@ -49,7 +51,7 @@ public final class SlowRequests {
         headers = answerHeaders;
     }
 
-    /** An entry was carried out. */
+    /** Records an applied entry. */
     public void applied(RaftRequest request, Outcome outcome, long nanos) {
         Refusal why =
                 outcome instanceof Outcome.Refused refused && refused.why() != Refusal.COMPACTED ? refused.why() : null;
@@ -71,12 +73,12 @@ public final class SlowRequests {
     }
 
     /**
-     * A range was read, or not.
+     * Records a successful or failed range read.
      *
      * @param request the client's message
-     * @param error why there is no answer, null if there is one
-     * @param response the answer's message where it was made as a whole, else empty
-     * @param responseBytes the length of the answer
+     * @param error the error, or null on success
+     * @param response the response message if it was fully buffered, otherwise empty
+     * @param responseBytes the size of the response
      */
     public void ranged(Bytes request, @Nullable String error, long nanos, Bytes response, long responseBytes) {
         counts.ranges[error == null ? 1 : 0].observeNanos(nanos);
@@ -86,7 +88,7 @@ public final class SlowRequests {
         warn(nanos, "read-only range ", MessageText.of(Range.decode(request)), error == null ? found : "", error);
     }
 
-    /** A transaction that only reads was carried out, or not; likewise. */
+    /** Records a successful or failed read-only transaction. The parameters are the same as for a range read. */
     public void readTxn(Bytes request, @Nullable String error, long nanos, Bytes response, long responseBytes) {
         counts.readTxns[error == null ? 1 : 0].observeNanos(nanos);
         if (nanos <= limitNanos) return;
@@ -125,7 +127,7 @@ public final class SlowRequests {
         return error == null ? line : line.addKeyValue("error", error);
     }
 
-    /** The reason as etcd's parts name it, which clients are told in other words. */
+    /** Converts a client-visible error message to etcd's internal wording. */
     private static String inner(Kind kind, String text) {
         if (text.startsWith("etcdserver: mvcc: ") && !text.endsWith("space exceeded")) {
             return text.substring(CLIENT_PREFIX.length());
@@ -137,9 +139,9 @@ public final class SlowRequests {
     }
 
     /**
-     * The length of the answer as it stands when an entry was carried out: those about keys have a header that names
-     * the revision alone, one about alarms has none, the others have a whole one. A lease that cannot be ended is
-     * answered too.
+     * Formats the response size as of apply time. At that point, key-value responses have a header with only the
+     * revision, alarm responses have none, and all others have a full one. A failed lease revocation also has a
+     * response.
      */
     private String response(Kind kind, Outcome outcome) {
         ResponseHeader header = headers.get();
@@ -165,7 +167,7 @@ public final class SlowRequests {
         return Wire.sizeOfBytesField(HEADER_FIELD, Wire.sizeUnlessZero(REVISION_FIELD, revision));
     }
 
-    /** The length of a read's answer before its header is filled in. */
+    /** The size of a read response before its header is filled in. */
     private static long unheaded(Bytes response, long responseBytes) {
         Bytes header = ProtoFields.bytes(response, HEADER_FIELD);
         if (header.isEmpty()) return responseBytes;

@@ -5,7 +5,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import io.binnacle.base.Bytes;
 
-/** Reads records of the backend that only this program or etcd writes: one that does not parse means corruption. */
+/** Parses backend records. Only this program or etcd writes them, so a parse failure means corruption. */
 final class Stored {
 
     private Stored() {}
@@ -19,12 +19,14 @@ final class Stored {
         }
     }
 
-    /** Says which record it is that does not parse. */
+    /** Creates an exception identifying the record that failed to parse. */
     static CorruptRecord damaged(String bucket, Bytes key, Exception why) {
         return new CorruptRecord(bucket, key, why);
     }
 
-    /** A record of the database does not parse. The member stops: going on would serve or replicate a wrong state. */
+    /**
+     * A database record cannot be parsed. The member stops, since continuing would serve or replicate incorrect state.
+     */
     static final class CorruptRecord extends IllegalStateException {
         private static final long serialVersionUID = 1L;
 

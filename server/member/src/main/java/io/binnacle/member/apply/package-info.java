@@ -1,9 +1,10 @@
 /**
- * Commands in log order on keys, leases, users, alarms and membership: same log, same state.
+ * Applies commands to keys, leases, users, alarms and membership in log order. The same log always produces the same
+ * state.
  *
- * <p>Entry point is {@code Applier}. Everything that changes state is called by the apply agent alone; what other
- * threads read is immutable ({@code AuthView}, the store's view) or safe for them ({@code Leases} says what). Nothing
- * here reads a clock, draws a random number or knows of a network; admission by local facts belongs to the services.
+ * <p>The entry point is {@code Applier}. Only the apply agent changes state. Anything other threads read is either
+ * immutable ({@code AuthView}, the store's view) or thread-safe ({@code Leases} documents which parts). Nothing here
+ * reads a clock, uses randomness or knows about the network; admission based on local state belongs in the services.
  */
 @NullMarked
 package io.binnacle.member.apply;

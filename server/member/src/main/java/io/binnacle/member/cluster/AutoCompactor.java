@@ -16,12 +16,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The agent that, on the leader, has the log compact the store. One of the core agents; a policy other than
- * {@link CompactionPolicy.Off} makes it work.
+ * The core agent that proposes store compactions on the leader. Active for any policy other than
+ * {@link CompactionPolicy.Off}.
  *
- * <p>A period is cut into steps of a tenth of it, at most of an hour; each step notes the revision, and the oldest note
- * that is a period old is what is compacted, first after a period and then each period or hour. Revisions are looked at
- * every five minutes.
+ * <p>Periodic mode samples the revision at steps of a tenth of the period or of an hour, whichever is shorter. It
+ * compacts to the oldest sample, which is one period old: first after one period, then every period or hour. Revision
+ * mode checks every five minutes.
  */
 public final class AutoCompactor implements Agent {
 
@@ -29,29 +29,29 @@ public final class AutoCompactor implements Agent {
     private static final long INTERVAL_NANOS_MAX = TimeUnit.HOURS.toNanos(1);
     private static final long REVISIONS_STEP_NANOS = TimeUnit.MINUTES.toNanos(5);
     private static final int STEPS = 10;
-    /** A step of less would do nothing but look; etcd does not come to rest below it. */
+    /** A shorter step would amount to busy polling, as it does in etcd. */
     private static final long STEP_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(1);
-    /** Notes kept: 11 years of steps of 6 minutes. */
+    /** Maximum samples kept: 11 years of 6-minute steps. */
     private static final int NOTES_MAX = 1_000_000;
 
-    /** One wait, one look. */
+    /** Alternates between waiting and checking whether a compaction is due. */
     private interface Schedule {
-        /** A wait begins at this revision. */
+        /** Called with the current revision when a wait begins. */
         void begun(long revision);
 
-        /** How long it is. */
+        /** The length of the wait. */
         long stepNanos();
 
         /** The revision to compact now, 0 for none; the store is at {@code revision}. */
         long due(long nowNanos, long revision);
 
-        /** It is compacted. */
+        /** Called after a successful compaction. */
         void compacted(long nowNanos, long revision);
 
         /** The name in log lines. */
         String name();
 
-        /** The field in log lines that says what is kept, and its value. */
+        /** The name and value of the retention field in log lines. */
         String keptField();
 
         Object kept();
@@ -62,16 +62,16 @@ public final class AutoCompactor implements Agent {
     private final @Nullable Schedule schedule;
     private long dueNanos;
     private boolean compacting;
-    /** What came of the compaction, until this agent has looked; told on whichever agent's thread. */
+    /** The compaction's outcome, until this agent consumes it. May be set from any agent's thread. */
     private volatile @Nullable Outcome outcome;
 
     private long revision;
     private long startedNanos;
 
     /**
-     * Of this member.
+     * Creates the compactor for a member.
      *
-     * @param text what a refusal is called in a log line
+     * @param text formats a refusal for logging
      */
     public AutoCompactor(LocalMember member, CompactionPolicy policy, Function<Refusal, String> text) {
         this.member = member;
@@ -163,7 +163,7 @@ public final class AutoCompactor implements Agent {
                 .log("completed auto " + now.name() + " compaction");
     }
 
-    /** Keeps what is younger than a period. */
+    /** Retains one period of history. */
     private static final class Periods implements Schedule {
         private final long periodNanos;
         private final long intervalNanos;
@@ -224,7 +224,7 @@ public final class AutoCompactor implements Agent {
         }
     }
 
-    /** Keeps this number of revisions. */
+    /** Retains a fixed number of revisions. */
     private static final class Revisions implements Schedule {
         private final long count;
         private long lastRevision;
@@ -235,7 +235,7 @@ public final class AutoCompactor implements Agent {
 
         @Override
         public void begun(long revision) {
-            // what counts is the revision at the end of the wait
+            // only the revision at the end of the wait matters
         }
 
         @Override

@@ -4,9 +4,7 @@ import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.rpc.Loop;
 import java.util.concurrent.TimeUnit;
 
-/**
- * The wait until this member has applied all that it knows to be committed, which a lagging one does not do in time.
- */
+/** Waits until this member has applied every entry it knows to be committed. Times out on a lagging member. */
 public final class CatchUp {
 
     private static final long LIMIT_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -21,8 +19,8 @@ public final class CatchUp {
     }
 
     /**
-     * Goes on with {@code then} when that is so, or with {@code late} after a second; to be called on the loop, as are
-     * both.
+     * Runs {@code then} once caught up, or {@code late} after one second. Call on the event loop; both callbacks also
+     * run there.
      */
     public static void await(LocalMember member, Loop loop, Runnable then, Runnable late) {
         CatchUp wait = new CatchUp(then, late);
@@ -35,7 +33,7 @@ public final class CatchUp {
             timer.cancel();
             wait.end(true);
         });
-        // too much waits there for it to be in time
+        // too backlogged to catch up in time
         if (!member.whenApplied(member.consensus().committed(), caughtUp)) {
             timer.cancel();
             late.run();

@@ -4,24 +4,24 @@ import io.binnacle.base.command.GoDuration;
 import io.binnacle.base.command.GoNumbers;
 import java.util.concurrent.TimeUnit;
 
-/** What history is kept when the member compacts by itself. */
+/** The history retention policy for auto-compaction. */
 public sealed interface CompactionPolicy {
 
-    /** Everything. */
+    /** Retains all history. */
     record Off() implements CompactionPolicy {}
 
-    /** What is younger than this; {@code nanos} may be below 0, and then nothing is. */
+    /** Retains history newer than this age. A negative {@code nanos} retains nothing. */
     record Periodic(long nanos) implements CompactionPolicy {}
 
-    /** The newest revisions, up to a number. */
+    /** Retains up to this many of the latest revisions. */
     record Revisions(long count) implements CompactionPolicy {}
 
     /**
-     * Reads a retention: a plain number counts hours or revisions, everything else is a duration, whose nanoseconds
-     * count as revisions where these are kept.
+     * Parses a retention. A plain number means hours or revisions. Anything else is a duration; in revision mode its
+     * nanoseconds are taken as the revision count.
      *
-     * @param byRevision whether the mode is {@code revision}, else {@code periodic}
-     * @throws GoNumbers.Malformed with Go's text if it is neither
+     * @param byRevision true for {@code revision} mode, false for {@code periodic}
+     * @throws GoNumbers.Malformed with Go's message if the value is neither a number nor a duration
      */
     static CompactionPolicy of(boolean byRevision, String retention) throws GoNumbers.Malformed {
         long amount = amount(byRevision, retention);
@@ -29,7 +29,7 @@ public sealed interface CompactionPolicy {
         return byRevision ? new Revisions(amount) : new Periodic(amount);
     }
 
-    /** The retention as the start line shows it, where revisions count as nanoseconds. */
+    /** The retention as shown in the startup log line, which treats revisions as nanoseconds. */
     default long nanos() {
         return switch (this) {
             case Off() -> 0;

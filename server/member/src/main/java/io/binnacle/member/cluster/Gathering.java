@@ -2,20 +2,20 @@ package io.binnacle.member.cluster;
 
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Continues once this number of answers has arrived, on the thread of the last one. Safe for all threads. */
+/** Runs a callback after a given number of responses, on the thread that delivers the last one. Thread-safe. */
 final class Gathering {
 
     private final AtomicInteger missing;
     private final Runnable then;
 
-    /** Waits for {@code answers}; for none there is nothing to wait for, and it goes on at once. */
+    /** Expects {@code answers} responses. If that is zero, the callback runs immediately. */
     Gathering(int answers, Runnable then) {
         this.missing = new AtomicInteger(answers);
         this.then = then;
         if (answers == 0) then.run();
     }
 
-    /** Another one. */
+    /** Records one response. */
     void arrived() {
         if (missing.decrementAndGet() == 0) then.run();
     }

@@ -13,16 +13,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What follows from the hashes that members have of their keys: who is damaged. Hashes can be compared only when they
- * were taken at one revision and with one compact revision.
+ * Identifies corrupted members by comparing their key hashes. Hashes are comparable only if taken at the same revision
+ * and compact revision.
  *
- * @param self the member that compares, the leader but at its start
+ * @param self the member doing the comparison; the leader, except in the startup check
  */
 record HashComparison(long self) {
 
     private static final Logger LOG = LoggerFactory.getLogger(HashComparison.class);
 
-    /** At a member's start, before it serves anybody: whether another member has other keys. */
+    /** The startup check, run before serving: whether any peer's keys differ from ours. */
     boolean differsAtStart(KeysHash own, List<PeerHash> peers) {
         boolean differs = false;
         for (PeerHash peer : peers) {
@@ -72,10 +72,10 @@ record HashComparison(long self) {
     }
 
     /**
-     * The leader's regular look: its own hash, those of the others at that revision, and its own again when it was sure
-     * to lead.
+     * The leader's periodic check. Compares its own hash, the peers' hashes at that revision, and a second local hash
+     * taken after confirming leadership.
      *
-     * @return the first member found damaged, null if none is
+     * @return the first corrupted member found, or null if there is none
      */
     @Nullable
     Long damagedPeer(KeysHash first, List<PeerHash> peers, KeysHash second) {
@@ -104,7 +104,7 @@ record HashComparison(long self) {
         return damaged;
     }
 
-    /** Nobody can be ahead of a leader that was sure to lead after they answered. */
+    /** No peer can be ahead of a leader that confirmed its leadership after the peer responded. */
     private static boolean isDamaged(KeysHash first, Member peer, KeysHash theirs, KeysHash second) {
         String id = Member.hex(peer.id());
         boolean damaged = false;
@@ -137,16 +137,16 @@ record HashComparison(long self) {
         return damaged;
     }
 
-    /** What the hashes that one compaction took on all members say. */
+    /** The result of comparing one compaction's hashes across all members. */
     sealed interface Verdict {
 
-        /** All members have the same. */
+        /** All hashes match. */
         record Consistent() implements Verdict {}
 
-        /** Not all could be compared, and those that could have the same: an older compaction may say more. */
+        /** Some hashes could not be compared and the rest match. An older compaction may be conclusive. */
         record Unclear() implements Verdict {}
 
-        /** These members differ from a majority; 0 stands for whoever it is where no majority has the same. */
+        /** These members differ from the majority. Without a majority, id 0 denotes an unidentified member. */
         record Damaged(List<Long> members) implements Verdict {}
     }
 
@@ -194,7 +194,7 @@ record HashComparison(long self) {
                 .log("Skipped peer's hash");
     }
 
-    /** Whatever a majority of the members has is right. */
+    /** The majority's hash is considered correct. */
     private Verdict judge(KeysHash own, Map<Integer, List<Long>> byHash, int members) {
         int quorum = members / 2 + 1;
         Integer right = null;

@@ -21,7 +21,7 @@ final class HashHttp {
 
     private static final Logger LOG = LoggerFactory.getLogger(HashHttp.class);
     private static final int BODY_BYTES_MAX = 64 * 1024;
-    /** Members that start together ask each other at the same time. */
+    /** Members that start together query each other concurrently. */
     private static final int AT_ONCE_MAX = 2;
 
     private static final int WAITING_MAX = 64;
@@ -66,7 +66,7 @@ final class HashHttp {
         if (!taken) PeerHttp.error(exchange, 503, "too many requests");
     }
 
-    /** The revision asked for, 0 where none is named; null if the body is no valid question. */
+    /** The requested revision; 0 if unspecified, null if the body is invalid. */
     private static @Nullable Long revisionOf(Bytes body) {
         try {
             Json question = Json.parse(body);
@@ -109,7 +109,7 @@ final class HashHttp {
         }
     }
 
-    /** Fields that are zero are left out. */
+    /** Zero-valued fields are omitted. */
     private static Bytes json(int hash, long revision, long compacted, long current) {
         StringBuilder json =
                 new StringBuilder("{\"header\":{\"revision\":").append(current).append('}');

@@ -24,9 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The agent that, on the leader, compares the keys of all members by their hashes and raises the alarm for a member
- * whose keys are others: all keys ({@code --corrupt-check-time}), or what compactions have hashed in passing (feature
- * CompactHashCheck). One of the core agents; what reads the whole store runs elsewhere.
+ * The core agent that compares all members' key hashes on the leader and raises an alarm for a member that differs. It
+ * checks either all keys ({@code --corrupt-check-time}) or the hashes computed during compactions (feature
+ * CompactHashCheck). Full store scans are offloaded.
  */
 public final class HashMonitor implements Agent {
 
@@ -44,14 +44,14 @@ public final class HashMonitor implements Agent {
     private long compactionsDueNanos;
     private boolean checkingKeys;
     private boolean checkingCompactions;
-    /** Compactions up to this revision were found alike on all members. */
+    /** Compactions up to this revision have been verified to match on all members. */
     private long checkedRevision;
 
     /**
-     * Of this member.
+     * Creates the monitor for a member.
      *
-     * @param keysNanos the time between two comparisons of all keys, 0 for never
-     * @param compactionsNanos the time between two comparisons of compactions, 0 for never
+     * @param keysNanos interval between checks of all keys, 0 to disable
+     * @param compactionsNanos interval between compaction hash checks, 0 to disable
      */
     public HashMonitor(
             LocalMember member, OtherMembers others, Offload offload, long keysNanos, long compactionsNanos) {
@@ -109,7 +109,7 @@ public final class HashMonitor implements Agent {
         return keysNanos == 0 || compactionsDueNanos - keysDueNanos < 0 ? compactionsDueNanos : keysDueNanos;
     }
 
-    /** Goes on as this agent. */
+    /** Queues a task to run on this agent. */
     private void tell(Runnable told) {
         Check.that(inbox.offer(told), "more answers than questions");
         member.wakeCore();
@@ -123,7 +123,7 @@ public final class HashMonitor implements Agent {
         });
     }
 
-    /** Only who leads after the others have answered can say that nobody may be ahead. */
+    /** Confirms leadership after the peers have responded; only then is it certain that none may be ahead. */
     private void lookAgain(KeysHash first, List<PeerHash> peers) {
         member.readBarrier(new LinearizableRead() {
             @Override
@@ -146,7 +146,7 @@ public final class HashMonitor implements Agent {
         });
     }
 
-    /** The hash of all keys here and now. Reads the whole store: not for an agent. */
+    /** Hashes all local keys at the current revision. Scans the whole store, so do not call from an agent. */
     static KeysHash ownHash(LocalMember member) {
         return switch (member.hash(0)) {
             case HashAnswer.Hash(int hash, long revision, long compacted, long current) ->

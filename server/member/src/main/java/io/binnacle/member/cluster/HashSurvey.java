@@ -12,10 +12,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Asks all other members at once for the hash of their keys at a revision. Safe for all threads; the answer comes on
- * any.
- */
+/** Requests the key hash at a revision from all peers in parallel. Thread-safe; the callback may run on any thread. */
 final class HashSurvey {
 
     private static final Logger LOG = LoggerFactory.getLogger(HashSurvey.class);
@@ -28,10 +25,10 @@ final class HashSurvey {
         this.others = others;
     }
 
-    /** What a member said. */
+    /** A peer's response. */
     record PeerHash(Member peer, Reply<KeysHash> reply) {}
 
-    /** Tells what they said, by ascending id. */
+    /** Passes the responses to the callback in ascending member id order. */
     void ask(long revision, Consumer<List<PeerHash>> then) {
         List<Member> asked = new ArrayList<>();
         for (Member each : member.membership().members()) {

@@ -22,7 +22,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Asks other members over their peer ports. Safe for all threads. */
+/** Sends requests to other members' peer ports. Thread-safe. */
 public final class HttpMembers implements OtherMembers {
 
     private static final Metadata PROTOBUF = Metadata.of("Content-Type", "application/protobuf");
@@ -30,13 +30,13 @@ public final class HttpMembers implements OtherMembers {
     private final PeerCalls calls;
     private final long clusterId;
 
-    /** Of a member of this cluster. */
+    /** Creates a client for a member of the given cluster. */
     public HttpMembers(PeerCalls calls, long clusterId) {
         this.calls = calls;
         this.clusterId = clusterId;
     }
 
-    /** Reads an answer; what it throws says that it cannot be used. */
+    /** Parses a response; throws if it is unusable. */
     private interface Reading<T> {
         Reply<T> of(Answered answer) throws IOException;
     }
@@ -118,7 +118,7 @@ public final class HttpMembers implements OtherMembers {
                 number(hash.get("hash_revision"))));
     }
 
-    /** Fields that are zero are left out. */
+    /** Zero-valued fields are omitted. */
     private static long number(Json field) {
         return Objects.requireNonNullElse(field.whole(), 0L);
     }
@@ -147,7 +147,7 @@ public final class HttpMembers implements OtherMembers {
         if (answer.status() == 412 && text.contains("membership: can only promote a learner member")) {
             return new Reply.Refused<>(Refusal.MEMBER_NOT_LEARNER);
         }
-        // of who is known here by a certificate, which cannot be passed on, only the leader can take it
+        // a client certificate cannot be forwarded, so such a client must call the leader
         if (answer.status() == 403) {
             return new Reply.Refused<>(
                     text.contains("invalid auth token") ? Refusal.INVALID_AUTH_TOKEN : Refusal.NOT_LEADER);
@@ -157,9 +157,9 @@ public final class HttpMembers implements OtherMembers {
     }
 
     /**
-     * Members as the peer port lists them.
+     * Parses a member list in the peer port's format.
      *
-     * @throws IOException if it is not such a list
+     * @throws IOException if the JSON is not a member list
      */
     public static List<Member> members(Bytes json) throws IOException {
         Json list = Json.parse(json);

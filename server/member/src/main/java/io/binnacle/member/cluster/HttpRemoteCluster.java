@@ -19,10 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Asks members of a cluster over their peer ports before this member is one of them. On the thread that starts the
- * member, which waits.
- */
+/** Queries a cluster through its peer ports before this member has joined it. Blocks the startup thread. */
 public final class HttpRemoteCluster implements RemoteCluster {
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpRemoteCluster.class);
@@ -31,7 +28,7 @@ public final class HttpRemoteCluster implements RemoteCluster {
 
     private final PeerCalls calls;
 
-    /** Through these. */
+    /** Sends requests through the given client. */
     public HttpRemoteCluster(PeerCalls calls) {
         this.calls = calls;
     }
@@ -97,7 +94,7 @@ public final class HttpRemoteCluster implements RemoteCluster {
             }
             if (System.nanoTime() > deadline) return RemoteCluster.super.resolved(peerUrls);
             try {
-                TimeUnit.SECONDS.sleep(1); // between two questions to the name server
+                TimeUnit.SECONDS.sleep(1); // between DNS lookups
             } catch (InterruptedException interrupted) {
                 Thread.currentThread().interrupt();
                 return RemoteCluster.super.resolved(peerUrls);
@@ -157,7 +154,7 @@ public final class HttpRemoteCluster implements RemoteCluster {
         LOG.atWarn().addKeyValue("address", address).addKeyValue("error", why).log("failed to reach the peer URL");
     }
 
-    /** One request, waited for. */
+    /** Makes one blocking request. */
     private PeerAnswer get(String url, String path, long timeoutNanos) {
         CompletableFuture<PeerAnswer> answer = new CompletableFuture<>();
         calls.call(List.of(url), "GET", path, Metadata.EMPTY, Bytes.EMPTY, timeoutNanos, answer::complete);

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The comparison of keys with the other members that a member makes when it starts again, before its agents run and
- * before it serves anybody (feature InitialCorruptCheck). On the thread that starts the member, which it holds up.
+ * Compares a restarting member's keys with those of its peers before its agents run and before it serves clients
+ * (feature InitialCorruptCheck). Blocks the startup thread.
  */
 public final class InitialHashCheck {
 
@@ -24,9 +24,9 @@ public final class InitialHashCheck {
     private InitialHashCheck() {}
 
     /**
-     * Compares.
+     * Runs the check.
      *
-     * @throws StartError if another member has other keys
+     * @throws StartError if a peer's keys differ
      */
     public static void run(LocalMember member, OtherMembers others) throws StartError, InterruptedException {
         String id = Member.hex(member.id());
@@ -46,7 +46,7 @@ public final class InitialHashCheck {
         LOG.atInfo().addKeyValue("local-member-id", id).log("initial corruption checking passed; no corruption");
     }
 
-    /** Members that do not answer hold nothing up. */
+    /** Unresponsive members do not prevent startup. */
     private static List<PeerHash> await(CompletableFuture<List<PeerHash>> answers, long limitNanos)
             throws InterruptedException {
         try {

@@ -10,18 +10,18 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks whoever leads, again and again while there is no leader or no answer, for as long as a request may take. Safe
- * for all threads; answers come on the loop given.
+ * Sends requests to the current leader, retrying up to the request timeout while there is no leader or no response.
+ * Thread-safe; callbacks run on the given event loop.
  */
 public final class LeaderCalls {
 
-    /** Between two attempts, so that a leader that refuses connections is not flooded. */
+    /** Delay between attempts, to avoid flooding a leader that refuses connections. */
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final LocalMember member;
     private final OtherMembers others;
 
-    /** Of this member. */
+    /** Sends requests on behalf of the given member. */
     public LeaderCalls(LocalMember member, OtherMembers others) {
         this.member = member;
         this.others = others;

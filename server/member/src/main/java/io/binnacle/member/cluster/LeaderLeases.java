@@ -16,22 +16,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Renewals and remaining times of leases, which only the leader knows: here where this member leads, else by asking the
- * one that does. To be called on the loop given; answers come on it, once.
+ * Lease renewals and TTL queries, which only the leader can serve: handled locally on the leader, otherwise forwarded
+ * to it. Call on the given event loop; each callback runs once, on that loop.
  */
 public final class LeaderLeases {
 
     private final LocalMember member;
     private final LeaderCalls leader;
 
-    /** Of this member. */
+    /** Serves lease requests for the given member. */
     public LeaderLeases(LocalMember member, LeaderCalls leader) {
         this.member = member;
         this.leader = leader;
     }
 
     /**
-     * Gives a lease its whole time again; how many seconds that is. One that is gone or expired is refused as not
+     * Resets a lease to its full TTL and reports that TTL in seconds. A missing or expired lease is rejected as not
      * found.
      */
     public void renew(Loop loop, long id, Consumer<Reply<Long>> then) {
@@ -47,8 +47,8 @@ public final class LeaderLeases {
     }
 
     /**
-     * Goes on with {@code then}, on the loop, unless this member was held up and leads no more without knowing: then
-     * with {@code refused}. What such a member says of leases may be over, and what it promises will not be kept.
+     * Runs {@code then} on the event loop, or {@code refused} if this member stalled and lost leadership without
+     * noticing. Such a member's lease state may be stale, and its renewals would not take effect.
      */
     static void whenSure(LocalMember member, Loop loop, Runnable then, Runnable refused) {
         if (member.leadsSurely() || !member.consensus().leadership().local()) {
@@ -76,7 +76,7 @@ public final class LeaderLeases {
         CatchUp.await(
                 member,
                 loop,
-                () -> renewKnown(loop, id, then), // its grant may be on its way
+                () -> renewKnown(loop, id, then), // the grant may not be applied yet
                 () -> then.accept(new Reply.Refused<>(Refusal.TIMEOUT_WAIT_APPLIED)));
     }
 
@@ -91,7 +91,8 @@ public final class LeaderLeases {
                         id,
                         () -> renewKnown(loop, id, then),
                         why -> then.accept(new Reply.Refused<>(why)));
-            case Leases.Renewal.Expired(Lease lease) -> // until it is revoked, or another leads and may have renewed it
+            // wait for revocation, or for a new leader that may have renewed it
+            case Leases.Renewal.Expired(Lease lease) ->
                 RevocationWait.await(
                         lease,
                         loop,
@@ -103,8 +104,8 @@ public final class LeaderLeases {
     }
 
     /**
-     * Gives a lease its whole time again, if this member leads. Only who leads knows that there is none, since its
-     * grant may be in entries that another has not applied.
+     * Resets a lease to its full TTL if this member is the leader. Only the leader can report a lease as missing, since
+     * other members may not have applied its grant yet.
      */
     static Leases.Renewal renewHere(LocalMember member, long id) {
         Leases.Renewal renewal = member.leases().renew(id, member.clock().nanoTime());
@@ -114,8 +115,8 @@ public final class LeaderLeases {
     }
 
     /**
-     * Goes on with {@code then} once no leader to come knows of a checkpoint of the lease, or with {@code refused}; on
-     * the loop.
+     * Clears the lease's checkpoint so that no future leader sees it, then runs {@code then}, or {@code refused} on
+     * failure. Both run on the event loop.
      */
     static void forgetCheckpoint(LocalMember member, Loop loop, long id, Runnable then, Consumer<Refusal> refused) {
         member.proposals()
@@ -131,7 +132,7 @@ public final class LeaderLeases {
                         }));
     }
 
-    /** How long a lease still lives; one that is gone is refused as not found. */
+    /** Reports a lease's remaining TTL. A missing lease is rejected as not found. */
     public void times(Loop loop, long id, boolean keys, Consumer<Reply<LeaseTimes>> then) {
         if (!member.consensus().leadership().local()) {
             leader.leaseTimes(loop, id, keys, then);
@@ -149,11 +150,11 @@ public final class LeaderLeases {
     }
 
     /**
-     * How long a lease still lives, as this member knows it. That there is none is refused as a change of leaders where
-     * this one does not lead, for the same reason as in {@link #renewHere}.
+     * Returns a lease's remaining TTL from local state. On a non-leader, a missing lease is reported as a leader
+     * change, for the same reason as in {@link #renewHere}.
      */
     static Reply<LeaseTimes> timesHere(LocalMember member, long id, boolean keys) {
-        // looked at first: it has applied all entries of those that led before
+        // read first: a primary has applied all entries of earlier leaders
         boolean primary = member.leases().primary();
         Lease lease = member.leases().find(id);
         if (lease == null) {
@@ -163,7 +164,8 @@ public final class LeaderLeases {
         List<Bytes> attached = keys ? List.copyOf(lease.keys()) : List.of();
         long left = TimeUnit.NANOSECONDS.toSeconds(
                 lease.remainingNanos(member.clock().nanoTime()));
-        // Looked at last: a leader that was deposed meanwhile has stopped all expiry, so the time says nothing.
+        // Checked last: a leader deposed in the meantime has suspended expiry, which makes the remaining time
+        // meaningless.
         if (!member.leases().primary()) return new Reply.Refused<>(Refusal.LEADER_CHANGED);
         return new Reply.Got<>(new LeaseTimes(left, lease.ttlSeconds(), attached));
     }

@@ -9,14 +9,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Hands the leadership of a member that stops to the voter that has been connected longest. */
+/** On shutdown, transfers leadership to the voter that has been connected longest. */
 public final class LeadershipHandover {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipHandover.class);
 
     private final LocalMember member;
 
-    /** Of this member; before its agents run. */
+    /** Must be created before the member's agents run. */
     public LeadershipHandover(LocalMember member) {
         this.member = member;
         member.onLeadership(this::changed);
@@ -27,11 +27,11 @@ public final class LeadershipHandover {
     }
 
     /**
-     * Hands over if this member leads others, and waits for that, up to the request timeout. On the thread that stops
-     * the member.
+     * Transfers leadership if this member leads other voters, waiting up to the request timeout. Runs on the thread
+     * that stops the member.
      */
     public void run() {
-        if (member.membership().member(member.id()) == null) return; // removed, or never one of them
+        if (member.membership().member(member.id()) == null) return; // removed, or never joined
         long leader = member.consensus().leadership().leader();
         if (!member.consensus().leadership().local()) {
             log("skipped leadership transfer; local server is not leader", leader);

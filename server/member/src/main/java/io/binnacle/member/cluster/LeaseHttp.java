@@ -21,7 +21,7 @@ import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.Metadata;
 import java.util.function.Consumer;
 
-/** {@code /leases} and {@code /leases/internal}: what followers ask the leader about leases. */
+/** Serves {@code /leases} and {@code /leases/internal}: lease requests that followers forward to the leader. */
 final class LeaseHttp {
 
     private static final int BODY_BYTES_MAX = 64 * 1024;
@@ -59,7 +59,7 @@ final class LeaseHttp {
                         },
                         _ -> {
                             if (!exchange.ended()) {
-                                PeerHttp.error(exchange, 400, NOT_PRIMARY); // the caller has to ask again
+                                PeerHttp.error(exchange, 400, NOT_PRIMARY); // the caller must retry
                             }
                         });
             case Leases.Renewal.Expired(Lease lease) -> whenRevoked(exchange, lease);
@@ -67,14 +67,14 @@ final class LeaseHttp {
         }
     }
 
-    /** A lease that has expired is gone once it is revoked; where that takes too long, the caller has to ask again. */
+    /** An expired lease counts as gone only once it is revoked. If that takes too long, the caller must retry. */
     private void whenRevoked(HttpExchange exchange, Lease lease) {
         RevocationWait.await(
                 lease,
                 exchange.loop(),
                 member.setup().requestTimeoutNanos(),
                 () -> {
-                    if (!exchange.ended()) renew(exchange, lease.id()); // it is gone, or another leads
+                    if (!exchange.ended()) renew(exchange, lease.id()); // revoked, or the leader changed
                 },
                 () -> {
                     if (!exchange.ended()) PeerHttp.error(exchange, 400, NOT_PRIMARY);
@@ -113,7 +113,7 @@ final class LeaseHttp {
         }
     }
 
-    /** Reads the message and waits until this member has applied what it knows to be committed. */
+    /** Reads the message and waits until this member has applied every entry it knows to be committed. */
     private <T extends MessageLite> void read(HttpExchange exchange, Parser<T> parser, Consumer<T> then) {
         if (!exchange.method().equals("POST")) {
             PeerHttp.error(exchange, 405, "Method Not Allowed");

@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/** The agent that writes what changes in the membership into the log for operators. One of the core agents. */
+/** The core agent that logs membership changes for operators. */
 public final class MembershipLog implements Agent {
 
     private static final Logger LOG = LoggerFactory.getLogger(MembershipLog.class);
@@ -18,7 +18,7 @@ public final class MembershipLog implements Agent {
     private final LocalMember member;
     private Membership.State seen;
 
-    /** Of this member; tells at once what was found in its database. */
+    /** Immediately logs the membership recovered from the member's database. */
     public MembershipLog(LocalMember member) {
         this.member = member;
         this.seen = member.membership();

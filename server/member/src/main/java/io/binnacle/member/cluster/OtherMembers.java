@@ -6,47 +6,47 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What members ask of each other outside the log: over HTTP between processes ({@link HttpMembers}), directly in a
- * simulator. Nothing blocks; each question is answered once, on any thread, within its time and a little.
+ * Requests between members that bypass the Raft log: over HTTP between processes ({@link HttpMembers}), or direct calls
+ * in the simulator. Non-blocking; each callback runs once, on any thread, at the latest shortly after the timeout.
  */
 public interface OtherMembers {
 
     /**
-     * What a member says of versions.
+     * The versions a member reports.
      *
-     * @param server that of its program
-     * @param cluster that of the cluster as it knows it, {@code not_decided} before there is one
+     * @param server its binary's version
+     * @param cluster its view of the cluster version, or {@code not_decided} if there is none yet
      */
     record Versions(String server, String cluster) {}
 
     /**
      * A member's hash of the keys at a revision.
      *
-     * @param current its revision when it answered
-     * @param compacted the compact revision that the hash was taken with, -1 before the first
+     * @param current the member's revision when it responded
+     * @param compacted the compact revision used for the hash, -1 before the first compaction
      */
     record KeysHash(long current, int hash, long compacted, long revision) {}
 
     /**
-     * A lease as the leader knows it.
+     * The leader's view of a lease.
      *
-     * @param ttlSeconds left of it
-     * @param keys attached to it, if they were asked for
+     * @param ttlSeconds remaining TTL
+     * @param keys attached keys, if requested
      */
     record LeaseTimes(long ttlSeconds, long grantedSeconds, List<io.binnacle.base.Bytes> keys) {}
 
-    /** Which versions a member runs. */
+    /** Fetches a member's versions. */
     void versions(Member of, long timeoutNanos, Consumer<Reply<Versions>> then);
 
-    /** The hash of its keys at a revision, at its newest for 0; refused where that is compacted or in the future. */
+    /** Fetches a member's key hash at a revision, 0 meaning the latest. Rejected for a compacted or future revision. */
     void hashKv(Member of, long revision, long timeoutNanos, Consumer<Reply<KeysHash>> then);
 
-    /** Has the leader give a learner a vote; {@code token} are the client's credentials, null for none. */
+    /** Asks the leader to promote a learner. {@code token} is the client's auth token, or null. */
     void promote(Member leader, long id, @Nullable String token, long timeoutNanos, Consumer<Reply<List<Member>>> then);
 
-    /** Has the leader renew a lease; what it has left then, in seconds. */
+    /** Asks the leader to renew a lease. The result is the new TTL in seconds. */
     void renewLease(Member leader, long id, long timeoutNanos, Consumer<Reply<Long>> then);
 
-    /** Asks the leader how long a lease still lives. */
+    /** Asks the leader for a lease's remaining TTL. */
     void leaseTimes(Member leader, long id, boolean keys, long timeoutNanos, Consumer<Reply<LeaseTimes>> then);
 }

@@ -6,11 +6,11 @@ import io.binnacle.rpc.Metadata;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** HTTP requests to other members. Nothing blocks; each is answered once, on any thread. */
+/** HTTP requests to other members. Non-blocking; each callback runs once, on any thread. */
 @FunctionalInterface
 public interface PeerCalls {
 
-    /** Tries the URLs in turn until one answers, whatever the status; within the time in all. */
+    /** Tries the URLs in turn until one responds with any status. The timeout covers all attempts. */
     void call(
             List<String> urls,
             String method,

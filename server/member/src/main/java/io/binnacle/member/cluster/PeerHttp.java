@@ -18,10 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * What a peer port answers besides raft's own messages: members, versions, promotion, hashes and leases
- * (conformance/http.tsv).
- */
+/** The peer port's non-Raft endpoints: members, versions, promotion, hashes and leases (conformance/http.tsv). */
 public final class PeerHttp {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerHttp.class);
@@ -36,11 +33,11 @@ public final class PeerHttp {
     private final LeaseHttp leases;
 
     /**
-     * The answers of a member.
+     * Creates the handlers for a member.
      *
-     * @param texts the words of a refusal, as clients get them
-     * @param permission whether these credentials, null for none, are an administrator's; null if so
-     * @param offload runs what reads the whole database
+     * @param texts maps a refusal to its client-facing message
+     * @param permission checks a token (null for none) for admin permission; returns null if granted
+     * @param offload runs full database scans
      */
     public PeerHttp(
             LocalMember member,
@@ -56,7 +53,7 @@ public final class PeerHttp {
         this.leases = new LeaseHttp(member);
     }
 
-    /** All of it, and {@code otherwise} for what is not part of it. */
+    /** Routes these endpoints and passes all other requests to {@code otherwise}. */
     public HttpHandler routes(HttpHandler otherwise) {
         return HttpRoutes.builder(otherwise)
                 .exact(
@@ -74,7 +71,7 @@ public final class PeerHttp {
                 .build();
     }
 
-    /** What this member says of versions, on any port. */
+    /** This member's version response, the same on every port. */
     public static Bytes versions(LocalMember member) {
         SemVer cluster = member.membership().clusterVersion();
         return Bytes.utf8("{\"etcdserver\":\"" + SemVer.SERVER + "\",\"etcdcluster\":\""
@@ -116,7 +113,7 @@ public final class PeerHttp {
         return headers.add("X-Etcd-Cluster-Id", Member.hex(member.clusterId())).build();
     }
 
-    /** An error in words, as Go's HTTP library writes them. */
+    /** Sends a plain-text error in the format of Go's HTTP library. */
     static void error(HttpExchange exchange, int status, String text) {
         exchange.respond(
                 status,
@@ -179,7 +176,7 @@ public final class PeerHttp {
         }
     }
 
-    /** Why a learner was not promoted in the words of members, which are not always those for clients. */
+    /** The peer-facing message for a rejected promotion, which can differ from the client-facing one. */
     public static String promotionText(Refusal why, Function<Refusal, String> texts) {
         return switch (why) {
             case MEMBER_NOT_FOUND -> "membership: ID not found";

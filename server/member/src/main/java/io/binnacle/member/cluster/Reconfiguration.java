@@ -23,13 +23,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adds, removes, moves and promotes members: what can be judged before, in etcd's order, then an entry in the log.
- * Answers come once, on any thread. Safe for all threads.
+ * Adds, removes, updates and promotes members: runs the prechecks in etcd's order, then proposes a log entry. Each
+ * callback runs once, on any thread. Thread-safe.
  */
 public final class Reconfiguration {
 
     private static final Logger LOG = LoggerFactory.getLogger(Reconfiguration.class);
-    /** How much of the leader's log a learner must have, in tenths, to get a vote. */
+    /** Fraction of the leader's log, in tenths, that a learner needs for promotion. */
     private static final long READY_TENTHS = 9;
 
     private final LocalMember member;
@@ -38,34 +38,37 @@ public final class Reconfiguration {
     private final LongAdder promotions = new LongAdder();
     private final Map<Refusal, LongAdder> refusedPromotions = new ConcurrentHashMap<>();
 
-    /** Of this member; {@code strict} as {@code --strict-reconfig-check}. */
+    /** {@code strict} corresponds to {@code --strict-reconfig-check}. */
     public Reconfiguration(LocalMember member, LeaderCalls leader, boolean strict) {
         this.member = member;
         this.leader = leader;
         this.strict = strict;
     }
 
-    /** What became of a change. */
+    /** The outcome of a membership change. */
     public sealed interface Result {
 
-        /** It is in force here; the members afterwards. */
+        /** The change has been applied locally; holds the resulting members. */
         record Changed(List<Member> members) implements Result {}
 
         /** Nothing changed, as far as this member knows. */
         record Refused(Refusal why) implements Result {}
     }
 
-    /** Who is told what became of a change. */
+    /** Receives the outcome of a change. */
     @FunctionalInterface
     public interface Caller extends Consumer<Result> {
 
-        /** Whether it still waits; a change that has not entered the log is given up without. Any thread. */
+        /**
+         * Whether the caller is still waiting. If not, a change that is not yet in the log is dropped. May be called
+         * from any thread.
+         */
         default boolean wanted() {
             return true;
         }
     }
 
-    /** The member that a request to add one describes; null if its URLs are none. */
+    /** Builds the member described by an add request; null if the URLs are invalid. */
     public @Nullable Member newcomer(List<String> peerUrls, boolean learner) {
         List<String> urls = urlsOf(peerUrls);
         if (urls == null) return null;
@@ -73,16 +76,16 @@ public final class Reconfiguration {
         return new Member(MemberIds.added(urls, seconds), urls, learner, "", List.of());
     }
 
-    /** The URLs as they are stored; null if there is none or one of them is no URL of a member. */
+    /** The URLs in stored form; null if the list is empty or contains an invalid member URL. */
     private static @Nullable List<String> urlsOf(List<String> texts) {
         try {
             return texts.isEmpty() ? null : MemberUrl.sorted(texts);
         } catch (MemberUrl.Invalid _) {
-            return null; // the caller says so to the client
+            return null; // the caller reports this to the client
         }
     }
 
-    /** Adds a member; {@code deadlineNanos} is when the caller stops waiting, here as below on this member's clock. */
+    /** Adds a member. Here and below, {@code deadlineNanos} is the caller's deadline on this member's clock. */
     public void add(Member newcomer, long deadlineNanos, Caller then) {
         Refusal refusal = strict ? check().mayAdd(newcomer.learner()) : null;
         if (refusal != null) {
@@ -107,7 +110,7 @@ public final class Reconfiguration {
                 then);
     }
 
-    /** Removes a member, this one perhaps. */
+    /** Removes a member, possibly this one. */
     public void remove(long id, long deadlineNanos, Caller then) {
         Refusal refusal = strict ? check().mayRemove(id) : null;
         if (refusal != null) {
@@ -127,8 +130,8 @@ public final class Reconfiguration {
     }
 
     /**
-     * Moves a member to other peer URLs, which are kept in the order given. What no member could dial is refused, since
-     * it would end every etcd process that applies it; about itself alone a member may say anything.
+     * Updates a member's peer URLs, preserving their order. URLs that cannot be dialled are rejected, since they would
+     * crash every etcd process that applies the change. A cluster's only member may set any value.
      */
     public void update(long id, List<String> peerUrls, long deadlineNanos, Caller then) {
         Membership.State cluster = member.membership();
@@ -147,11 +150,11 @@ public final class Reconfiguration {
     }
 
     /**
-     * Gives a learner a vote. Only the leader knows how far its log is, so it is asked, for up to the request timeout,
-     * if that is another.
+     * Promotes a learner to a voter. Only the leader knows the learner's progress, so other members forward the
+     * request, trying for up to the request timeout.
      *
-     * @param loop on which this is called, and which waits
-     * @param token credentials to pass on, null for none
+     * @param loop the calling event loop, which awaits the result
+     * @param token auth token to forward, or null
      */
     public void promote(Loop loop, long id, @Nullable String token, long deadlineNanos, Caller then) {
         Consumer<Result> here = result -> {
@@ -189,7 +192,7 @@ public final class Reconfiguration {
         return promotions.sum();
     }
 
-    /** How many promotions it has refused as leader, by why. */
+    /** How many promotions this member has rejected as leader, by reason. */
     public Map<Refusal, Long> refusedPromotions() {
         Map<Refusal, Long> counts = new EnumMap<>(Refusal.class);
         refusedPromotions.forEach((why, count) -> counts.put(why, count.sum()));
@@ -219,7 +222,7 @@ public final class Reconfiguration {
         return refusal;
     }
 
-    /** The form of a promotion in the log. */
+    /** Encodes a promotion for the Raft log. */
     private static Bytes promotionOf(long id) {
         return Bytes.utf8("{\"id\":" + Long.toUnsignedString(id) + ",\"peerURLs\":null,\"isPromote\":true}");
     }

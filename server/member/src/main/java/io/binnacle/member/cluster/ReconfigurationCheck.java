@@ -8,32 +8,32 @@ import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code --strict-reconfig-check} asks before a change of the membership goes into the log: that enough members
- * have started, and enough have been connected for a while, to keep a quorum afterwards. Facts of one moment, of one
- * member.
+ * The checks that {@code --strict-reconfig-check} runs before a membership change is proposed: enough members must have
+ * started, and enough must have been connected for a while, to keep a quorum afterwards. Reflects one member's view at
+ * one point in time.
  *
  * @param cluster the members
- * @param self this member, which is always connected to itself
- * @param activeSince since when a member has been connected, {@link Transport#INACTIVE} if it is not
- * @param nowNanos the moment, on the same clock
+ * @param self this member, which always counts as connected
+ * @param activeSince the time since which a member has been connected, or {@link Transport#INACTIVE} if it is not
+ * @param nowNanos the current time on the same clock
  */
 record ReconfigurationCheck(Membership.State cluster, long self, LongUnaryOperator activeSince, long nowNanos) {
 
-    /** For how long a member must have been connected to count. */
+    /** How long a member must have been connected to count as healthy. */
     static final long HEALTHY_NANOS = 5_000_000_000L;
 
-    /** Whether a voter or a learner may be added; null if so. */
+    /** Returns why a voter or learner cannot be added, or null if it can. */
     @Nullable
     Refusal mayAdd(boolean learner) {
         int voters = cluster.voters();
         int started = started(0);
         boolean secondOfTwo = voters == 1 && started == 1;
         if (!learner && !secondOfTwo && started < quorum(voters + 1)) return Refusal.NOT_ENOUGH_STARTED;
-        // The newcomer counts as absent; a member alone may always be joined.
+        // The new member counts as disconnected. A single-voter cluster may always grow.
         return voters == 1 || connected() >= quorum(voters + 1) ? null : Refusal.UNHEALTHY;
     }
 
-    /** Whether a member may be removed; null if so. */
+    /** Returns why a member cannot be removed, or null if it can. */
     @Nullable
     Refusal mayRemove(long id) {
         Member member = cluster.member(id);
@@ -41,17 +41,21 @@ record ReconfigurationCheck(Membership.State cluster, long self, LongUnaryOperat
         boolean votes = member != null;
         int others = cluster.voters() - (votes ? 1 : 0);
         if (started(id) < quorum(others)) return Refusal.NOT_ENOUGH_STARTED;
-        if (id != self && activeSince.applyAsLong(id) == Transport.INACTIVE) return null; // it was no help anyway
+        // it was not contributing to the quorum anyway
+        if (id != self && activeSince.applyAsLong(id) == Transport.INACTIVE) return null;
         return connected() - 1 < quorum(cluster.voters() - 1) ? Refusal.UNHEALTHY : null;
     }
 
-    /** Whether a learner may get a vote; null if so. It counts as started, since its log was seen to be filled. */
+    /**
+     * Returns why a learner cannot be promoted, or null if it can. The learner counts as started, since its log is
+     * known to have caught up.
+     */
     @Nullable
     Refusal mayPromote() {
         return started(0) + 1 < quorum(cluster.voters() + 1) ? Refusal.NOT_ENOUGH_STARTED : null;
     }
 
-    /** Voters that have published themselves, but for one; 0 leaves nobody out. */
+    /** Counts the voters that have published themselves, excluding the given id; 0 excludes none. */
     private int started(long but) {
         int started = 0;
         for (Member member : cluster.members()) {

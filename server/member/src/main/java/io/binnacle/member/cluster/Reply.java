@@ -2,15 +2,15 @@ package io.binnacle.member.cluster;
 
 import io.binnacle.member.apply.Refusal;
 
-/** What became of a question to another member. */
+/** The outcome of a request to another member. */
 public sealed interface Reply<T> {
 
-    /** It answered. */
+    /** A successful response. */
     record Got<T>(T value) implements Reply<T> {}
 
-    /** It refused, for good: asking again would give the same. */
+    /** A definitive rejection; a retry would get the same result. */
     record Refused<T>(Refusal why) implements Reply<T> {}
 
-    /** No answer that could be used: asking again may help. */
+    /** No usable response; a retry may succeed. */
     record Unreachable<T>(String why) implements Reply<T> {}
 }

@@ -4,8 +4,8 @@ import io.binnacle.member.apply.Lease;
 import io.binnacle.rpc.Loop;
 
 /**
- * The wait until a lease that has expired is revoked, or until another member decides about it. That may take for ever,
- * as while a damaged database forbids all writes, so it has a limit. On the loop given.
+ * Waits until an expired lease is revoked or another member becomes responsible for it. The wait has a timeout because
+ * that may never happen, for example while a corrupted database blocks all writes. Runs on the given event loop.
  */
 final class RevocationWait {
 
@@ -17,7 +17,7 @@ final class RevocationWait {
         this.late = late;
     }
 
-    /** Goes on with {@code then}, or with {@code late} when the limit has passed. */
+    /** Runs {@code then} when the wait ends, or {@code late} on timeout. */
     static void await(Lease lease, Loop loop, long limitNanos, Runnable then, Runnable late) {
         RevocationWait wait = new RevocationWait(late);
         Loop.Timer timer = loop.schedule(wait::giveUp, limitNanos);

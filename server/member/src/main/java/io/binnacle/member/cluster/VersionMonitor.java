@@ -25,9 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The agent that, on the leader, keeps the cluster version where the members' versions or a downgrade want it and ends
- * a downgrade that is done, and that on every member keeps the storage version at the cluster version. One of the core
- * agents.
+ * The core agent that maintains versions. On the leader, it sets the cluster version from the members' versions or the
+ * downgrade target, and ends a completed downgrade. On every member, it keeps the storage version in line with the
+ * cluster version.
  */
 public final class VersionMonitor implements Agent {
 
@@ -39,7 +39,7 @@ public final class VersionMonitor implements Agent {
     private final LocalMember member;
     private final VersionSurvey survey;
     private final long downgradeCheckNanos;
-    /** What came of questions. */
+    /** Callbacks of completed requests. */
     private final Queue<Runnable> inbox = new MpscVarHandleArrayQueue<>(INBOX_MAX);
 
     private long decideNanos;
@@ -52,9 +52,9 @@ public final class VersionMonitor implements Agent {
     private volatile boolean proposing;
 
     /**
-     * Of this member.
+     * Creates the monitor for a member.
      *
-     * @param downgradeCheckNanos the time between two looks whether a downgrade is done
+     * @param downgradeCheckNanos interval between checks for a completed downgrade
      */
     public VersionMonitor(LocalMember member, OtherMembers others, long downgradeCheckNanos) {
         this.member = member;
@@ -89,7 +89,7 @@ public final class VersionMonitor implements Agent {
             if (leadership.local()) {
                 survey(this::decide);
             } else if (!surveyed && isMixed()) {
-                survey(_ -> {}); // for its warnings
+                survey(_ -> {}); // only for the warnings it logs
             }
             surveyed = true;
             work++;
@@ -115,7 +115,7 @@ public final class VersionMonitor implements Agent {
         return first - downgradeNanos < 0 ? first : downgradeNanos;
     }
 
-    /** Whether members of earlier releases may be there. */
+    /** Whether the cluster may include members on earlier releases. */
     private boolean isMixed() {
         SemVer version = member.membership().clusterVersion();
         return version == null || version.isBelow(SemVer.SERVER);
@@ -126,7 +126,7 @@ public final class VersionMonitor implements Agent {
         void from(Map<Long, @Nullable SemVer> servers);
     }
 
-    /** Asks all members which release they run; one such round at a time. */
+    /** Queries all members for their versions, one round at a time. */
     private void survey(Conclusion then) {
         if (asking) return;
         asking = true;
@@ -136,7 +136,7 @@ public final class VersionMonitor implements Agent {
         }));
     }
 
-    /** Goes on as this agent. */
+    /** Queues a task to run on this agent. */
     private void tell(Runnable told) {
         Check.that(inbox.offer(told), "more answers than questions");
         member.wakeCore();
@@ -212,8 +212,8 @@ public final class VersionMonitor implements Agent {
         boolean taken = member.onApply(() -> {
             SemVer stored = StorageVersion.of(member.backend());
             if (stored != null && stored.isSameMinor(cluster)) return;
-            // An older release cannot read the log from before the lower version, and people stop this one once they
-            // see that version.
+            // Wait for the snapshot: an older release cannot read the log from before the downgrade, and operators stop
+            // this member as soon as they see the lower storage version.
             if (stored != null && cluster.isBelow(stored) && member.snapshotPending()) return;
             LOG.atInfo()
                     .addKeyValue("cluster-version", cluster.toString())
@@ -229,7 +229,7 @@ public final class VersionMonitor implements Agent {
                     .addKeyValue("server-version", SemVer.SERVER.toString())
                     .log("The server is ready to downgrade");
         });
-        if (!taken) versionSeen = null; // too much waits there now: look again at the next turn
+        if (!taken) versionSeen = null; // apply queue full; retry next cycle
     }
 
     private static void logUpdated(SemVer version) {

@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Which version a cluster has, given those of its members' programs. */
+/** Rules for deriving the cluster version from the members' server versions. */
 final class VersionRules {
 
-    /** That of a cluster whose members could not all be asked when it began. */
+    /** The version of a new cluster whose members could not all be queried. */
     static final SemVer LOWEST = new SemVer(3, 0, 0);
-    /** The oldest release that may share a log with this program. */
+    /** The oldest release that can share a Raft log with this server. */
     private static final SemVer OLDEST_ALIKE = new SemVer(3, 5, 0);
 
     private static final Logger LOG = LoggerFactory.getLogger(VersionRules.class);
@@ -20,9 +20,9 @@ final class VersionRules {
     private VersionRules() {}
 
     /**
-     * To which release a member of this one should be brought before it shares a log with this program; null if it may
-     * stay. Older ones carry out some writes that this one refuses (a full database, users without the right), and
-     * their data differ from then on.
+     * The patch release a member should be upgraded to before it shares a log with this server; null if no upgrade is
+     * needed. Older releases apply some writes that this server rejects (database full, permission denied), after which
+     * their data diverges.
      */
     static @Nullable SemVer patchNeeded(SemVer server) {
         SemVer from = server.isBelow(OLDEST_ALIKE) ? OLDEST_ALIKE : server;
@@ -31,11 +31,11 @@ final class VersionRules {
     }
 
     /**
-     * The version that the cluster should get.
+     * Decides the next cluster version.
      *
-     * @param current that it has, null before the first
-     * @param lowest that of its oldest member, null if one of them did not answer
-     * @return null if all is well, or nothing can be said
+     * @param current the current cluster version, null if not set yet
+     * @param lowest the lowest member version, null if any member did not respond
+     * @return null if no change is needed or no decision is possible
      */
     static @Nullable SemVer clusterVersion(
             @Nullable SemVer current, Membership.Downgrade downgrade, @Nullable SemVer lowest) {

@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks all members at once which release they run. Safe for all threads; the answer comes on any. */
+/** Queries all members for their versions in parallel. Thread-safe; the callback may run on any thread. */
 final class VersionSurvey {
 
     private static final Logger LOG = LoggerFactory.getLogger(VersionSurvey.class);
 
     private final LocalMember member;
     private final OtherMembers others;
-    /** What was said of members last; those that are gone stay, few as they are. */
+    /** The version last warned about for each member. Entries for removed members are kept, as there are few. */
     private final Map<Long, SemVer> warnedOf = new ConcurrentHashMap<>();
 
     VersionSurvey(LocalMember member, OtherMembers others) {
@@ -28,7 +28,7 @@ final class VersionSurvey {
         this.others = others;
     }
 
-    /** Tells the versions by id, ascending; null stands for a member that did not say. */
+    /** Passes the versions to the callback in ascending member id order, with null for a member that reported none. */
     void ask(Consumer<Map<Long, @Nullable SemVer>> then) {
         List<Member> members = member.membership().members();
         Map<Long, @Nullable SemVer> servers = Collections.synchronizedMap(new TreeMap<>(Long::compareUnsigned));
@@ -92,7 +92,7 @@ final class VersionSurvey {
         return null;
     }
 
-    /** The oldest of them; null if one is not known. */
+    /** The lowest version; null if any is unknown. */
     static @Nullable SemVer lowest(Map<Long, @Nullable SemVer> servers) {
         SemVer lowest = null;
         for (SemVer server : servers.values()) {

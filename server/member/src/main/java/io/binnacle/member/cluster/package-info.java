@@ -1,12 +1,12 @@
 /**
- * A member's duties toward its cluster besides the log: changes of the membership and what forbids them, what is asked
- * of the leader or of all members over the peer port, the cluster version, the comparison of hashes.
+ * A member's cluster duties other than log replication: membership changes and their safety checks, peer-port requests
+ * to the leader or to all members, the cluster version, and hash checks.
  *
  * <p>Entry points: {@code Reconfiguration}, {@code LeaderLeases}, the agents {@code VersionMonitor},
- * {@code HashMonitor} and {@code AutoCompactor}, and {@code PeerHttp} for what others ask of this member. What it asks
- * of others goes through the port {@code OtherMembers}, so that a simulator can answer in the process. Agents belong to
- * the core thread; all else says on which thread it calls back. It knows the ports of {@code rpc}, no socket, and no
- * gRPC service.
+ * {@code HashMonitor} and {@code AutoCompactor}, and {@code PeerHttp} for inbound peer requests. Outbound requests go
+ * through the {@code OtherMembers} interface so that a simulator can serve them in-process. Agents run on the core
+ * thread; every other class documents the thread of its callbacks. The package depends on the {@code rpc} interfaces,
+ * but not on sockets or gRPC services.
  */
 @NullMarked
 package io.binnacle.member.cluster;

@@ -4,10 +4,10 @@ import io.binnacle.api.kv.RaftRequest;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
 
-/** What an entry came to, for whom it is. */
+/** An entry's outcome and the proposal waiting for it. */
 record Answer(Proposal proposal, RaftRequest.Kind kind, Outcome outcome) {
 
-    /** The same, refused. */
+    /** Returns a copy with a refusal as its outcome. */
     Answer with(Refusal why) {
         return new Answer(proposal, kind, new Outcome.Refused(why));
     }

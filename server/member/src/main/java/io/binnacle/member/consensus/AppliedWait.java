@@ -4,11 +4,12 @@ import io.binnacle.member.apply.Refusal;
 import java.util.function.Consumer;
 
 /**
- * A caller that waits until an entry is applied and can be read. One of the two is called, once, by the apply agent.
+ * A caller waiting for an entry to be applied and readable. The apply agent invokes exactly one of the two callbacks,
+ * once.
  *
- * @param index the entry's
- * @param deadlineNanos when to stop waiting, on the monotonic clock
- * @param then goes on
- * @param refused hears why not: it took too long, or the member stops
+ * @param index the entry's index
+ * @param deadlineNanos deadline on the monotonic clock
+ * @param then called on success
+ * @param refused called with the reason on timeout or shutdown
  */
 record AppliedWait(long index, long deadlineNanos, Runnable then, Consumer<Refusal> refused) {}

@@ -5,10 +5,13 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import org.jctools.queues.varhandle.MpscVarHandleArrayQueue;
 
-/** All who wait until an entry is applied. Anybody may join them; the rest is the apply agent's. */
+/**
+ * The callers waiting for entries to be applied. Any thread may add a waiter; all other methods are for the apply
+ * agent.
+ */
 final class AppliedWaits {
 
-    /** As many may come between two turns, and as many may wait. */
+    /** Limits both the arrivals between two duty cycles and the number of waiters. */
     private static final int WAITS_MAX = 1 << 16;
 
     private final Queue<AppliedWait> arriving = new MpscVarHandleArrayQueue<>(WAITS_MAX);
@@ -16,12 +19,12 @@ final class AppliedWaits {
             new PriorityQueue<>((a, b) -> Long.compare(a.index(), b.index()));
     private volatile boolean closed;
 
-    /** Joins; false if too many wait or nothing is applied any more, and then nobody is called. Any thread. */
+    /** Adds a waiter. Returns false, without invoking a callback, if the queue is full or closed. Thread-safe. */
     boolean add(AppliedWait wait) {
         return !closed && arriving.offer(wait);
     }
 
-    /** Takes in who has come; up to this entry all can be read. */
+    /** Drains newly arrived waiters. Entries up to the given index are already readable. */
     int take(long publishedIndex) {
         int taken = 0;
         for (AppliedWait wait = arriving.poll(); wait != null; wait = arriving.poll()) {
@@ -37,7 +40,7 @@ final class AppliedWaits {
         return taken;
     }
 
-    /** Lets those go who waited for an entry up to this one. */
+    /** Releases the waiters for entries up to this index. */
     void release(long publishedIndex) {
         for (AppliedWait wait = waiting.peek(); wait != null && wait.index() <= publishedIndex; wait = waiting.peek()) {
             waiting.remove();
@@ -50,8 +53,8 @@ final class AppliedWaits {
     }
 
     /**
-     * Refuses those whose time is over. All wait equally long, and who came first waits for the lowest index, but for a
-     * moment.
+     * Fails the waiters that have timed out. All share one timeout and index order closely tracks arrival order, so
+     * checking the head is enough.
      */
     void expire(long nowNanos) {
         for (AppliedWait wait = waiting.peek();
@@ -62,7 +65,7 @@ final class AppliedWaits {
         }
     }
 
-    /** Refuses all, and whoever comes from now on: the member stops. */
+    /** Rejects all current and future waiters on shutdown. */
     void close() {
         closed = true;
         for (AppliedWait wait = arriving.poll(); wait != null; wait = arriving.poll()) {

@@ -35,60 +35,60 @@ import org.jctools.queues.varhandle.SpscVarHandleArrayQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The agent that applies committed entries in log order, publishes the state they lead to and then answers whoever
- * waits: nobody is told of a write that a reader could not see.
+ * The agent that applies committed entries in log order, publishes the resulting state and only then responds to
+ * callers, so a write is never acknowledged before readers can see it.
  *
- * <p>A turn takes one batch of entries, or one slice of maintenance. While the backend cannot take more uncommitted
- * bytes it takes no entry; reads and heartbeats go on.
+ * <p>Each duty cycle handles one batch of entries or one slice of maintenance. While the backend is at its limit of
+ * uncommitted bytes, no entries are applied; reads and heartbeats continue.
  */
 public final class ApplyLoop implements Agent, ApplyEvents {
 
-    /** Batches that may wait here; the consensus agent gives out no more before. */
+    /** Maximum queued batches. The consensus agent holds back further ones until there is space. */
     static final int BATCHES_MAX = 64;
 
     private static final int TASKS_MAX = 1 << 16;
 
-    /** Watches and other listeners; called by this agent once per batch, after the state was published. */
+    /** A listener, such as the watch subsystem. Called by this agent once per batch, after the state is published. */
     public interface ChangeListener {
 
-        /** For a member whose changes nobody hears of. */
+        /** A listener that ignores all changes. */
         ChangeListener NONE = new ChangeListener() {
             @Override
             public void changed(List<EventBatch> batches) {
-                // nobody listens
+                // no listener
             }
 
             @Override
             public void replaced() {
-                // nobody listens
+                // no listener
             }
         };
 
-        /** These changes can now be read; must not block. */
+        /** Called when these changes become readable. Must not block. */
         void changed(List<EventBatch> batches);
 
-        /** A newer state can be read, without word of the changes that led to it; must not block. */
+        /** Called when a newer state becomes readable without events for the changes that led to it. Must not block. */
         void replaced();
     }
 
-    /** Where the state stands between two entries. */
+    /** The state machine's position between two entries. */
     record Position(long index, long term, Membership.State members) {}
 
-    /** What the loop asks of the rest of the member. */
+    /** Callbacks from the apply loop to the rest of the member. */
     interface Upwards {
         /**
-         * A batch is applied, or a snapshot taken over: the core is told, with the membership changes that were in it;
-         * {@code then} runs when they are in force.
+         * Notifies the core that a batch was applied or a snapshot installed, passing any membership changes it
+         * contained. {@code then} runs once they take effect.
          */
         void applied(Message batch, List<ConfChange> changes, Runnable then);
 
-        /** A large entry is being applied: who shares this thread and cannot wait takes a turn. */
+        /** Called while a large entry is being applied, to let time-critical agents on the same thread run. */
         void turn() throws IOException;
 
         /** The database is over its quota. */
         void quotaExceeded();
 
-        /** The cluster version is a new one. */
+        /** The cluster version has changed. */
         void clusterVersionChanged(SemVer version);
     }
 
@@ -103,13 +103,13 @@ public final class ApplyLoop implements Agent, ApplyEvents {
     private final Queue<Runnable> tasks = new MpscVarHandleArrayQueue<>(TASKS_MAX);
     private final AppliedWaits waits = new AppliedWaits();
     private final List<Answer> answers = new ArrayList<>();
-    /** Of changes of the membership, which the core is to put in force first. */
+    /** Responses to membership changes, held until the core has put the changes into effect. */
     private final List<Answer> changeAnswers = new ArrayList<>();
 
     private final PhysicalCompactions compactions;
     private final List<EventBatch> changes = new ArrayList<>();
     private final List<ConfChange> appliedChanges = new ArrayList<>();
-    /** Entries up to here were applied to the database by an earlier run. */
+    /** Entries up to this index were applied to the database by an earlier run. */
     private long appliedBefore;
 
     private Replica replica;
@@ -124,13 +124,16 @@ public final class ApplyLoop implements Agent, ApplyEvents {
     private long appliedIndex;
     private long appliedTerm;
     private boolean dirty = true;
-    /** Of the file state that the published view stands on, or an older one. */
+    /** The file state counter behind the published view, or an earlier value. */
     private long fileStates;
 
     private volatile Published published;
     private volatile boolean closed;
 
-    /** The state as restored; {@code appliedIndex} and {@code appliedTerm} are those of the log's beginning. */
+    /**
+     * Starts from the restored state; {@code appliedIndex} and {@code appliedTerm} give the position from which the log
+     * is applied.
+     */
     ApplyLoop(
             Backend backend,
             Replica replica,
@@ -173,7 +176,10 @@ public final class ApplyLoop implements Agent, ApplyEvents {
                 this);
     }
 
-    /** In the middle of a transaction, which knows nothing of disks: {@link #doWork} tells of what fails as it was. */
+    /**
+     * Runs inside a transaction, which cannot throw I/O exceptions, so a failure is wrapped here and {@link #doWork}
+     * rethrows the original.
+     */
     private void turnOfOthers() {
         try {
             if (upwards != null) upwards.turn();
@@ -182,48 +188,48 @@ public final class ApplyLoop implements Agent, ApplyEvents {
         }
     }
 
-    /** Connects the loop before it runs. */
+    /** Wires up the loop. Call before it runs. */
     void connect(Upwards up, Snapshots withSnapshots, LeaseKeeper withLeases) {
         this.upwards = up;
         this.snapshots = withSnapshots;
         this.leaseKeeper = withLeases;
     }
 
-    /** Sets who hears of changes; before the loop runs. */
+    /** Sets the change listener. Call before the loop runs. */
     public void listener(ChangeListener withChanges) {
         this.listener = withChanges;
     }
 
-    /** The newest state. For any thread; hold its key-value part to read it. */
+    /** The latest state. Thread-safe; acquire its key-value view before reading it. */
     public Published published() {
         return published;
     }
 
-    /** Sets what wakes the store's compactor where that has a thread of its own; before the loop runs. */
+    /** Sets the waker for the store's compactor, if it has its own thread. Call before the loop runs. */
     void compactorWaker(Waker waker) {
         this.compactorWaker = waker;
     }
 
-    /** Where the state stands; for what {@link #execute} runs. */
+    /** The current position. Call only from a task run by {@link #execute}. */
     Position position() {
         return new Position(appliedIndex, appliedTerm, replica.membership().state());
     }
 
     /**
-     * Whether the database is at that position: after a start it may be ahead, until the log is as far; for what
-     * {@link #execute} runs.
+     * Whether the database is at the current position. After a restart it may be ahead until log replay catches up.
+     * Call only from a task run by {@link #execute}.
      */
     boolean databaseIsThere() {
         return appliedIndex >= appliedBefore;
     }
 
-    /** The database at that position; for what {@link #execute} runs. */
+    /** Checkpoints the database at the current position. Call only from a task run by {@link #execute}. */
     Checkpoint checkpoint() {
         return backend.checkpoint();
     }
 
     /**
-     * Hands over a batch of committed entries, or a stored snapshot; false if too many wait already. Consensus agent
+     * Queues a batch of committed entries or a stored snapshot. Returns false if the queue is full. Consensus agent
      * only.
      */
     boolean offer(Message batch) {
@@ -236,28 +242,28 @@ public final class ApplyLoop implements Agent, ApplyEvents {
     }
 
     /**
-     * Runs something on this agent between two batches, and publishes what it changed; false if too much waits, or it
-     * ends. Any thread.
+     * Runs a task on this agent between batches and publishes its changes. Returns false if the queue is full or the
+     * agent is stopping. Thread-safe.
      */
     boolean execute(Runnable task) {
         return !closed && tasks.offer(task);
     }
 
     /**
-     * Calls back once an entry is applied and published; false if too much waits, or this agent ends: then nobody is
-     * called. Any thread.
+     * Calls back once an entry is applied and published. Returns false, without invoking a callback, if the queue is
+     * full or the agent is stopping. Thread-safe.
      */
     boolean whenApplied(AppliedWait wait) {
         return waits.add(wait);
     }
 
-    /** Whether there is no longer a state that could be held. Any thread. */
+    /** Whether the loop is closed, so that its state can no longer be acquired. Thread-safe. */
     boolean closed() {
         return closed;
     }
 
     /**
-     * Whether a snapshot is still to be written; begins it if one was asked for while another was under way. On this
+     * Whether a snapshot has yet to be written. Also starts one that was requested while another was in progress. Apply
      * agent only.
      */
     boolean snapshotPending() {
@@ -277,7 +283,7 @@ public final class ApplyLoop implements Agent, ApplyEvents {
         if (!waits.isEmpty()) waits.expire(clock.nanoTime());
         if (install.underWay()) {
             SnapshotInstall.Result result = install.poll();
-            if (result == null) return work; // nothing of the state is this agent's meanwhile
+            if (result == null) return work; // the install owns the state until it finishes
             takeOver(result);
             work++;
         }
@@ -309,7 +315,7 @@ public final class ApplyLoop implements Agent, ApplyEvents {
             dirty = true;
         }
         if (leaseKeeper != null) work += leaseKeeper.doWork(appliedTerm);
-        // else an idle member would hold the pages of an old state
+        // otherwise an idle member would pin an old state's pages
         if (backend.fileStates() != fileStates) dirty = true;
         if (dirty) publish(maintained > 0);
         answerAll();
@@ -327,7 +333,7 @@ public final class ApplyLoop implements Agent, ApplyEvents {
         return leaseKeeper == null || install.underWay() ? Long.MAX_VALUE : leaseKeeper.nextDeadlineNanos();
     }
 
-    /** The received database is the state from now on: readers see all of it at once. */
+    /** Switches to the received database. Readers see the change atomically. */
     private void takeOver(SnapshotInstall.Result result) throws Exception {
         if (result.failure() != null) throw result.failure();
         Replica old = replica;
@@ -341,7 +347,7 @@ public final class ApplyLoop implements Agent, ApplyEvents {
         appliedTerm = snapshot.term();
         appliedBefore = backend.appliedIndex();
         publish(store.scanDue());
-        old.leases().demote(); // whoever waits for one of its leases asks again
+        old.leases().demote(); // callers waiting on its leases will retry
         listener.replaced();
         compactions.replaced();
         if (snapshots != null) snapshots.taken(appliedIndex);
@@ -363,7 +369,7 @@ public final class ApplyLoop implements Agent, ApplyEvents {
         if (first) backend.entryApplied(entry.index(), entry.term());
     }
 
-    /** Tells those whose changes of the membership are applied. */
+    /** Returns a task that responds to the callers whose membership changes were applied. */
     private Runnable changeAnswers() {
         List<Answer> now = List.copyOf(changeAnswers);
         changeAnswers.clear();
@@ -403,7 +409,7 @@ public final class ApplyLoop implements Agent, ApplyEvents {
 
     private void publish(boolean sliced) {
         dirty = false;
-        fileStates = backend.fileStates(); // before the view is taken: one commit too few is made good by the next turn
+        fileStates = backend.fileStates(); // read before taking the view; the next cycle picks up a missed commit
         Published before = published;
         published = new Published(store.view(), replica.auth().view(), appliedIndex, appliedTerm, replica);
         boolean begun = before.kv().compactRevision() < published.kv().compactRevision();
@@ -449,7 +455,9 @@ public final class ApplyLoop implements Agent, ApplyEvents {
         if (upwards != null) upwards.clusterVersionChanged(version);
     }
 
-    /** Answers all that wait; a turn that failed may have left some whose entries were applied. */
+    /**
+     * Responds to all waiting callers, including any that a failed duty cycle left behind after applying their entries.
+     */
     @Override
     public void onClose() {
         closed = true;
@@ -463,7 +471,7 @@ public final class ApplyLoop implements Agent, ApplyEvents {
         published.kv().release();
     }
 
-    /** How much waits here for an answer or a turn. This agent only. */
+    /** The number of queued work items and pending responses. Apply agent only. */
     int waiting() {
         return batches.size()
                 + tasks.size()

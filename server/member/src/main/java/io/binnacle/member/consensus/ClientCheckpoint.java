@@ -4,7 +4,7 @@ import io.binnacle.backend.Checkpoint;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** A checkpoint that a client of the member holds, counted until it is closed. Safe for all threads. */
+/** A checkpoint held by a client, which counts against the limit until closed. Thread-safe. */
 public final class ClientCheckpoint implements AutoCloseable {
 
     private final Checkpoint checkpoint;
@@ -22,7 +22,7 @@ public final class ClientCheckpoint implements AutoCloseable {
         checkpoint.onSettled(then);
     }
 
-    /** The database as of one entry; to be read only while its state is ready. */
+    /** The database as of one entry. Read it only while its state is ready. */
     public Checkpoint database() {
         return checkpoint;
     }
@@ -32,7 +32,7 @@ public final class ClientCheckpoint implements AutoCloseable {
         return revision;
     }
 
-    /** Gives the pages back; a second call does nothing. */
+    /** Releases the pinned pages. Idempotent. */
     @Override
     public void close() {
         if (!closed.compareAndSet(false, true)) return;

@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides who a member without a log is and to which cluster it belongs: one that it founds with others, or one that it
- * joins. Writes nothing.
+ * Determines the identity and cluster of a member that has no log: it either bootstraps a new cluster with others or
+ * joins an existing one. Writes nothing.
  */
 final class ClusterBootstrap {
 
@@ -27,10 +27,10 @@ final class ClusterBootstrap {
     private static final SemVer OLDEST_CLUSTER = new SemVer(3, 0, 0);
 
     /**
-     * What was decided.
+     * The bootstrap decision.
      *
-     * @param founders all members of a new cluster by ascending id, this one too; empty when joining
-     * @param known the members of the cluster that is joined; else empty
+     * @param founders all members of a new cluster, including this one, by ascending id; empty when joining
+     * @param known the members of the cluster being joined; otherwise empty
      */
     record Decision(long memberId, long clusterId, List<Member> founders, List<Member> known) {
 
@@ -48,9 +48,9 @@ final class ClusterBootstrap {
     }
 
     /**
-     * Decides, asking others where that is needed.
+     * Makes the decision, querying other members if needed.
      *
-     * @throws StartError if the configuration, or what others say, does not allow it
+     * @throws StartError if the configuration or the other members' responses prevent startup
      */
     Decision decide() throws StartError {
         return setup.joinsExisting() ? join() : found();
@@ -69,9 +69,9 @@ final class ClusterBootstrap {
     }
 
     /**
-     * What the configuration alone makes of this member and its cluster, if they are new.
+     * Derives a new member and a new cluster from the configuration alone.
      *
-     * @throws StartError if it does not hold together
+     * @throws StartError if the configuration is inconsistent
      */
     Decision founders() throws StartError {
         List<String> own = ownUrls();
@@ -149,7 +149,7 @@ final class ClusterBootstrap {
         return "[\"" + String.join("\" \"", urls) + "\"]";
     }
 
-    /** The peer URLs of all others, sorted. */
+    /** The peer URLs of all other members, sorted. */
     private List<String> otherUrls() {
         TreeSet<String> urls = new TreeSet<>();
         setup.initialCluster().forEach((name, theirs) -> {
@@ -158,7 +158,7 @@ final class ClusterBootstrap {
         return List.copyOf(urls);
     }
 
-    /** Takes the ids of the cluster's members over, if they are those that the configuration names. */
+    /** Adopts the existing cluster's member ids, provided its members match the configuration. */
     private Decision join() throws StartError {
         ownUrls();
         checkDistinct();
@@ -194,7 +194,7 @@ final class ClusterBootstrap {
                 byName.put(name, member);
             }
         }
-        if (others.isEmpty()) return byName; // names are looked up only where the texts differ: that may take a while
+        if (others.isEmpty()) return byName; // DNS can be slow, so resolve only URLs that differ textually
         Map<List<String>, String> names = new HashMap<>();
         setup.initialCluster().forEach((name, urls) -> {
             if (!byName.containsKey(name)) names.put(remote.resolved(urls), name);
@@ -236,7 +236,7 @@ final class ClusterBootstrap {
         return "[" + String.join(" ", urls) + "]";
     }
 
-    /** Every cluster version that the others know must be one that this release can serve in. */
+    /** Checks that this release supports every cluster version the other members report. */
     private void checkVersions(List<Member> members, @Nullable Member self) throws StartError {
         SemVer own = SemVer.SERVER.minorOnly();
         boolean downgrading = downgrading(members, self);

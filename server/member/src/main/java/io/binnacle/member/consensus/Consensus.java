@@ -28,23 +28,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The agent that drives the consensus core: it drains all that waits into the core, takes one {@code Ready}, and hands
- * entries to the log writer, committed ones to the apply loop and messages to the transport. The core's storage
- * acknowledgements come back through {@link #stored} and {@link #applied}, and with them what other members are
- * promised.
+ * The agent that drives the consensus core. It drains all pending input into the core, takes one {@code Ready}, and
+ * passes new entries to the log writer, committed entries to the apply loop and messages to the transport. Storage
+ * acknowledgements return through {@link #stored} and {@link #applied}, along with the responses to other members that
+ * depend on them.
  *
- * <p>Other threads only put things into its inboxes and read the few volatile facts.
+ * <p>Other threads only add to its inboxes and read a few volatile fields.
  */
 public final class Consensus implements Agent {
 
-    /** Inputs that may wait here: beyond, new requests are refused as too many. */
+    /** Inbox capacity. Further requests are rejected with "too many requests". */
     static final int INBOX_MAX = 1 << 16;
-    /** Proposals that go into one batch: what a turn of the log writer makes durable together. */
+    /** Maximum proposals per batch, which the log writer makes durable in one duty cycle. */
     private static final int PROPOSALS_PER_TURN = 4096;
-    /** Messages of other members that are taken before time goes on here. */
+    /** Maximum peer messages processed before checking for ticks again. */
     private static final int MESSAGES_PER_TURN = 1024;
 
-    private static final Logger LOG = LoggerFactory.getLogger("raft"); // as the core's own lines
+    private static final Logger LOG = LoggerFactory.getLogger("raft"); // same logger as the Raft core
 
     private final RaftNode raft;
     private final MemoryStorage log;
@@ -68,11 +68,11 @@ public final class Consensus implements Agent {
     private final Queue<Message> stored;
     private final Queue<AppliedBatch> appliedBatches = new MpscVarHandleArrayQueue<>(ApplyLoop.BATCHES_MAX);
     private final Queue<Fetched> fetched = new MpscVarHandleArrayQueue<>(2 * LogWriter.READS_MAX);
-    /** For the apply loop, which has no room for it; bounded by the bytes that the core gives out unapplied. */
+    /** Batches waiting for space in the apply loop's queue. Bounded by the core's limit on unapplied bytes. */
     private final ArrayDeque<Message> toApply = new ArrayDeque<>();
     /**
-     * A stored snapshot that the apply loop takes over, and batches stored after it: the core hears of them when it
-     * has.
+     * The stored snapshot that the apply loop is installing, and the batches stored after it. They are acknowledged to
+     * the core when the install completes.
      */
     private final ArrayDeque<Message> installing = new ArrayDeque<>();
 
@@ -80,8 +80,8 @@ public final class Consensus implements Agent {
     private volatile Leadership leadership = Leadership.NONE;
     private volatile long committed;
     /**
-     * The entry from which on the state here holds all that anybody has acknowledged, {@link Long#MAX_VALUE} where only
-     * a quorum knows.
+     * The applied index from which the local state includes every write acknowledged by any member;
+     * {@link Long#MAX_VALUE} if that requires a quorum check.
      */
     private volatile long localReadsFrom = Long.MAX_VALUE;
 
@@ -128,14 +128,14 @@ public final class Consensus implements Agent {
         publishLeadership();
     }
 
-    /** Sets who hears of a new leader, on this agent's thread; before the agent runs. */
+    /** Sets the leadership listener, which runs on this agent's thread. Call before this agent runs. */
     void connect(Consumer<Leadership> listener) {
         this.leadershipListener = listener;
     }
 
-    // For any thread.
+    // Callable from any thread.
 
-    /** Who leads. */
+    /** The current leadership state. */
     public Leadership leadership() {
         return leadership;
     }
@@ -145,12 +145,12 @@ public final class Consensus implements Agent {
         return committed;
     }
 
-    /** How often another leader than the one before was seen. */
+    /** The number of leader changes observed. */
     public long leaderChanges() {
         return leaderChanges;
     }
 
-    /** Requests of this member that are on their way through the log. */
+    /** The number of this member's proposals in flight. */
     public int pendingProposals() {
         return pending.size();
     }
@@ -160,30 +160,33 @@ public final class Consensus implements Agent {
         return overloaded(false);
     }
 
-    /** As {@link #overloaded()}; what is favoured may come while apply lags twice as far. */
+    /** Like {@link #overloaded()}, but favoured requests tolerate twice the apply lag. */
     boolean overloaded(boolean favoured) {
         return committed - apply.published().appliedIndex() > (favoured ? 2 * applyLagMax : applyLagMax);
     }
 
-    /** Whether this member leads and has not been away since it last knew: else it may lead no more without knowing. */
+    /**
+     * Whether this member is the leader and has not stalled since that was last confirmed. After a stall it may have
+     * been deposed without noticing.
+     */
     boolean leadsSurely() {
         return leadership.local() && pace.isSure();
     }
 
     /**
-     * Whether a read of the newest published state needs no round trip to be linearizable: no other member has a vote,
-     * and none can have answered a client for what is not applied here yet.
+     * Whether reading the latest published state is linearizable without a round trip: this member is the only voter,
+     * and no other member can have acknowledged a write that is not yet applied here.
      */
     boolean readsLocally() {
         return apply.published().appliedIndex() >= localReadsFrom;
     }
 
-    /** How much of the log others need. */
+    /** Tracks how much of the log other members need. */
     KeptLog kept() {
         return kept;
     }
 
-    /** Puts a command into the log; false if too much waits, and then nothing was done. */
+    /** Proposes a command. Returns false, with no effect, if too much is pending. */
     boolean propose(Proposal proposal) {
         if (!pending.reserve(proposal.entry())) return false;
         if (execute(() -> proposals.add(proposal))) return true;
@@ -191,48 +194,51 @@ public final class Consensus implements Agent {
         return false;
     }
 
-    /** Puts a change of the membership into the log; false if too much waits, and then nothing was done. */
+    /** Proposes a membership change. Returns false, with no effect, if the inbox is full. */
     boolean propose(Proposal proposal, ConfChange change) {
         return execute(() -> proposals.add(proposal, change));
     }
 
-    /** Has something done by this agent; false if too much waits, or nothing is done any more. */
+    /** Runs a task on this agent. Returns false if the inbox is full or the agent has stopped. */
     boolean execute(Runnable task) {
         return !closed && inbox.offer(task);
     }
 
-    /** What waits for a linearizable read; only to be used inside {@link #execute}. */
+    /** The pending linearizable reads. Use only inside {@link #execute}. */
     ReadBarriers reads() {
         return reads;
     }
 
-    /** The core; only to be used inside {@link #execute}. */
+    /** The Raft core. Use only inside {@link #execute}. */
     RaftNode raft() {
         return raft;
     }
 
-    // From the other agents.
+    // Called by the other agents.
 
-    /** Entries that were asked of the log; none if it does not hold them any more. Log writer only. */
+    /** Delivers entries read back from the log; empty if the log no longer has them. Log writer only. */
     void fetched(long low, EntrySlice entries) {
         Check.that(
                 fetched.offer(new Fetched(low, entries, entries.isEmpty())),
                 "more came back from the log than was asked for");
     }
 
-    /** Entries could not be asked of the log now. This agent only. */
+    /** Reports that a log read could not be queued. Consensus agent only. */
     void notFetched(long low) {
         Check.that(
                 fetched.offer(new Fetched(low, EntrySlice.EMPTY, false)),
                 "more came back from the log than was asked for");
     }
 
-    /** A batch is durable. Log writer only. */
+    /** Reports that a batch is durable. Log writer only. */
     void stored(Message batch) {
         Check.that(stored.offer(batch), "more batches came back from the log than went there");
     }
 
-    /** A batch is applied, a snapshot taken over; {@code then} runs when its changes are in force. Apply agent only. */
+    /**
+     * Reports that a batch was applied or a snapshot installed; {@code then} runs once its changes take effect. Apply
+     * agent only.
+     */
     void applied(Message batch, List<ConfChange> changes, Runnable then) {
         Check.that(
                 appliedBatches.offer(new AppliedBatch(batch, changes, then)),
@@ -246,7 +252,7 @@ public final class Consensus implements Agent {
 
     @Override
     public int doWork() {
-        // Time passes first: what arrived in the meantime ends the silence that it counts.
+        // Tick first, so that messages received in the meantime reset the timeouts that the ticks advance.
         int work = takeStored()
                 + takeApplied()
                 + takeFetched()
@@ -271,7 +277,7 @@ public final class Consensus implements Agent {
     public void onClose() {
         closed = true;
         try {
-            // who waits is then known below
+            // registers queued callers, to be rejected below
             for (Runnable task = inbox.poll(); task != null; task = inbox.poll()) task.run();
             for (AppliedBatch batch = appliedBatches.poll(); batch != null; batch = appliedBatches.poll()) {
                 batch.then().run();
@@ -284,7 +290,7 @@ public final class Consensus implements Agent {
         }
     }
 
-    /** How much waits here for an answer, a deadline or the end of a transfer. This agent only. */
+    /** The number of items waiting for a response, a deadline or a transfer to finish. Consensus agent only. */
     int waiting() {
         return inbox.size() + appliedBatches.size() + proposals.size() + reads.size() + transfers.open();
     }
@@ -292,7 +298,7 @@ public final class Consensus implements Agent {
     private int takeStored() {
         int work = 0;
         for (Message batch = stored.poll(); batch != null; batch = stored.poll()) {
-            send(batch.responses()); // what they promise is durable, whether or not a snapshot is taken over yet
+            send(batch.responses()); // the acknowledged data is durable even if a snapshot is not yet installed
             if (batch.snapshot() != null) {
                 installing.add(batch);
                 if (installing.size() == 1) apply(batch);
@@ -306,14 +312,17 @@ public final class Consensus implements Agent {
         return work;
     }
 
-    /** Tells the core that a batch is stored, after the memory log has it. */
+    /** Appends a stored batch to the in-memory log, then acknowledges it to the core. */
     private void acknowledge(Message batch) {
         if (batch.snapshot() != null) kept.replaced(batch.snapshot());
         log.append(batch.entries());
         respond(batch);
     }
 
-    /** The apply loop has taken the first snapshot over: the core goes on with all that came until the next one. */
+    /**
+     * Called when the apply loop has installed the first queued snapshot. Acknowledges it and all batches up to the
+     * next snapshot.
+     */
     private void installed() {
         acknowledge(installing.remove());
         while (!installing.isEmpty() && installing.peek().snapshot() == null) acknowledge(installing.remove());
@@ -344,10 +353,10 @@ public final class Consensus implements Agent {
     }
 
     private void putInForce(ConfChange change) {
-        if (change.nodeId() == NodeId.NONE) return; // refused
+        if (change.nodeId() == NodeId.NONE) return; // the change was rejected
         raft.applyConfChange(change);
         boolean leaderLeft = change.type() == ConfChangeType.REMOVE_NODE && change.nodeId() == raft.leader();
-        if (leaderLeft && raft.leader() != raft.id()) raft.forgetLeader(); // what is forwarded to it would be lost
+        if (leaderLeft && raft.leader() != raft.id()) raft.forgetLeader(); // anything forwarded to it would be lost
     }
 
     private int takeFetched() {
@@ -365,7 +374,7 @@ public final class Consensus implements Agent {
         return work;
     }
 
-    /** Gives this member's core what a finished piece of work says to it. */
+    /** Delivers a completed batch's local responses to the core. */
     private void respond(Message batch) {
         for (Message response : batch.responses()) {
             if (response.to() == raft.id()) raft.step(response);
@@ -383,7 +392,7 @@ public final class Consensus implements Agent {
         for (var report = fromPeers.nextSnapshotReport(); report != null; report = fromPeers.nextSnapshotReport()) {
             transfers.ended(report.to(), report.delivered());
         }
-        int proposed = 0; // they wait while there is no leader to forward them to
+        int proposed = 0; // proposals stay queued while there is no leader
         while (proposed < PROPOSALS_PER_TURN && proposals.taken()) {
             Message next = fromPeers.nextProposal();
             if (next == null) break;
@@ -415,8 +424,8 @@ public final class Consensus implements Agent {
     private void handle(Ready ready) {
         if (ready.softState() != null || ready.hardState() != null) publishLeadership();
         committed = raft.committed();
-        // A learner that has its vote before this member knows may answer clients for all that the messages below tell
-        // it.
+        // A learner that learns of its promotion before this member does may respond to clients for everything the
+        // messages below commit.
         if (leadership.leadsAlone() && peers.count() > 0) localReadsFrom = committed;
         for (ReadState answer : ready.readStates()) {
             ReadBarriers.Released released = reads.answered(answer);
@@ -441,9 +450,9 @@ public final class Consensus implements Agent {
     }
 
     /**
-     * What asks for votes. It shows the end of a log and stands for a vote of one's own, so it waits until both are
-     * durable: after a loss of power the same member may ask again in the same term, with a shorter log, and must not
-     * count what was granted to the longer one.
+     * Selects the vote requests. A vote request advertises the end of the log and implies the member's own vote, so it
+     * is held until both are durable. Otherwise, after a power loss, the member could campaign again in the same term
+     * with a shorter log and count votes granted for the longer one.
      */
     private static List<Message> candidacy(List<Message> messages) {
         List<Message> candidacy = List.of();
@@ -467,7 +476,7 @@ public final class Consensus implements Agent {
         Check.that(apply.offer(batch), "the apply loop has no room");
     }
 
-    /** Sends what is for other members; the rest has its own way. */
+    /** Sends the messages addressed to other members; the rest are routed separately. */
     private void send(List<Message> messages) {
         List<Message> toOthers = null;
         for (Message message : messages) {
@@ -509,7 +518,7 @@ public final class Consensus implements Agent {
         if (!now.leadsAlone()) {
             localReadsFrom = Long.MAX_VALUE;
         }
-        // others have perhaps applied it, and answered
+        // others may already have applied it and responded
         else if (!before.leadsAlone()) {
             localReadsFrom = raft.committed();
         }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The layout of a member's directory and its preparation at start. */
+/** Defines the layout of a member's data directory and prepares it at startup. */
 public final class DataDirectory {
 
     private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
@@ -19,14 +19,14 @@ public final class DataDirectory {
     private final Path root;
     private final Path wal;
 
-    /** For a data directory and the directory of the log, which may lie elsewhere. */
+    /** Takes the data directory and the WAL directory, which may be located elsewhere. */
     public DataDirectory(Disk disk, Path root, Path wal) {
         this.disk = disk;
         this.root = root;
         this.wal = wal;
     }
 
-    /** The directory {@code member}, whose presence tells an initialised directory from an empty one. */
+    /** The {@code member} directory, whose presence marks a data directory as initialised. */
     public Path member() {
         return root.resolve("member");
     }
@@ -43,7 +43,7 @@ public final class DataDirectory {
         return db(root);
     }
 
-    /** The database of the member in a data directory. */
+    /** The database file within a data directory. */
     static Path db(Path root) {
         return root.resolve("member").resolve("snap").resolve("db");
     }
@@ -53,7 +53,7 @@ public final class DataDirectory {
         return snap().resolve(String.format("%016x.snap.db", index));
     }
 
-    /** Whether there is a log: then a member lives here. */
+    /** Whether a WAL exists, meaning the directory belongs to an existing member. */
     public boolean hasLog() throws IOException {
         if (!disk.isDirectory(wal)) return false;
         for (String name : disk.list(wal)) {
@@ -63,9 +63,9 @@ public final class DataDirectory {
     }
 
     /**
-     * Makes what is missing and sees that files can be written; what does not belong here is left alone.
+     * Creates missing directories and checks that they are writable. Unrelated files are left alone.
      *
-     * @throws StartError naming the directory that cannot be used, or that is not a member's
+     * @throws StartError naming the directory that is unusable or is not a member directory
      */
     void prepare() throws StartError {
         lookAround();
@@ -76,7 +76,7 @@ public final class DataDirectory {
         if (aboveLog != null && !aboveLog.equals(member())) writable(aboveLog, "cannot access log directory");
     }
 
-    /** Tells a member's directory from others by the names in it, in etcd's words. */
+    /** Checks from the entry names that this is a member directory. Errors use etcd's messages. */
     private void lookAround() throws StartError {
         List<String> names;
         try {
@@ -92,7 +92,7 @@ public final class DataDirectory {
         if (proxy) throw new StartError("v2 http proxy has already been deprecated in 3.6");
     }
 
-    /** Removes what an interrupted transfer left behind; only for whoever holds the database's lock. */
+    /** Removes files left by an interrupted transfer. The caller must hold the database lock. */
     void clean() throws StartError {
         try {
             for (String name : disk.list(snap())) {
@@ -125,9 +125,9 @@ public final class DataDirectory {
     }
 
     /**
-     * Makes a directory and its missing parents, and their names durable: all that the member will ever sync lies below
-     * them, and is lost with them. One that exists may have been made by a member that crashed before its name was
-     * durable, so that is repeated.
+     * Creates a directory and any missing parents and makes their directory entries durable, since losing them would
+     * lose everything the member later syncs beneath them. An existing directory is synced again, in case the member
+     * that created it crashed before syncing it.
      */
     private void make(Path directory) throws IOException {
         Path above = directory;
@@ -146,7 +146,9 @@ public final class DataDirectory {
         }
     }
 
-    /** A directory above an existing one belongs to whoever made both; this member may lack the right to open it. */
+    /**
+     * The parent of an existing directory may belong to another user, so this member may lack permission to open it.
+     */
     private void syncForeign(@Nullable Path parent) {
         try {
             if (parent != null) disk.syncDirectory(parent);

@@ -10,14 +10,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/** Tells the log of a defragmentation what etcd tells of one. Any thread. */
+/** Logs a defragmentation with the same messages as etcd. Thread-safe. */
 final class Defragmentation {
 
     private static final Logger LOG = LoggerFactory.getLogger(Defragmentation.class);
 
     private Defragmentation() {}
 
-    /** Begins one; {@code file} is the database's. */
+    /** Starts a defragmentation; {@code file} is the database file. */
     static DefragmentJob begin(Backend backend, Path file, Clock clock) {
         long size = backend.sizeBytes();
         long used = backend.sizeInUseBytes();

@@ -13,22 +13,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the keys of a database that another member has sent while it is still on its way to the disk, which takes about
- * as long. A help and no more: the database is taken over when it is durable and raft wants it, whether or not it was
- * read before. One at a time. Safe for all threads.
+ * Reads the keys of a received database while it is still being synced to disk, which takes about as long. This is only
+ * an optimization: the database is installed once it is durable and Raft accepts it, whether or not it was read early.
+ * Handles one database at a time. Thread-safe.
  */
 final class EarlyReading {
 
     private static final Logger LOG = LoggerFactory.getLogger(EarlyReading.class);
 
     /**
-     * A database whose keys are known. Whoever gets it gives it to a backend or closes it.
+     * A database whose keys have been read. The recipient must pass it to a backend or close it.
      *
-     * @param fileKey what tells its file from all others
+     * @param fileKey uniquely identifies its file
      */
     record Database(Object fileKey, Backend backend, StoredKeys keys) {}
 
-    /** One reading; guarded by the outer object. */
+    /** The state of one read; guarded by the outer object. */
     private static final class Course {
         final long index;
         boolean ended;
@@ -37,7 +37,7 @@ final class EarlyReading {
         Database read;
 
         @Nullable
-        Consumer<@Nullable Database> taker; // who waits for its end
+        Consumer<@Nullable Database> taker; // callback waiting for the result
 
         Course(long index) {
             this.index = index;
@@ -46,20 +46,18 @@ final class EarlyReading {
 
     private final MemberWorld world;
     private @Nullable Course course;
-    /**
-     * Readings that newer ones have overtaken and that have not ended yet: their files can't be opened again before.
-     */
+    /** Superseded reads that are still running. Their files cannot be reopened until they finish. */
     private final List<Course> overtaken = new ArrayList<>();
 
-    private long reached; // no database up to this index is wanted
+    private long reached; // databases up to this index are obsolete
 
     EarlyReading(MemberWorld world) {
         this.world = world;
     }
 
     /**
-     * The database of the snapshot at an index has come as a whole. Nothing happens if one as new as that is being
-     * read.
+     * Starts reading the fully received database of the snapshot at an index. Does nothing if one at least as new is
+     * already being read.
      */
     synchronized void begin(long index, Path file) {
         if (index <= reached || (course != null && course.index >= index)) return;
@@ -73,7 +71,7 @@ final class EarlyReading {
         Database read = null;
         try {
             read = read(file);
-        } catch (IOException | RuntimeException unreadable) { // who takes the database over meets it again, and says so
+        } catch (IOException | RuntimeException unreadable) { // the install will hit the same error and report it
             LOG.atInfo()
                     .addKeyValue("path", file.toString())
                     .addKeyValue("error", String.valueOf(unreadable.getMessage()))
@@ -95,11 +93,11 @@ final class EarlyReading {
     }
 
     private @Nullable Database read(Path file) throws IOException {
-        if (!world.disk().exists(file)) return null; // durable already, under its own name
+        if (!world.disk().exists(file)) return null; // already durable and renamed
         Backend backend = BoltBackend.openReceived(world.disk(), file, world.backend(), world.clock());
         boolean done = false;
         try {
-            // after it was opened: if it was renamed before, there is no file, or another one
+            // after opening; if it was renamed first, the file is missing or a different one
             Object fileKey = world.disk().fileKey(file);
             Database read = new Database(
                     fileKey,
@@ -113,9 +111,9 @@ final class EarlyReading {
     }
 
     /**
-     * Gives away what was read of the database of a snapshot, null if nothing was.
+     * Transfers ownership of a snapshot's pre-read database, passing null if it was not read.
      *
-     * @param taker called once: here, or by the thread that still reads it
+     * @param taker called once, on this thread or on the thread that is still reading
      */
     void take(long index, Consumer<@Nullable Database> taker) {
         Database read = null;
@@ -136,7 +134,9 @@ final class EarlyReading {
         taker.accept(read);
     }
 
-    /** Entries up to this index are applied: lets go what was read of older databases. */
+    /**
+     * Records that entries up to this index are applied, and releases any pre-read database that this makes obsolete.
+     */
     synchronized void reached(long index) {
         reached = index;
         if (course != null && course.index <= index) drop();
@@ -147,7 +147,7 @@ final class EarlyReading {
         course = null;
         if (old == null) return;
         if (!old.ended) {
-            overtaken.add(old); // and closed at its end, unless somebody takes it
+            overtaken.add(old); // closed on completion unless claimed
         } else if (old.read != null) {
             old.read.backend().close();
         }

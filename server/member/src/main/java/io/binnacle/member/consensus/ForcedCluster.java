@@ -19,12 +19,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What {@code --force-new-cluster} makes of a log: what was not committed is dropped, and entries that remove all other
- * members are added as committed.
+ * The log as rewritten by {@code --force-new-cluster}: uncommitted entries are dropped, and committed entries that
+ * remove all other members are appended.
  *
- * @param entries the whole log from now on
- * @param added its last entries, which are not on disk yet
- * @param commit the commit index from now on
+ * @param entries the complete new log
+ * @param added the appended entries, which are not on disk yet
+ * @param commit the new commit index
  */
 record ForcedCluster(List<Entry> entries, List<Entry> added, long commit) {
 
@@ -32,7 +32,9 @@ record ForcedCluster(List<Entry> entries, List<Entry> added, long commit) {
     private static final int CONF_CHANGE = EntryType.CONF_CHANGE.number();
     private static final List<String> OWN_URLS = List.of("http://localhost:2380");
 
-    /** For the log of a member that is to be the only one; {@code consistentIndex} is that of its database. */
+    /**
+     * Rewrites the log so that this member is the only one; {@code consistentIndex} is its database's consistent index.
+     */
     static ForcedCluster of(long self, long clusterId, WalSnapshot at, WalContents contents, long consistentIndex) {
         HardState state = contents.state() == null ? new HardState(0, 0, 0) : contents.state();
         long commit = Math.max(state.commit(), consistentIndex);
@@ -62,7 +64,7 @@ record ForcedCluster(List<Entry> entries, List<Entry> added, long commit) {
         return new ForcedCluster(kept, added, Math.max(commit, last));
     }
 
-    /** Who is a member once all these entries are applied. */
+    /** The member ids after all these entries are applied. */
     private static TreeSet<Long> members(@Nullable ConfState at, List<Entry> entries) {
         TreeSet<Long> members = new TreeSet<>(Long::compareUnsigned);
         if (at != null) {
@@ -75,7 +77,7 @@ record ForcedCluster(List<Entry> entries, List<Entry> added, long commit) {
             switch (change.type()) {
                 case ADD_NODE, ADD_LEARNER_NODE -> members.add(change.nodeId());
                 case REMOVE_NODE -> members.remove(change.nodeId());
-                case UPDATE_NODE -> {} // stays who it is
+                case UPDATE_NODE -> {} // the id is unchanged
             }
         }
         return members;

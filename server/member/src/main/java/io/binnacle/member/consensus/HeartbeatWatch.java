@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Says when a leader sends a heartbeat more than two intervals after the one before: it is held up. A part of the
- * consensus agent.
+ * Warns when a stalled leader sends a heartbeat more than two intervals after the previous one. Part of the consensus
+ * agent.
  */
 final class HeartbeatWatch {
 
@@ -28,7 +28,7 @@ final class HeartbeatWatch {
         this.counts = counts;
     }
 
-    /** A heartbeat goes out. */
+    /** Records an outgoing heartbeat. */
     void sent(long to) {
         long now = clock.nanoTime();
         Long before = sentNanos.put(to, now);
@@ -45,7 +45,7 @@ final class HeartbeatWatch {
                         + " slow disk");
     }
 
-    /** Who leads has changed: what was sent before counts no more. */
+    /** Discards the recorded send times after a leadership change. */
     void forget() {
         sentNanos.clear();
     }

@@ -9,18 +9,19 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How much of the log is kept for other members: the last entries for all, and for one that gets a snapshot everything
- * behind it until it has caught up, else it would need another one at once. A part of the consensus agent.
+ * Decides how much of the log to retain for other members. The most recent entries are always kept. For a member
+ * receiving a snapshot, all later entries are kept until it catches up, since it would otherwise need another snapshot
+ * immediately. Part of the consensus agent.
  */
 final class KeptLog {
 
-    /** Entries that may have to go before they do. */
+    /** Maximum obsolete entries to accumulate before trimming. */
     private static final long TRIM_ENTRIES_MAX = 100;
-    /** How long a member that has its snapshot may make no progress. */
+    /** How long a member may go without progress after receiving its snapshot. */
     private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(30);
     /**
-     * What may be kept for one member beside twice its database: with more to read than that, another snapshot is the
-     * shorter way.
+     * The log retained for one member is limited to this plus twice the database size. Beyond that, sending another
+     * snapshot is faster.
      */
     private static final long BYTES_MIN = 1L << 30;
 
@@ -30,7 +31,7 @@ final class KeptLog {
     private final long catchupEntries;
     private final long trimEntries;
     private final long bytesMin;
-    /** By the member's id. */
+    /** Keyed by member id. */
     private final Map<Long, Latecomer> latecomers = new HashMap<>();
 
     private volatile long firstIndex;
@@ -49,10 +50,10 @@ final class KeptLog {
         this.firstIndex = log.firstIndex();
     }
 
-    /** A member that gets a snapshot and then what came after it. */
+    /** A member catching up from a snapshot and the entries that follow it. */
     static final class Latecomer {
         private int sending;
-        /** Of all that was ever appended: from there on the log is not kept for this one. */
+        /** Once the total bytes ever appended exceed this, the log is no longer retained for this member. */
         private long bytesMax;
 
         private long match;
@@ -60,9 +61,10 @@ final class KeptLog {
         private volatile boolean outgrown;
 
         /**
-         * Whether it needs no more than the others do, has stopped, or is another leader's business.
+         * Whether the member has caught up to the normally retained log, has stopped making progress, or has another
+         * leader.
          *
-         * @param now how far its log is known to match
+         * @param now its current match index
          */
         private boolean isDone(long now, long keepFrom, long nowNanos) {
             if (sending > 0) return false;
@@ -72,21 +74,21 @@ final class KeptLog {
             return nowNanos - progressNanos >= GRACE_NANOS;
         }
 
-        /** Whether the log behind the snapshot is not kept any more, so that it is of no use. Any thread. */
+        /** Whether the entries after the snapshot are no longer retained, making the snapshot useless. Thread-safe. */
         boolean outgrown() {
             return outgrown;
         }
     }
 
     /**
-     * The first entry that another member may still be sent. Memory may let go of it, so the log's files must not. Any
-     * thread.
+     * The first entry that may still be sent to another member. It may be evicted from memory, so the WAL must retain
+     * it. Thread-safe.
      */
     long firstIndex() {
         return firstIndex;
     }
 
-    /** A snapshot is wanted for a member. */
+    /** Records that a snapshot was requested for a member. */
     void wanted(long member) {
         Latecomer known = latecomers.get(member);
         Latecomer latecomer = known != null && known.sending > 0 ? known : new Latecomer();
@@ -95,14 +97,14 @@ final class KeptLog {
         latecomer.bytesMax = log.appendedBytes() + bytesMin;
     }
 
-    /** A database of that length is on its way to a member for which one was wanted. */
+    /** Records that the requested snapshot is being sent, with a database of the given size. */
     Latecomer sending(long member, long databaseBytes) {
         Latecomer latecomer = latecomers.computeIfAbsent(member, _ -> new Latecomer());
         latecomer.bytesMax = log.appendedBytes() + bytesMin + 2 * databaseBytes;
         return latecomer;
     }
 
-    /** What was wanted has come to an end. */
+    /** Records that a requested transfer has ended. */
     void ended(long member, boolean delivered) {
         Latecomer latecomer = latecomers.get(member);
         if (latecomer == null || latecomer.sending == 0) return;
@@ -112,19 +114,19 @@ final class KeptLog {
         if (latecomer.sending == 0 && !delivered) latecomers.remove(member);
     }
 
-    /** Forgets entries that every member has, or that a snapshot can stand for. */
+    /** Discards entries that every member has or that a snapshot can replace. */
     void trim() {
         long keepFrom = raft.applied() - catchupEntries;
         boolean needed = isNeeded(keepFrom); // always checked, since a member that has caught up may fall behind again
         if (!needed && keepFrom > log.firstIndex() + trimEntries) cut(keepFrom);
     }
 
-    /** Entries are gone from the log's files: whoever needs them gets a snapshot. */
+    /** Called when entries are no longer in the WAL; members that need them get a snapshot. */
     void lost() {
         cut(Math.min(raft.applied(), log.firstInMemory() - 1));
     }
 
-    /** A received snapshot stands for all entries up to it. */
+    /** Replaces all entries up to a received snapshot with that snapshot. */
     void replaced(Snapshot by) {
         log.applySnapshot(by);
         firstIndex = log.firstIndex();
@@ -132,13 +134,13 @@ final class KeptLog {
 
     private void cut(long upTo) {
         if (upTo < log.firstIndex()) return;
-        // what a member that needs older entries is told to take
+        // offered to members that need older entries
         log.createSnapshot(raft.applied(), raft.confState(), null);
         log.compact(upTo);
         firstIndex = log.firstIndex();
     }
 
-    /** Whether somebody goes on from an entry before this one. */
+    /** Whether any member is still catching up from an entry before this index. */
     private boolean isNeeded(long keepFrom) {
         if (latecomers.isEmpty()) return false;
         long nowNanos = clock.nanoTime();

@@ -1,19 +1,19 @@
 package io.binnacle.member.consensus;
 
 /**
- * Who leads, as this member knows it. Immutable.
+ * This member's view of the leadership. Immutable.
  *
- * @param leader id of the leader, 0 if none is known
- * @param local whether that is this member
+ * @param leader the leader's id, 0 if unknown
+ * @param local whether this member is the leader
  * @param term this member's term
- * @param soleVoter whether this member is the only one with a vote and has committed in its term: nothing is committed
- *     without it
+ * @param soleVoter whether this member is the only voter and has committed an entry in its term, so that nothing can
+ *     commit without it
  */
 public record Leadership(long leader, boolean local, long term, boolean soleVoter) {
 
     static final Leadership NONE = new Leadership(0, false, 0, false);
 
-    /** Whether this member leads and needs nobody for that. */
+    /** Whether this member is the leader and the sole voter. */
     public boolean leadsAlone() {
         return local && soleVoter;
     }

@@ -7,16 +7,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Lets leases expire while this member leads: promoted with the first entry of its own term, demoted when it loses the
- * lead. A part of the apply agent.
+ * Expires leases while this member is the leader. Promoted on the first entry of its own term and demoted when it loses
+ * leadership. Part of the apply agent.
  */
 final class LeaseKeeper {
 
     private static final long PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-    /** Expired leases handed out per period, so at most 1000 a second. */
+    /** Maximum leases expired per period, which is 1000 per second. */
     private static final int EXPIRED_MAX = 500;
 
-    /** Proposes the end of a lease, which only the leader of this term may decide: the next one may have renewed it. */
+    /** Proposes revoking a lease. Valid only for the leader of this term, since the next leader may have renewed it. */
     @FunctionalInterface
     interface Revocation {
         void propose(long leaseId, long term);
@@ -30,7 +30,7 @@ final class LeaseKeeper {
     private long primaryTerm = -1;
     private long nextNanos;
 
-    /** What comes to nothing is handed out again. */
+    /** Failed revocations are retried. */
     LeaseKeeper(Supplier<Leases> all, Clock clock, Consensus consensus, Revocation revocation, long electionNanos) {
         this.all = all;
         this.clock = clock;
@@ -40,7 +40,7 @@ final class LeaseKeeper {
         this.nextNanos = clock.nanoTime();
     }
 
-    /** One turn; {@code appliedTerm} is that of the last applied entry. */
+    /** Runs one duty cycle; {@code appliedTerm} is the term of the last applied entry. */
     int doWork(long appliedTerm) {
         Leadership now = consensus.leadership();
         Leases leases = all.get();
@@ -52,7 +52,7 @@ final class LeaseKeeper {
         long nanos = clock.nanoTime();
         if (nanos - nextNanos < 0) return 0;
         nextNanos = nanos + PERIOD_NANOS;
-        // another leader may have renewed what is over here
+        // another leader may have renewed leases that expired here
         if (!leases.primary() || !consensus.leadsSurely()) return 0;
         List<Long> expired = leases.takeExpired(EXPIRED_MAX, nanos);
         for (Long id : expired) revocation.propose(id, now.term());

@@ -2,12 +2,12 @@ package io.binnacle.member.consensus;
 
 import io.binnacle.member.apply.Refusal;
 
-/** A reader that waits until the published state is new enough. Called once, on any thread. */
+/** A reader waiting for the published state to be recent enough. Called back once, on any thread. */
 public interface LinearizableRead {
 
-    /** The newest published state holds every write that was acknowledged before the read was asked for. */
+    /** The latest published state includes every write acknowledged before the read was requested. */
     void ready();
 
-    /** It will not in time. */
+    /** The read cannot be served in time. */
     void refused(Refusal why);
 }

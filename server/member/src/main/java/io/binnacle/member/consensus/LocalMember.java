@@ -50,13 +50,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One member, put together by {@link MemberStart} and driven through its agents: what services, health and
- * metrics see of it. Safe for all threads where nothing else is said.
+ * A member as seen by services, health checks and metrics. Assembled by {@link MemberStart} and driven by its agents.
+ * Thread-safe unless noted otherwise.
  */
 public final class LocalMember {
 
     private static final Logger LOG = LoggerFactory.getLogger(LocalMember.class);
-    /** Of the checkpoints that the database allows, those that clients may hold; the rest is for the member itself. */
+    /** The share of the database's checkpoint limit available to clients; the rest is reserved for the member. */
     private static final int CLIENT_CHECKPOINTS_MAX = 32;
 
     private final long id;
@@ -100,7 +100,7 @@ public final class LocalMember {
         parts.apply().connect(new FromApply(), parts.snapshots(), keeper);
     }
 
-    /** Its id, unsigned. */
+    /** The member id, unsigned. */
     public long id() {
         return id;
     }
@@ -110,28 +110,28 @@ public final class LocalMember {
         return clusterId;
     }
 
-    /** What it was made from. */
+    /** The member's configuration. */
     public MemberSetup setup() {
         return setup;
     }
 
-    /** The consensus agent's public facts. */
+    /** The consensus agent, for its publicly readable state. */
     public Consensus consensus() {
         return parts.consensus();
     }
 
-    /** The newest state. */
+    /** The latest published state. */
     public Published published() {
         return parts.apply().published();
     }
 
-    /** What an answer that is given now begins with. */
+    /** A response header for the current state. */
     public ResponseHeader header() {
         Published now = published();
         return new ResponseHeader(clusterId, id, now.kv().revision(), now.appliedTerm());
     }
 
-    /** The door to the log. */
+    /** Submits proposals to the Raft log. */
     public Proposals proposals() {
         return proposals;
     }
@@ -141,59 +141,57 @@ public final class LocalMember {
         return published().replica().leases();
     }
 
-    /** Raised alarms. */
+    /** Active alarms. */
     public Alarms alarms() {
         return published().replica().alarms();
     }
 
-    /** Members, versions and the downgrade. */
+    /** Members, versions and downgrade state. */
     public Membership.State membership() {
         return published().membership();
     }
 
-    /** The limit of the database. */
+    /** The database size quota. */
     public Quota quota() {
         return quota;
     }
 
-    /** The database: only its methods for all threads. */
+    /** The database. Use only its thread-safe methods. */
     public Backend backend() {
         return parts.backend();
     }
 
-    /** Begins to make the database as small as it gets; members serve meanwhile. */
+    /** Starts shrinking the database as far as possible. The member keeps serving in the meantime. */
     public DefragmentJob defragment() {
         return Defragmentation.begin(parts.backend(), DataDirectory.db(setup().dataDir()), clock());
     }
 
-    /** What it has done. */
+    /** The member's activity counters. */
     public MemberCounts counts() {
         return parts.counts();
     }
 
-    /** Where slow requests are told of. */
+    /** The slow request log. */
     public SlowRequests slow() {
         return parts.slow();
     }
 
-    /** Whether a received database is being taken over. */
+    /** Whether a received snapshot is being installed. */
     public boolean installsSnapshot() {
         return parts.install().underWay();
     }
 
-    /** The store: only its methods for all threads. */
+    /** The store. Use only its thread-safe methods. */
     public MvccStore store() {
         return published().replica().store();
     }
 
-    /** The clock of all its agents. */
+    /** The clock shared by the member's agents. */
     public Clock clock() {
         return parts.clock();
     }
 
-    /**
-     * The version of the database's layout as last published, {@code 3.5.0} while it says nothing, as etcd shows it.
-     */
+    /** The storage version in the latest published state. As in etcd, {@code 3.5.0} if none is recorded. */
     public SemVer storageVersion() {
         Published now = hold();
         try {
@@ -205,12 +203,12 @@ public final class LocalMember {
     }
 
     /**
-     * The newest state, held for the caller, who releases its key-value part.
+     * Acquires the latest state. The caller must release its key-value view.
      *
-     * @throws MemberClosed when the agent that publishes has ended
+     * @throws MemberClosed if the apply agent has stopped
      */
     public Published hold() {
-        // a state that was let go between the two looks has a successor, so this ends
+        // terminates: a state released before we acquire it has a successor
         while (!closed && !parts.apply().closed()) {
             Published now = parts.apply().published();
             if (now.kv().acquire()) return now;
@@ -218,14 +216,15 @@ public final class LocalMember {
         throw new MemberClosed();
     }
 
-    /** The hash of the keys at a revision, 0 for the newest. Reads the whole store: not for an agent or event loop. */
+    /**
+     * Hashes the keys at a revision, 0 meaning the latest. Scans the whole store, so do not call from an agent or event
+     * loop.
+     */
     public HashAnswer hash(long revision) {
         return Check.present(hash(revision, () -> true));
     }
 
-    /**
-     * The same, null if {@code wanted}, which is asked every few milliseconds, says that nobody waits for it any more.
-     */
+    /** Cancellable variant: polls {@code wanted} every few milliseconds and returns null once it is false. */
     public @Nullable HashAnswer hash(long revision, BooleanSupplier wanted) {
         long began = parts.clock().nanoTime();
         Published now = hold();
@@ -240,27 +239,27 @@ public final class LocalMember {
         }
     }
 
-    /** The agents, in the order in which one thread should give them turns. */
+    /** The core agents, in the order a single thread should run them. */
     public List<Agent> coreAgents() {
         return List.of(parts.consensus(), parts.logWriter(), parts.apply(), publication, parts.selfRemoval());
     }
 
     /**
-     * The agent that finds what a compaction may delete; it wants a thread of its own, as do the next and the
-     * database's committer.
+     * The agent that finds the revisions a compaction can delete. It should have its own thread, as should the log file
+     * agent and the database's committer.
      */
     public Agent compactor() {
         return parts.compactor();
     }
 
-    /** Sets what wakes the thread of {@link #compactor}, if it has one; before the agents run. */
+    /** Sets the waker for {@link #compactor}, if it has its own thread. Call before the agents run. */
     public void wakeCompactorBy(Waker waker) {
         parts.apply().compactorWaker(waker);
     }
 
     /**
-     * The agent that makes log segments ahead of their need and removes old ones: both may take a disk so long that
-     * nobody should wait for it.
+     * The agent that preallocates log segments and removes old ones. Both operations can be too slow for other work to
+     * wait on.
      */
     public Agent logFiles() {
         return logFiles;
@@ -271,19 +270,19 @@ public final class LocalMember {
         return parts.segmentPipeline();
     }
 
-    /** Sets who hears of changed keys; before the agents run. */
+    /** Sets the listener for key changes. Call before the agents run. */
     public void changeListener(ApplyLoop.ChangeListener listener) {
         parts.apply().listener(listener);
     }
 
-    /** How often the log was synced. */
+    /** The number of log syncs. */
     public long logSyncs() {
         return parts.logWriter().syncs();
     }
 
     /**
-     * Lets a linearizable read go on: at once where what is applied here is all that anybody has acknowledged, else
-     * after a round with the others. {@code reader} is called once, on this thread or an agent's.
+     * Signals when a linearizable read may proceed: immediately if the local state includes every acknowledged write,
+     * otherwise after a read index round. {@code reader} is called once, on this thread or an agent's.
      */
     public void readBarrier(LinearizableRead reader) {
         if (parts.consensus().readsLocally()) {
@@ -301,8 +300,8 @@ public final class LocalMember {
     }
 
     /**
-     * Runs something on the apply agent and publishes what it changed; false if too much waits there, and nothing will
-     * run.
+     * Runs a task on the apply agent and publishes its changes. Returns false, without running the task, if the queue
+     * is full.
      */
     public boolean onApply(Runnable task) {
         if (!parts.apply().execute(task)) return false;
@@ -310,16 +309,16 @@ public final class LocalMember {
         return true;
     }
 
-    /** Whether the log still waits for a snapshot of this member. Only in what {@link #onApply} runs. */
+    /** Whether a local snapshot has yet to be written to the log. Call only from a task run by {@link #onApply}. */
     public boolean snapshotPending() {
         return parts.apply().snapshotPending();
     }
 
     /**
-     * Takes a checkpoint of the database for a client and calls back when it has settled; the client closes it. At most
-     * {@value #CLIENT_CHECKPOINTS_MAX} are out at a time, since each holds back pages of the file.
+     * Takes a database checkpoint for a client and calls back when it has settled; the client must close it. At most
+     * {@value #CLIENT_CHECKPOINTS_MAX} can be open at a time, since each pins pages of the file.
      *
-     * @return false if too many are out or too much waits; then nothing will be called
+     * @return false if too many are open or the queue is full, in which case the callback is not invoked
      */
     public boolean checkpoint(Consumer<ClientCheckpoint> then) {
         if (!clientCheckpoints.tryAcquire()) return false;
@@ -342,16 +341,13 @@ public final class LocalMember {
         return ready.getCount() == 0;
     }
 
-    /**
-     * Has the other members told of this one through the log: tried again until it is done. Call once; from then on the
-     * agents do it.
-     */
+    /** Publishes this member to the cluster through the log. Call once; the agents retry until it succeeds. */
     public void publish() {
         publication.begin();
         waker.wake();
     }
 
-    /** This member has published itself. */
+    /** Called once this member has published itself. */
     void published(Attributes attributes) {
         LOG.atInfo()
                 .addKeyValue("local-member-id", Member.hex(id))
@@ -365,14 +361,14 @@ public final class LocalMember {
     }
 
     /**
-     * Puts a change of the membership into the log, under an id of its own. It waits while there is no leader to take
-     * it, or another change is not applied yet; once it is taken, it has as long as any request. What becomes of it is
-     * told when this member has applied it and its core has put it in force.
+     * Proposes a membership change under a new request id. The change is queued while there is no leader or an earlier
+     * change is unapplied; once it is accepted, the normal request timeout applies. The outcome is reported after this
+     * member has applied the change and its core has put it into effect.
      *
-     * @param nodeId the member that it is about
-     * @param context what the entry says of that member, null for a removal
-     * @param deadlineNanos when to give up waiting, on the monotonic clock; {@link Long#MAX_VALUE}: never
-     * @param then called once, on any agent's thread or on this one
+     * @param nodeId the affected member
+     * @param context the member's description for the entry, null for a removal
+     * @param deadlineNanos deadline on the monotonic clock; {@link Long#MAX_VALUE} for none
+     * @param then called once, on this thread or any agent's
      */
     public void proposeConfChange(
             ConfChangeType type, long nodeId, @Nullable Bytes context, long deadlineNanos, Completion then) {
@@ -386,17 +382,14 @@ public final class LocalMember {
     }
 
     /**
-     * Asks the leader, this member or another, to hand over to a voter; {@link Consensus#leadership} shows whether it
-     * has.
+     * Asks the leader, local or remote, to transfer leadership to a voter. Check {@link Consensus#leadership} for the
+     * result.
      */
     public void transferLeadership(long to) {
         if (parts.consensus().execute(() -> parts.consensus().raft().transferLeader(to))) waker.wake();
     }
 
-    /**
-     * How far each member's log is known to match this one's, by id; nothing on a member that does not lead. Called on
-     * an agent's thread.
-     */
+    /** Reports each member's match index, keyed by id; empty on a non-leader. Calls back on an agent's thread. */
     public void matches(Consumer<Map<Long, Long>> then) {
         raftStatus(status -> {
             Map<Long, Long> matches = new HashMap<>();
@@ -405,7 +398,9 @@ public final class LocalMember {
         });
     }
 
-    /** What the core knows, for operators; null if too much waits for it. Called on an agent's thread. */
+    /**
+     * Reports the Raft status for operators, or null if the consensus inbox is full. Calls back on an agent's thread.
+     */
     public void raftStatus(Consumer<@Nullable Status> then) {
         boolean taken = parts.consensus()
                 .execute(() -> then.accept(parts.consensus().raft().status()));
@@ -417,22 +412,22 @@ public final class LocalMember {
     }
 
     /**
-     * Since when a member has been reachable without a break, on the monotonic clock; {@link Transport#INACTIVE} while
-     * it is not.
+     * The monotonic time since which a member has been continuously reachable; {@link Transport#INACTIVE} if it is
+     * unreachable.
      */
     public long activeSince(long memberId) {
         return parts.transport().activeSince(memberId);
     }
 
     /**
-     * Whether this member leads and its agents have been running, so that it would know if it led no more; else only a
-     * linearizable read tells, and is under way.
+     * Whether this member is the leader and its agents have not stalled, so it would have noticed being deposed. After
+     * a stall, only a linearizable read can confirm leadership, and one is started automatically.
      */
     public boolean leadsSurely() {
         return parts.consensus().leadsSurely();
     }
 
-    /** Whether all that this member knows to be committed is applied and can be read. */
+    /** Whether every entry this member knows to be committed is applied and readable. */
     public boolean isCaughtUp() {
         return published().appliedIndex() >= parts.consensus().committed();
     }
@@ -443,8 +438,8 @@ public final class LocalMember {
     }
 
     /**
-     * Runs something on the apply agent once this entry is applied and published, unless that takes longer than a
-     * request may; false if too much waits, and nothing will run.
+     * Runs a task on the apply agent once this entry is applied and published, unless the request timeout expires
+     * first. Returns false, without running the task, if the queue is full.
      */
     public boolean whenApplied(long index, Runnable then) {
         long deadline = parts.clock().nanoTime() + setup.requestTimeoutNanos();
@@ -454,28 +449,32 @@ public final class LocalMember {
     }
 
     /**
-     * Adds who hears of every change of the leadership, on an agent's thread; before the agents run. Must not block.
+     * Adds a listener for every leadership change. It runs on an agent's thread and must not block. Call before the
+     * agents run.
      */
     public void onLeadership(Consumer<Leadership> listener) {
         leadershipListeners.add(listener);
     }
 
-    /** Sets who hears, once, that this member was removed from the cluster and is to end; before the agents run. */
+    /**
+     * Sets the listener to notify, once, when this member has been removed from the cluster and should stop. Call
+     * before the agents run.
+     */
     public void onRemoved(Runnable listener) {
         parts.selfRemoval().listener(listener);
     }
 
-    /** How many calls wait in the core agents, and how much is kept for them; on their thread only. */
+    /** The number of pending calls and related items in the core agents. Core thread only. */
     int waiting() {
         return parts.consensus().waiting() + parts.apply().waiting();
     }
 
-    /** Ends the connections with other members; what is still sent to them is lost. */
+    /** Closes the connections to other members. Later messages to them are dropped. */
     public void leaveOthers() {
         parts.transport().removeAll();
     }
 
-    /** Closes files; the agents must have ended. */
+    /** Closes the files. The agents must have stopped. */
     public void close() {
         closed = true;
         parts.install().reached(Long.MAX_VALUE);
@@ -507,8 +506,8 @@ public final class LocalMember {
 
         @Override
         public void turn() throws IOException {
-            // The core agents share a thread, and a leader whose heart does not beat for an election timeout is none.
-            // What this hands to the loop waits in queues until the entry is applied.
+            // The core agents share a thread, and a leader that sends no heartbeat for an election timeout is deposed.
+            // Any work this produces for the apply loop stays queued until the entry is applied.
             meanwhile.run();
             parts.logWriter().turnWithinEntry();
             parts.consensus().doWork();
@@ -525,7 +524,7 @@ public final class LocalMember {
         }
     }
 
-    /** Raises the alarm of this member that says that its database is full. */
+    /** Raises this member's NOSPACE alarm. */
     public void raiseNoSpace(Consumer<Outcome> then) {
         Bytes request = Bytes.of(AlarmRequest.newBuilder()
                 .setAction(AlarmRequest.AlarmAction.ACTIVATE)

@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes the oldest snapshot files and log segments beyond the number to keep, every 30 s. A segment that is still
- * locked, because a restart may need it, ends the round. Not on the log writer's thread: the file system takes a fifth
- * of a second to give the space of a segment back.
+ * Every 30 s, removes the oldest snapshot files and log segments beyond the retention count. A pass stops at the first
+ * segment that is still locked because a restart may need it. Runs off the log writer's thread, since the file system
+ * takes about 200 ms to free a segment.
  */
 final class LogPurge implements Agent {
 
@@ -30,7 +30,7 @@ final class LogPurge implements Agent {
     private final int walsMax;
     private long nextNanos;
 
-    /** A number of 0 keeps everything. */
+    /** A limit of 0 keeps everything. */
     LogPurge(Clock clock, Path wal, Disk disk, SnapFiles snapFiles, int snapshotsMax, int walsMax) {
         this.clock = clock;
         this.wal = wal;

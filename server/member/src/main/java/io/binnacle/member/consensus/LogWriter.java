@@ -26,15 +26,15 @@ import org.jctools.queues.varhandle.SpscVarHandleArrayQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The agent that makes log records durable: however many batches wait, one write and one sync serve them all, and only
- * then is the core told (thesis §10.2.1).
+ * The agent that makes log records durable. All queued batches share one write and one sync, and the core is notified
+ * only afterwards (thesis §10.2.1).
  */
 final class LogWriter implements Agent {
 
-    /** Ranges of entries that may be asked for at a time. */
+    /** Maximum queued reads of entry ranges. */
     static final int READS_MAX = 16;
 
-    /** A snapshot whose database part is durable already. */
+    /** A snapshot whose database is already durable. */
     record SnapshotTask(long index, long term, io.binnacle.raft.ConfState members, Bytes document, Runnable done) {}
 
     /** Entries to be read back. */
@@ -51,12 +51,12 @@ final class LogWriter implements Agent {
     private final List<Message> turn = new ArrayList<>();
     private @Nullable Consensus consensus;
     private long newestSnapshot;
-    /** In the middle of a large entry nothing is written before. */
+    /** While a large entry is being applied, writes are deferred until this time. */
     private long restUntilNanos;
 
     private volatile long syncs;
 
-    /** The log's newest snapshot is at {@code newestSnapshot}; so many batches may wait. */
+    /** Takes the index of the log's latest snapshot, {@code newestSnapshot}, and the capacity of the batch queue. */
     LogWriter(Wal wal, SnapFiles snapFiles, long newestSnapshot, MemberCounts counts, Clock clock, int batchesMax) {
         this.batchesMax = batchesMax;
         this.batches = new SpscVarHandleArrayQueue<>(batchesMax);
@@ -68,12 +68,12 @@ final class LogWriter implements Agent {
         this.snapFiles = snapFiles;
     }
 
-    /** Sets who hears, on this agent's thread, that a batch is durable; before the agent runs. */
+    /** Sets the agent to notify, on this agent's thread, when a batch is durable. Call before this agent runs. */
     void connect(Consensus toCore) {
         this.consensus = toCore;
     }
 
-    /** Hands over a batch; false if too many wait. Consensus agent only. */
+    /** Queues a batch. Returns false if the queue is full. Consensus agent only. */
     boolean offer(Message batch) {
         return batches.offer(batch);
     }
@@ -82,17 +82,17 @@ final class LogWriter implements Agent {
         return batches.size() < batchesMax - 2;
     }
 
-    /** Hands over a snapshot; false if too many wait. Any thread. */
+    /** Queues a snapshot. Returns false if the queue is full. Thread-safe. */
     boolean offer(SnapshotTask task) {
         return snapshots.offer(task);
     }
 
-    /** Asks for entries; false if too much is asked for. Consensus agent only. */
+    /** Queues a read of entries. Returns false if the queue is full. Consensus agent only. */
     boolean offer(ReadTask task) {
         return reads.offer(task);
     }
 
-    /** How often the log was synced for entries, terms or votes. */
+    /** The number of log syncs for entries, terms or votes. */
     long syncs() {
         return syncs;
     }
@@ -114,7 +114,7 @@ final class LogWriter implements Agent {
         }
         int work = turn.size();
         if (work > 0) {
-            if (wal.mustSync()) { // a moved commit index alone stays in the buffer: losing it costs nothing
+            if (wal.mustSync()) { // a commit index update alone stays buffered; losing it is harmless
                 wal.flush();
                 long done = syncs + 1; // this agent is the only writer
                 syncs = done;
@@ -135,8 +135,9 @@ final class LogWriter implements Agent {
     }
 
     /**
-     * A turn in the middle of a large entry, whose end others wait for: the disk gets half of the time at most, but
-     * what waits never fills the room, since then the core could not even send heartbeats.
+     * Runs a duty cycle in the middle of applying a large entry. Callers are waiting for that entry, so disk I/O gets
+     * at most half the time. The queue is never allowed to fill, though, because the core could then not even send
+     * heartbeats.
      */
     void turnWithinEntry() throws IOException {
         long began = clock.nanoTime();
@@ -152,9 +153,9 @@ final class LogWriter implements Agent {
     }
 
     /**
-     * A snapshot from another member, whose database is durable under its index. The record comes before the hard state
-     * that commits it, since a log whose hard state commits more than it holds could not be opened; a record that
-     * nothing commits counts for nothing.
+     * Stores a snapshot from another member, whose database is already durable under its index. The snapshot record is
+     * written before the hard state that commits it: a log whose commit index exceeds its contents cannot be opened,
+     * whereas an uncommitted record is ignored.
      */
     private void receive(Message batch, Snapshot received) throws IOException {
         wal.persist();
@@ -165,15 +166,15 @@ final class LogWriter implements Agent {
         wal.persist();
         newestSnapshot = received.index();
         wal.release(received.index());
-        // An older received database stays: it may be about to be taken over. The next snapshot of this member deletes
-        // it.
+        // Keep any older received database, since it may be about to be installed. The next local snapshot deletes it.
     }
 
     /**
-     * The order of durability rule 4: the database is durable, then the hard state, the file, the record; then release.
+     * Follows durability rule 4: with the database durable, persists the hard state, the snapshot file and the log
+     * record in that order, then releases old segments.
      */
     private void save(SnapshotTask task) throws IOException {
-        // one from another member came meanwhile; the newest record must be the last
+        // superseded by a received snapshot; the newest record must come last
         if (task.index() <= newestSnapshot) {
             task.done().run();
             return;
@@ -197,13 +198,14 @@ final class LogWriter implements Agent {
     }
 
     /**
-     * Reads entries back that are no longer in memory; consensus is told through {@code then}, on this agent's thread.
+     * Reads back entries that are no longer in memory and passes them to consensus through {@code then}, on this
+     * agent's thread.
      */
     private void read(ReadTask task) throws IOException {
         task.then().accept(entriesOf(wal.read(task.low(), task.high(), task.maxBytes())));
     }
 
-    /** Term, vote and commit travel in the message's own fields; all zero when none of them changed. */
+    /** The message's own fields carry term, vote and commit; all are zero if none changed. */
     private static @Nullable HardState stateOf(Message batch) {
         if (batch.term() == 0 && batch.vote() == 0 && batch.commit() == 0) return null;
         return new HardState(batch.term(), batch.vote(), batch.commit());
@@ -219,7 +221,7 @@ final class LogWriter implements Agent {
         return records;
     }
 
-    /** Records as the core knows them. */
+    /** Converts WAL records to Raft entries. */
     static EntrySlice entriesOf(List<Entry> records) {
         EntryType[] types = EntryType.values();
         io.binnacle.raft.Entry[] entries = new io.binnacle.raft.Entry[records.size()];

@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Promotions that the log knows and the database does not: releases of etcd 3.5 did not always store them there. A
- * member that took such a voter for a learner would count another majority than those that know better. Nobody ever
- * loses a vote but by leaving, so whoever had one has it still.
+ * Repairs promotions that are in the log but not in the database, where etcd 3.5 releases did not always store them. A
+ * member that mistook such a voter for a learner would compute a different quorum from its peers. Voters are never
+ * demoted, only removed, so any member that was once a voter still is.
  */
 final class LostPromotions {
 
@@ -28,8 +28,8 @@ final class LostPromotions {
     private LostPromotions() {}
 
     /**
-     * Gives learners their votes that had them in the log's snapshot, or by an entry that the database covers; before
-     * agents run.
+     * Promotes learners that are voters according to the log's snapshot or an entry the database covers. Call before
+     * the agents run.
      */
     static void makeGood(Membership membership, Backend backend, WalSnapshot at, List<Entry> entries) {
         List<Member> learners =

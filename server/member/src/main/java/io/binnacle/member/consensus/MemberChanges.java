@@ -17,17 +17,16 @@ import java.util.List;
 import java.util.function.LongFunction;
 
 /**
- * Changes of the membership on their way into the log. A leader makes an empty entry of one that it is given before the
- * last one is applied, and nobody is ever told; so they wait here and go one after the other. What the core has taken
- * may still be lost with its leader, or at a leader that does not wait: it is given up after the request timeout. A
- * part of the consensus agent.
+ * Queues membership changes for the log. A leader silently replaces a change with an empty entry if the previous one is
+ * not yet applied, so changes are proposed one at a time. A change the core has accepted can still be lost if its
+ * leader fails or does not queue changes; it fails after the request timeout. Part of the consensus agent.
  */
 final class MemberChanges {
 
-    /** Of this member's callers, and likewise of other members. */
+    /** Applies separately to local and forwarded changes. */
     static final int CHANGES_MAX = 1024;
 
-    /** {@code takenNanos} is when the core took it. */
+    /** {@code takenNanos} is when the core accepted the change. */
     private record Change(Proposal proposal, ConfChange change, long takenNanos) {
 
         boolean isWanted() {
@@ -41,14 +40,14 @@ final class MemberChanges {
     private final RequestEnds ends;
     private final long timeoutNanos;
     private final LongFunction<Refusal> whyLost;
-    /** Not given to the core, oldest first. Each has the deadline of its caller. */
+    /** Changes not yet submitted to the core, oldest first. Each has its caller's deadline. */
     private final ArrayDeque<Change> waiting = new ArrayDeque<>();
-    /** Given to the core and perhaps answered meanwhile. */
+    /** Changes submitted to the core; some may already have completed. */
     private final List<Change> taken = new ArrayList<>();
     /** Proposals that other members have forwarded to this leader. */
     private final ArrayDeque<Message> forwarded = new ArrayDeque<>();
 
-    /** {@code whyLost} says why one came to nothing that the core took at that time. */
+    /** {@code whyLost} gives the failure reason for a lost change from the time the core accepted it. */
     MemberChanges(
             RaftNode raft,
             Succession succession,
@@ -73,7 +72,10 @@ final class MemberChanges {
         waiting.add(new Change(proposal, change, 0));
     }
 
-    /** Keeps a proposal of another member if it is a change that cannot be made now; false: it is for the core. */
+    /**
+     * Queues a forwarded proposal if it is a membership change that must wait. Returns false if the caller should pass
+     * it to the core.
+     */
     boolean hold(Message proposal, long nowNanos) {
         EntrySlice entries = proposal.entries();
         if (entries.size() != 1 || !entries.get(0).changesMembership() || isFree(changeOf(proposal), nowNanos)) {
@@ -87,14 +89,15 @@ final class MemberChanges {
         return MembershipChange.of(entry.type(), entry.data());
     }
 
-    /** Whether a change may be made now, by this leader or the one that it is forwarded to. */
+    /** Whether a change can be proposed now, to this leader or by forwarding. */
     private boolean isFree(MembershipChange change, long nowNanos) {
         return raft.admitsConfChanges() && !raft.handsOver() && !succession.comesBefore(change, nowNanos);
     }
 
-    /** Hands over what may go now. */
+    /** Submits the queued changes that can proceed. */
     void propose(long nowNanos) {
-        // Whoever sent them gives them up in time; what a lead was handed over for goes on to the next leader.
+        // A former leader drops forwarded changes and lets their senders time out. If it transferred leadership for a
+        // change, they go on to the new leader.
         if (raft.role() != Role.LEADER && !succession.isRecent(nowNanos)) forwarded.clear();
         while (!forwarded.isEmpty()
                 && raft.leader() != NodeId.NONE
@@ -115,7 +118,7 @@ final class MemberChanges {
         }
     }
 
-    /** Ends those whose time is over, and forgets those that were answered. */
+    /** Fails changes that have timed out and discards completed ones. */
     void expire(long nowNanos) {
         waiting.removeIf(change -> {
             boolean over = change.proposal().isOver(nowNanos);
@@ -138,14 +141,14 @@ final class MemberChanges {
         own.completion().complete(new Outcome.Refused(why));
     }
 
-    /** Forgets all; waiting callers are answered through {@link PendingCalls}. */
+    /** Discards all changes. Waiting callers get their responses through {@link PendingCalls}. */
     void clear() {
         waiting.clear();
         taken.clear();
         forwarded.clear();
     }
 
-    /** How many are here. */
+    /** The number of tracked changes. */
     int size() {
         return waiting.size() + taken.size() + forwarded.size();
     }

@@ -1,6 +1,6 @@
 package io.binnacle.member.consensus;
 
-/** Somebody wants to read from a member that has ended: no failure of it. */
+/** Thrown on an attempt to read from a stopped member. Does not indicate a member failure. */
 public final class MemberClosed extends IllegalStateException {
 
     private static final long serialVersionUID = 1L;

@@ -4,18 +4,18 @@ import io.binnacle.base.Check;
 import io.binnacle.mvcc.StoreLimits;
 
 /**
- * Bounds that a member meets only under heavy loads; a simulator makes them small.
+ * Limits that a member reaches only under heavy load; the simulator lowers them.
  *
- * @param store those of the store
- * @param logBatches batches that may wait for the log
- * @param applyLag entries by which commit may be ahead of apply before new requests are refused, as etcd does
+ * @param store the store's limits
+ * @param logBatches maximum batches queued for the log writer
+ * @param applyLag maximum entries by which apply may trail commit before new requests are rejected, as in etcd
  */
 public record MemberLimits(StoreLimits store, int logBatches, long applyLag) {
 
-    /** Those of production. */
+    /** The production limits. */
     public static final MemberLimits DEFAULT = new MemberLimits(StoreLimits.DEFAULT, 256, 5000);
 
-    /** Checks that work goes on within them. */
+    /** Checks that the limits allow progress. */
     public MemberLimits {
         Check.that(logBatches >= 4 && applyLag > 0, "limits of a member that cannot work");
     }

@@ -8,7 +8,7 @@ import io.binnacle.member.apply.Quota;
 import io.binnacle.member.apply.SlowRequests;
 import io.binnacle.wal.SegmentPipeline;
 
-/** What {@link MemberStart} has put together for {@link LocalMember}. */
+/** The components that {@link MemberStart} assembles for {@link LocalMember}. */
 record MemberParts(
         Clock clock,
         Backend backend,

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a member is made from. Times and sizes say their unit.
+ * A member's configuration. Durations and sizes carry their unit in the name.
  *
- * @param initialCluster the founders: peer URLs by name; only read where there is no log yet
- * @param forceNewCluster whether a member of a cluster goes on as the only one of it, with its data
- * @param logBytesMax what of the log is kept in memory at most; older entries are read back
- * @param quotaBytes limit of the database, negative for none
+ * @param initialCluster the initial members' peer URLs, keyed by name; used only if there is no log yet
+ * @param forceNewCluster whether to keep the data and continue as the cluster's only member
+ * @param logBytesMax maximum size of the in-memory log; older entries are read back from disk
+ * @param quotaBytes database size limit, negative for none
  */
 public record MemberSetup(
         String name,

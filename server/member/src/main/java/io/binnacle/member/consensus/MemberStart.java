@@ -41,8 +41,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Puts a member together from its directory, or makes one in an empty directory. The order: database, then log, then
- * what the database says, then the core.
+ * Restores a member from its directory, or creates one in an empty directory. Opens the database, then the log, then
+ * loads the state from the database, and finally creates the core.
  */
 public final class MemberStart {
 
@@ -58,7 +58,7 @@ public final class MemberStart {
     private final ClusterBootstrap bootstrap;
     private @Nullable Wal wal;
 
-    /** For a member of this setup in this world. */
+    /** Takes the member's configuration and environment. */
     public MemberStart(MemberSetup setup, MemberWorld world) {
         this.setup = setup;
         this.world = world;
@@ -69,11 +69,11 @@ public final class MemberStart {
     }
 
     /**
-     * The log as found or made, with the ids that it carries.
+     * The opened or newly created log and the ids stored in it.
      *
-     * @param founders the members that are put into an empty log; none into one that is not empty or is filled by
-     *     others
-     * @param known members of a cluster that is joined
+     * @param founders the members to write into an empty log; none if the log has entries or will be replicated from
+     *     other members
+     * @param known the members of the cluster being joined
      */
     private record OpenLog(
             Wal wal, WalSnapshot at, long memberId, long clusterId, List<Member> founders, List<Member> known) {
@@ -84,17 +84,17 @@ public final class MemberStart {
     }
 
     /**
-     * Makes the member; its agents do not run yet.
+     * Creates the member without starting its agents.
      *
-     * @throws StartError if configuration and directory do not allow it
-     * @throws IOException if the disk fails
+     * @throws StartError if the configuration or the directory prevents startup
+     * @throws IOException on a disk error
      */
     public LocalMember start() throws StartError, IOException {
         boolean hasLog = directory.hasLog();
         ClusterBootstrap.Decision decision = hasLog ? null : bootstrap.decide(); // before anything is written
         directory.prepare();
         boolean hadDatabase = disk.exists(directory.db());
-        // its lock guards the directory: nothing else in there is read or changed before
+        // its lock guards the directory; take it before touching any other file
         Backend backend = openDatabase();
         boolean done = false;
         try {
@@ -114,7 +114,7 @@ public final class MemberStart {
         }
     }
 
-    /** A database that is older than the snapshot gives way to the one that came with it. */
+    /** Replaces a database that is older than the snapshot with the one received with that snapshot. */
     private void bringUpTo(WalSnapshot at, Backend backend) throws StartError, IOException {
         if (backend.consistentIndex() >= at.index()) return;
         var received = directory.receivedDb(at.index());
@@ -205,13 +205,15 @@ public final class MemberStart {
         return log;
     }
 
-    /** Entries that the database has and the log has not could never be written again under their numbers. */
+    /**
+     * Fails if the database is ahead of the log, since the missing entries could never be rewritten at their indexes.
+     */
     private Wal openLog(WalSnapshot at, long consistentIndex) throws StartError, IOException {
         try {
             return opened(Wal.open(disk, directory.wal(), at, consistentIndex, world.log()));
         } catch (WalException refused) {
             if (refused.kind() != WalException.Kind.ENTRIES_MISSING) throw refused;
-            if (setup.forceNewCluster()) { // in etcd's words, which its tools and people's alerts look for
+            if (setup.forceNewCluster()) { // etcd's message, which its tools and users' alerts match on
                 LOG.atError()
                         .addKeyValue("adjusted-commit-index", consistentIndex)
                         .log("adjusted commit index is ahead of the last WAL entry");
@@ -226,7 +228,7 @@ public final class MemberStart {
         }
     }
 
-    /** Of a database that is left alone. */
+    /** Recovery advice for a database that has no usable log. */
     private String wayOut() {
         return "found a new cluster with what is in the database: etcdutl snapshot restore --skip-hash-check"
                 + " --data-dir NEW_DIRECTORY "
@@ -235,8 +237,8 @@ public final class MemberStart {
     }
 
     /**
-     * A log without a single entry is that of a member which ended before its first entry was durable. It can have
-     * promised nothing, so it founds or joins its cluster again, under the ids that the log carries.
+     * A log with no entries means the member stopped before its first entry was durable. It cannot have acknowledged
+     * anything, so it bootstraps or joins its cluster again with the ids stored in the log.
      */
     private void checkSame(Metadata metadata, ClusterBootstrap.Decision configured) throws StartError {
         if (configured.memberId() == metadata.getNodeID() && configured.clusterId() == metadata.getClusterID()) return;
@@ -256,7 +258,7 @@ public final class MemberStart {
         }
     }
 
-    /** Makes the log of a new member. */
+    /** Creates the log for a new member. */
     private OpenLog newLog(ClusterBootstrap.Decision decision, Backend backend) throws StartError, IOException {
         if (backend.consistentIndex() > 0) {
             throw new StartError("the database " + directory.db() + " holds entries up to "
@@ -300,7 +302,7 @@ public final class MemberStart {
                 world.limits().logBatches());
         Fetching fetching = new Fetching(logWriter);
         MemoryStorage memory = storage(members, log, backend, fetching);
-        // What the database holds is not delivered again, as far as the log knows it to be committed.
+        // Do not redeliver entries that are already in the database, up to the log's commit index.
         long applied = Math.max(
                 log.at().index(),
                 Math.min(
@@ -398,13 +400,13 @@ public final class MemberStart {
                 world.coreWaker(),
                 clock.wallMillis(),
                 world.meanwhile());
-        if (!log.founded()) campaignAtOnce(raft); // a founder first applies its own addition
+        if (!log.founded()) campaignAtOnce(raft); // a bootstrapping member must first apply its own addition
         return member;
     }
 
     /**
-     * An older release is to take the directory over: the snapshot that it needs was perhaps not written before this
-     * member ended.
+     * Whether the directory is being downgraded. The member may have stopped before writing the snapshot that the older
+     * release needs.
      */
     private static boolean isLeavingItsRelease(Membership.State members, Backend backend) {
         SemVer stored = StorageVersion.of(backend);
@@ -432,26 +434,26 @@ public final class MemberStart {
                 StartState.confStateOf(members), log.at().index(), log.at().term());
         storage.applySnapshot(new Snapshot(meta, null));
         storage.append(LogWriter.entriesOf(entries));
-        // What the database holds was committed, even if the log has not heard of it: a commit index alone is not
-        // synced. Without this a leader that needs another's word for it could not help that one with a snapshot, since
-        // the database is ahead of what it may name.
+        // Entries in the database are committed even if the log does not say so, because a commit index update alone is
+        // not synced. Without this, a leader that needs a follower to confirm the commit could not send that follower a
+        // snapshot, as the database would be ahead of any index the snapshot may use.
         long held = backend.consistentIndex();
         if (held > commit && held <= storage.lastIndex() && storage.term(held) == backend.consistentTerm()) {
             commit = held;
-            // With the next sync: a snapshot above the commit index that the log knows would not count.
+            // Persisted with the next sync; a snapshot above the log's commit index would be ignored.
             if (saved != null) log.wal().append(new HardState(saved.term(), saved.vote(), commit), List.of());
         }
         if (saved != null) storage.setHardState(new io.binnacle.raft.HardState(saved.term(), saved.vote(), commit));
         return storage;
     }
 
-    /** The only voter need not wait for anybody's silence. */
+    /** A sole voter need not wait for an election timeout. */
     private static void campaignAtOnce(RaftNode raft) {
         List<Long> voters = raft.confState().voters();
         if (voters.size() == 1 && voters.getFirst() == raft.id()) raft.campaign();
     }
 
-    /** Reads entries back through the log writer; where nothing can be asked, the core asks again. */
+    /** Reads entries back through the log writer. If a read cannot be queued, the core retries. */
     private static final class Fetching implements MemoryStorage.Fetcher {
         private final LogWriter logWriter;
         private @Nullable Consensus consensus;

@@ -11,19 +11,19 @@ import io.binnacle.wal.WalConfig;
 import java.util.random.RandomGenerator;
 
 /**
- * The world that a member lives in: the real one, or a simulator's.
+ * A member's environment, real or simulated.
  *
- * @param random draws election timeouts
- * @param coreWaker wakes the thread of the core agents
- * @param backend how the database runs
- * @param log how the log is written
- * @param offload runs what reads a whole received database
- * @param readAhead how the keys of a large database are read at a start and of a received one
- * @param transports makes what carries messages to the other members
- * @param remote asks a cluster that is to be joined
- * @param limits bounds that only heavy loads reach
- * @param meanwhile runs on the core thread in the middle of a large entry, before others take their turns there: time
- *     passes in a simulator
+ * @param random randomizes election timeouts
+ * @param coreWaker wakes the core agents' thread
+ * @param backend database configuration
+ * @param log WAL configuration
+ * @param offload runs full scans of a received database
+ * @param readAhead read-ahead for loading the keys of a large database at startup, or of a received one
+ * @param transports creates the transport to other members
+ * @param remote queries the cluster being joined
+ * @param limits limits reached only under heavy load
+ * @param meanwhile runs on the core thread in the middle of a large entry, before the other agents do; lets a simulator
+ *     advance time
  */
 public record MemberWorld(
         Disk disk,
@@ -40,7 +40,7 @@ public record MemberWorld(
         MemberLimits limits,
         Runnable meanwhile) {
 
-    /** With the limits of production. */
+    /** Uses the production limits. */
     public MemberWorld(
             Disk disk,
             Clock clock,

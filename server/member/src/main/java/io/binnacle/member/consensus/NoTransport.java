@@ -3,17 +3,17 @@ package io.binnacle.member.consensus;
 import io.binnacle.raft.Message;
 import java.util.List;
 
-/** The transport of a member that is alone: whoever it is told of cannot be reached. */
+/** The transport of a standalone member: every peer is unreachable. */
 final class NoTransport implements Transport {
 
     @Override
     public void connect(TransportInbox inbox) {
-        // nothing will come
+        // nothing is ever received
     }
 
     @Override
     public void send(List<Message> messages) {
-        // as if lost
+        // messages are dropped
     }
 
     @Override
@@ -23,22 +23,22 @@ final class NoTransport implements Transport {
 
     @Override
     public void addPeer(long id, List<String> peerUrls) {
-        // nobody is reached
+        // no connections
     }
 
     @Override
     public void updatePeer(long id, List<String> peerUrls) {
-        // nobody is reached
+        // no connections
     }
 
     @Override
     public void removePeer(long id) {
-        // nobody is reached
+        // no connections
     }
 
     @Override
     public void removeAll() {
-        // nobody is reached
+        // no connections
     }
 
     @Override

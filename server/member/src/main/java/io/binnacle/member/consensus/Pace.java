@@ -9,15 +9,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Turns the clock into the core's ticks, and notes when this member was away for so long that it cannot know whether it
- * still leads. A part of the consensus agent; {@link #isSure} is for any thread.
+ * Converts clock time into Raft ticks and detects stalls so long that this member may have lost leadership. Part of the
+ * consensus agent; {@link #isSure} is thread-safe.
  */
 final class Pace {
 
     private static final Logger LOG = LoggerFactory.getLogger(Pace.class);
-    /** Ticks that a leader may miss and still be sure of itself. */
+    /** Number of missed ticks at which a leader must reconfirm its leadership. */
     private static final int SURE_TICKS = 3;
-    /** How long after the start other members may still turn up. */
+    /** How long after startup to wait for peers to connect. */
     private static final long ADVANCE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final Clock clock;
@@ -30,9 +30,9 @@ final class Pace {
 
     private long nextNanos;
     private volatile long tickedNanos;
-    /** Whether this agent was away for so long that another member may lead by now. */
+    /** Whether this agent stalled long enough that another member may have become leader. */
     private volatile boolean doubtful;
-    /** Whether a quorum is being asked about that; ended by whichever agent brings the answer. */
+    /** Whether a quorum check is in flight. Cleared by whichever agent delivers the result. */
     private volatile boolean asking;
 
     Pace(Clock clock, MemberSetup setup, long self) {
@@ -51,12 +51,12 @@ final class Pace {
         return nextNanos;
     }
 
-    /** Whether this agent has not been away since a quorum last knew it as leader, if it leads. */
+    /** On a leader, whether this agent has run without a stall since a quorum last confirmed its leadership. */
     boolean isSure() {
         return !doubtful && clock.nanoTime() - tickedNanos < SURE_TICKS * tickNanos;
     }
 
-    /** The ticks that are due now. */
+    /** Returns the number of ticks due. */
     int take(Peers peers) {
         long now = clock.nanoTime();
         if (now - nextNanos < 0) return 0;
@@ -65,7 +65,7 @@ final class Pace {
                     .addKeyValue("election-ticks", electionTicks)
                     .log(advance ? "starting initial election tick advance" : "skipping initial election tick advance");
         }
-        // A long pause does not count as many ticks: the others were not silent, this member was away.
+        // Cap the ticks after a long pause: it was this member that stalled, not its peers that went silent.
         int ticks = (int) Math.min(1 + (now - nextNanos) / tickNanos, Math.max(1, electionTicks / 2));
         nextNanos += ticks * tickNanos;
         if (now - nextNanos >= 0) nextNanos = now + tickNanos;
@@ -75,8 +75,8 @@ final class Pace {
     }
 
     /**
-     * A member that is (re)started among others waits for their leader a little less than a whole election timeout,
-     * once it hears from them.
+     * Once a starting or restarting member hears from its peers, it waits less than a full election timeout for their
+     * leader.
      */
     private boolean shallAdvance(long now, Peers peers) {
         boolean late = now - startedNanos >= ADVANCE_NANOS;
@@ -97,11 +97,11 @@ final class Pace {
         return heard;
     }
 
-    /** Asks a quorum, if there is doubt, whether this member still leads. */
+    /** Confirms leadership with a quorum if it is in doubt. */
     void clearDoubt(boolean leads, ReadBarriers reads) {
         if (!doubtful || asking) return;
         if (!leads) {
-            doubtful = false; // whoever leads later has just been elected
+            doubtful = false; // any later leadership comes from a fresh election
             return;
         }
         asking = true;
@@ -115,7 +115,7 @@ final class Pace {
 
                     @Override
                     public void refused(Refusal why) {
-                        asking = false; // asked again with the next tick
+                        asking = false; // retried on the next tick
                     }
                 },
                 clock.nanoTime() + electionTicks * tickNanos);

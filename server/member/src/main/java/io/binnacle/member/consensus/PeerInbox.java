@@ -14,18 +14,17 @@ import org.jctools.queues.varhandle.MpscVarHandleArrayQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What other members have sent and the transport has to report, until the consensus agent takes it. Proposals of others
- * wait apart, so that no number of them keeps a heartbeat waiting; each queue is bounded, and so are the bytes of both
- * together.
+ * Queues peer messages and transport reports for the consensus agent. Forwarded proposals have their own queue so that
+ * they never delay heartbeats. Each queue is bounded in length, and the two share a byte limit.
  */
 final class PeerInbox implements TransportInbox {
 
-    /** How the sending of a snapshot ended. */
+    /** The outcome of sending a snapshot. */
     record SnapshotReport(long to, boolean delivered) {}
 
     private static final int MESSAGES_MAX = 4096;
     private static final int PROPOSALS_MAX = 4096;
-    /** Data of entries that may wait; one message always may. */
+    /** Maximum queued entry data. A single message is allowed regardless of size. */
     private static final long BYTES_MAX = 64L << 20;
 
     private final long self;
@@ -35,19 +34,19 @@ final class PeerInbox implements TransportInbox {
     private final SnapshotInstall install;
     private final Queue<Message> messages = new MpscVarHandleArrayQueue<>(MESSAGES_MAX);
     private final Queue<Message> proposals = new MpscVarHandleArrayQueue<>(PROPOSALS_MAX);
-    /** One for each transfer, of which there are few; none may be lost, since the core waits for it. */
+    /** One report per transfer, so there are few. None may be dropped, because the core waits for each. */
     private final Queue<SnapshotReport> snapshots = new ConcurrentLinkedQueue<>();
 
     private final Set<Long> unreachable = ConcurrentHashMap.newKeySet(); // at most one for each member
     private final AtomicLong bytes = new AtomicLong();
 
     /**
-     * The inbox of one member.
+     * Creates a member's inbox.
      *
-     * @param removed whether an id was removed from the cluster
+     * @param removed tests whether an id was removed from the cluster
      * @param waker wakes the consensus agent
-     * @param selfRemoved called when another member says that this one was removed
-     * @param install hears of databases that come
+     * @param selfRemoved called when a peer reports that this member was removed
+     * @param install notified of incoming databases
      */
     PeerInbox(long self, LongPredicate removed, Waker waker, Runnable selfRemoved, SnapshotInstall install) {
         this.self = self;
@@ -97,15 +96,15 @@ final class PeerInbox implements TransportInbox {
         selfRemoved.run();
     }
 
-    // The consensus agent.
+    // Called by the consensus agent.
 
-    /** The next message that is not a proposal, null if none waits. */
+    /** The next non-proposal message, or null if there is none. */
     @Nullable
     Message nextMessage() {
         return taken(messages.poll());
     }
 
-    /** The next proposal of another member, null if none waits. */
+    /** The next forwarded proposal, or null if there is none. */
     @Nullable
     Message nextProposal() {
         return taken(proposals.poll());
@@ -116,7 +115,7 @@ final class PeerInbox implements TransportInbox {
         return snapshots.poll();
     }
 
-    /** A member that could not be reached lately, 0 if there is none. */
+    /** The next member reported unreachable, or 0 if there is none. */
     long nextUnreachable() {
         if (unreachable.isEmpty()) return 0;
         Long id = unreachable.iterator().next();

@@ -9,21 +9,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Keeps the transport's idea of who there is at the membership's. A part of the consensus agent. */
+/** Keeps the transport's peers in sync with the membership. Part of the consensus agent. */
 final class Peers {
 
     private final long self;
     private final Transport transport;
     private final Map<Long, List<String>> urls = new HashMap<>(); // nothing depends on its order
 
-    /** Tells the transport of those who are known from elsewhere: the members of a cluster that is being joined. */
+    /** Seeds the transport with the members already known: those of the cluster being joined. */
     Peers(long self, Transport transport, List<Member> known) {
         this.self = self;
         this.transport = transport;
         known.forEach(this::reach);
     }
 
-    /** Follows changes: new and moved members are connected, removed ones are not. */
+    /** Applies membership changes: connects new and updated members and disconnects removed ones. */
     void follow(Membership.State now) {
         now.members().forEach(this::reach);
         for (long id : urls.keySet().stream().sorted(Long::compareUnsigned).toList()) {
@@ -31,7 +31,7 @@ final class Peers {
         }
     }
 
-    /** Takes over a whole new membership: members outside it are no longer reached. */
+    /** Replaces the whole membership, disconnecting peers that are not in it. */
     void replace(Membership.State now) {
         Set<Long> present = new HashSet<>();
         for (Member member : now.members()) present.add(member.id());
@@ -41,12 +41,12 @@ final class Peers {
         now.members().forEach(this::reach);
     }
 
-    /** How many others there are. */
+    /** The number of peers. */
     int count() {
         return urls.size();
     }
 
-    /** How many of the others answer. */
+    /** The number of reachable peers. */
     int active() {
         int active = 0;
         for (long id : urls.keySet()) {

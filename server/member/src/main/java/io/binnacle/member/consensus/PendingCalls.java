@@ -12,23 +12,21 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls that wait for an entry to be applied. The consensus agent adds and expires, the apply agent takes; whoever
- * takes a call out answers it, so each is answered once.
+ * Calls waiting for an entry to be applied. The consensus agent adds and expires them, and the apply agent takes them.
+ * The agent that removes a call completes it, so each completes exactly once.
  */
 final class PendingCalls {
 
-    /** Data of entries that may be on their way through the log; one always may. */
+    /** Maximum entry data in flight. A single entry is allowed regardless of size. */
     private static final long BYTES_MAX = 256L << 20;
 
-    /**
-     * Not the call itself, so that one that is never answered does not hold those in memory that came after it and
-     * were.
-     */
+    /** Holds an id rather than the call, so that a stuck call does not keep later, completed calls in memory. */
     private record Due(long id, long deadlineNanos) {}
 
     private final ConcurrentHashMap<Long, Proposal> byId = new ConcurrentHashMap<>();
     /**
-     * In order of arrival, which is that of the deadlines, since all of these wait equally long. Consensus agent only.
+     * In arrival order, which is also deadline order because all these calls have the same timeout. Consensus agent
+     * only.
      */
     private final ArrayDeque<Due> byDeadline = new ArrayDeque<>();
 
@@ -44,8 +42,8 @@ final class PendingCalls {
     }
 
     /**
-     * Makes room for an entry whose call is to be added; false if there is none. Without it, clients could fill the
-     * memory in the time that requests wait for a leader or a disk. Any thread.
+     * Reserves space for an entry before its call is added. Returns false if there is none. Keeps clients from
+     * exhausting memory while requests wait for a leader or the disk. Thread-safe.
      */
     boolean reserve(Bytes entry) {
         int length = entry.length();
@@ -55,28 +53,28 @@ final class PendingCalls {
         return false;
     }
 
-    /** Gives the room back of an entry whose call is not added. Any thread. */
+    /** Releases the reservation of an entry whose call will not be added. Thread-safe. */
     void free(Bytes entry) {
         bytes.addAndGet(-entry.length());
     }
 
-    /** Bytes of entries that are on their way. */
+    /** Total bytes of entries in flight. */
     long bytes() {
         return bytes.get();
     }
 
-    /** A call that waits as long as all others that are added so. */
+    /** Adds a call. All calls added this way must have the same timeout. */
     void add(Proposal proposal) {
         byId.put(proposal.id(), proposal);
         byDeadline.add(new Due(proposal.id(), proposal.deadlineNanos()));
     }
 
-    /** A call that does not expire here: whoever adds it takes it out when its time is over. */
+    /** Adds a call that is not expired here; the caller must remove it on timeout. */
     void addPatient(Proposal proposal) {
         byId.put(proposal.id(), proposal);
     }
 
-    /** The call that waits for this request, which from now on is the caller's to answer; null if none does. */
+    /** Removes and returns the call waiting for this request, or null if there is none. The caller must complete it. */
     @Nullable
     Proposal take(long requestId) {
         Proposal taken = byId.remove(requestId);
@@ -92,12 +90,12 @@ final class PendingCalls {
         return byId.size();
     }
 
-    /** How many are kept for their deadline, those included that were answered since the last look. */
+    /** The number of tracked deadlines, including those of calls completed since the last expiry pass. */
     int timed() {
         return byDeadline.size();
     }
 
-    /** Answers those whose time is over with what {@code why} says of them. */
+    /** Fails timed-out calls with the reason given by {@code why}. */
     void expire(long nowNanos, Function<Proposal, Refusal> why) {
         for (Due next = byDeadline.peek(); next != null; next = byDeadline.peek()) {
             if (next.deadlineNanos() - nowNanos > 0 && byId.containsKey(next.id())) return;
@@ -107,7 +105,7 @@ final class PendingCalls {
         }
     }
 
-    /** Answers all that wait: the member stops. */
+    /** Fails all pending calls on shutdown. */
     void refuseAll(Refusal why) {
         List<Long> ids = new ArrayList<>(byId.keySet());
         for (Long id : ids) {

@@ -11,8 +11,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Those who wait until a compaction has freed its space: they are told when that shows, which takes a commit, one for
- * all whose deletions are through. A part of the apply agent; the committer ends the commit.
+ * Callers waiting for a compaction to free its space. They get a response once the freed space is visible, which
+ * requires a commit; one commit serves all callers whose deletions have finished. Part of the apply agent, though the
+ * commit completes on the committer.
  */
 final class PhysicalCompactions {
 
@@ -20,18 +21,18 @@ final class PhysicalCompactions {
     private final Consumer<Answer> tell;
     private final Set<Answer> deleting = new LinkedHashSet<>();
     private final List<Answer> freed = new ArrayList<>();
-    /** Whether a commit for some is under way; ended by the committer. */
+    /** Whether a commit is in progress. Cleared by the committer. */
     private volatile boolean committing;
 
     private volatile boolean closed;
 
-    /** {@code tell} takes answers on any agent's thread. */
+    /** {@code tell} delivers responses and may be called on any agent's thread. */
     PhysicalCompactions(Backend backend, Consumer<Answer> tell) {
         this.backend = backend;
         this.tell = tell;
     }
 
-    /** Keeps an answer until the job is through; false if too many wait for it. */
+    /** Holds a response until the job finishes. Returns false if the job has too many waiters. */
     boolean add(Answer answer, CompactionJob job) {
         deleting.add(answer);
         boolean taken = job.onFinished(() -> {
@@ -41,7 +42,10 @@ final class PhysicalCompactions {
         return taken;
     }
 
-    /** Begins a commit if somebody waits for one; it wakes this agent for those that come meanwhile. */
+    /**
+     * Starts a commit if any caller needs one. On completion it wakes this agent to serve callers that arrived in the
+     * meantime.
+     */
     void commit() {
         if (freed.isEmpty() || committing) return;
         List<Answer> now = List.copyOf(freed);
@@ -56,13 +60,16 @@ final class PhysicalCompactions {
         });
     }
 
-    /** Another database has taken this one's place: nothing below is readable any more, which is what was asked. */
+    /**
+     * Completes the waiting callers after the database is replaced: the compacted revisions are no longer readable, as
+     * they requested.
+     */
     void replaced() {
         for (Answer answer : deleting) tell.accept(answer);
         deleting.clear();
     }
 
-    /** Refuses all: the member stops. A commit under way still tells what came of it. */
+    /** Fails all waiting callers on shutdown. A commit in progress still reports its outcome. */
     void close() {
         closed = true;
         for (Answer answer : deleting) tell.accept(answer.with(Refusal.STOPPED));

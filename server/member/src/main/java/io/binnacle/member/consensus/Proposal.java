@@ -4,24 +4,24 @@ import io.binnacle.base.Bytes;
 import io.binnacle.member.apply.Completion;
 
 /**
- * A command on its way into the log.
+ * A command proposed to the log.
  *
- * @param id the request id inside the entry, by which its outcome finds back
+ * @param id the request id in the entry, used to route the outcome back
  * @param entry the entry's data
- * @param deadlineNanos when to stop waiting, on the monotonic clock; {@link #PATIENT}: never
- * @param term the only term in which it may enter the log, and only that of this member as leader; {@link #ANY_TERM}:
- *     it does not matter
- * @param completion who waits
+ * @param deadlineNanos deadline on the monotonic clock; {@link #PATIENT} for none
+ * @param term the proposal may be appended only while this member is the leader in this term; {@link #ANY_TERM} for no
+ *     restriction
+ * @param completion receives the outcome
  */
 record Proposal(long id, Bytes entry, long deadlineNanos, long term, Completion completion) {
 
-    /** The deadline of those who wait until they are told, or give up by themselves. */
+    /** No deadline: the caller waits for the outcome or cancels on its own. */
     static final long PATIENT = Long.MAX_VALUE;
 
-    /** The term of those that any leader may take. */
+    /** The term value for proposals that any leader may accept. */
     static final long ANY_TERM = 0;
 
-    /** One that any leader may take. */
+    /** Creates a proposal that any leader may accept. */
     Proposal(long id, Bytes entry, long deadlineNanos, Completion completion) {
         this(id, entry, deadlineNanos, ANY_TERM, completion);
     }

@@ -16,12 +16,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Proposals of this member between their arrival and the core, and the end of those that wait too long. Without a
- * leader they wait here, as etcd's do. A part of the consensus agent.
+ * Holds this member's proposals until the core accepts them, and times out those that wait too long. As in etcd,
+ * proposals wait while there is no leader. Part of the consensus agent.
  */
 final class ProposalQueue {
 
-    /** Proposals that may wait for a leader; beyond, they are refused. */
+    /** Maximum proposals waiting for a leader; further ones are rejected. */
     private static final int HELD_MAX = Consensus.INBOX_MAX;
 
     private final RaftNode raft;
@@ -34,7 +34,7 @@ final class ProposalQueue {
     private final List<Bytes> commands = new ArrayList<>();
     private final ArrayDeque<Proposal> waiting = new ArrayDeque<>();
     private final MemberChanges changes;
-    /** Whether some have waited for a leader. */
+    /** Whether any queued proposal had to wait for a leader. */
     private boolean leaderless;
 
     private long electedNanos = Long.MIN_VALUE;
@@ -70,25 +70,25 @@ final class ProposalQueue {
         changes.add(proposal, change);
     }
 
-    /** Takes a proposal that another member has forwarded. */
+    /** Handles a proposal forwarded by another member. */
     void forwarded(Message proposal) {
         if (!changes.hold(proposal, clock.nanoTime())) raft.step(proposal);
     }
 
-    /** This member has become leader. */
+    /** Called when this member becomes leader. */
     void elected() {
         electedNanos = clock.nanoTime();
     }
 
     /**
-     * Whether there is a leader to take proposals, this member or one that they are forwarded to, and it is not about
-     * to hand over.
+     * Whether proposals are being accepted: there is a leader, local or remote, and no leadership transfer is in
+     * progress.
      */
     boolean taken() {
         return raft.leader() != NodeId.NONE && !raft.handsOver();
     }
 
-    /** Hands over what waits, if it is taken. */
+    /** Submits the queued proposals if they are being accepted. */
     void propose() {
         if (changes.size() > 0) changes.propose(clock.nanoTime());
         if (waiting.isEmpty()) return;
@@ -102,7 +102,7 @@ final class ProposalQueue {
                 refuse(proposal, Refusal.PROPOSAL_DROPPED);
                 continue;
             }
-            // One that has just come has not been answered: only those that waited are looked for.
+            // A new proposal cannot have completed yet, so the lookup is needed only after waiting for a leader.
             if (!leaderless || pending.waits(proposal.id())) commands.add(proposal.entry());
         }
         leaderless = false;
@@ -113,7 +113,7 @@ final class ProposalQueue {
         waiting.clear();
     }
 
-    /** Ends those whose time is over: what the core has not even taken says so. */
+    /** Fails timed-out proposals. Those the core never accepted get a distinct error. */
     void expire(long nowNanos) {
         for (Proposal next = waiting.peek();
                 next != null && next.deadlineNanos() - nowNanos <= 0;
@@ -128,14 +128,14 @@ final class ProposalQueue {
         changes.expire(nowNanos);
     }
 
-    /** Answers all that wait: the member stops. */
+    /** Fails all pending proposals on shutdown. */
     void refuseAll(Refusal why) {
         pending.refuseAll(why);
         waiting.clear();
         changes.clear();
     }
 
-    /** How much is kept here for a leader, an answer or a deadline. */
+    /** The number of items waiting for a leader, a response or a deadline. */
     int size() {
         return waiting.size() + changes.size() + pending.timed();
     }
@@ -147,7 +147,7 @@ final class ProposalQueue {
         own.completion().complete(new Outcome.Refused(why));
     }
 
-    /** Why what the core accepted after that time probably came to nothing. */
+    /** The likely reason why a proposal that the core accepted after the given time has timed out. */
     private Refusal timeout(long began) {
         boolean elected = electedNanos != Long.MIN_VALUE;
         if (elected && began - (electedNanos - 2 * electionNanos) > 0 && began - electedNanos < 0) {

@@ -12,7 +12,7 @@ import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
 import org.jspecify.annotations.Nullable;
 
-/** The door to the log for every other room. Safe for all threads. */
+/** Submits proposals to the Raft log on behalf of all other modules. Thread-safe. */
 public final class Proposals {
 
     private final Consensus consensus;
@@ -20,7 +20,7 @@ public final class Proposals {
     private final Clock clock;
     private final Waker waker;
     private final long timeoutNanos;
-    /** Set before anybody proposes. */
+    /** Set before the first proposal. */
     private boolean revocationsFavoured;
 
     Proposals(Consensus consensus, RequestIds ids, Clock clock, Waker waker, long timeoutNanos) {
@@ -32,8 +32,8 @@ public final class Proposals {
     }
 
     /**
-     * Whether the end of a lease is taken while apply lags up to twice as far as anything else may come (gate
-     * PriorityRequest). Told before the first request.
+     * Sets whether lease revocations are accepted at up to twice the normal apply lag limit (gate PriorityRequest).
+     * Call before the first request.
      */
     public void favourRevocations(boolean favoured) {
         revocationsFavoured = favoured;
@@ -44,22 +44,22 @@ public final class Proposals {
         return ids.next();
     }
 
-    /** Puts a request into the log whatever its size: for what the member itself wants. */
+    /** Proposes a request with no size limit. For the member's internal requests. */
     public void propose(Kind kind, Bytes request, Identity who, Completion completion) {
         propose(kind, request, who, Integer.MAX_VALUE, completion);
     }
 
-    /** Puts a request into the log that only this member may make, as leader in this term; else it is dropped. */
+    /** Proposes a request that is dropped unless this member is the leader in the given term. */
     void proposeAsLeader(Kind kind, Bytes request, Identity who, long term, Completion completion) {
         propose(kind, request, who, Integer.MAX_VALUE, term, completion);
     }
 
     /**
-     * Puts a request into the log. Refused at once, through the completion, are entries that would be too long, and any
-     * while apply lags too far behind.
+     * Proposes a request. It is rejected immediately, through the completion, if the entry would be too large or apply
+     * lags too far behind.
      *
-     * @param entryBytesMax the longest entry allowed
-     * @param completion called once, on any agent's thread or on this one
+     * @param entryBytesMax maximum entry size
+     * @param completion called once, on this thread or any agent's
      */
     public void propose(Kind kind, Bytes request, Identity who, int entryBytesMax, Completion completion) {
         propose(kind, request, who, entryBytesMax, Proposal.ANY_TERM, completion);
@@ -83,7 +83,7 @@ public final class Proposals {
         }
     }
 
-    /** What such a request would be refused for whoever makes it; null if it would enter the log. */
+    /** Returns why this request would be rejected regardless of the caller, or null if it would be proposed. */
     public @Nullable Refusal refusal(Kind kind, Bytes request, int entryBytesMax) {
         if (isOverloaded(kind)) return Refusal.TOO_MANY_REQUESTS;
         int entryBytes = RaftRequest.encode(kind, request, new RequestHeader(ids.next(), "", 0))

@@ -15,21 +15,24 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells the other members through the log how this one is called and where clients reach it, until that is applied. */
+/** Publishes this member's name and client URLs through the log, retrying until the entry is applied. */
 final class Publication implements Agent {
 
     private static final Logger LOG = LoggerFactory.getLogger(Publication.class);
 
     private final LocalMember member;
     private final Attributes attributes;
-    /** The state that there was at the last proposal; null before, and once nothing is to be learned from another. */
+    /**
+     * The store at the time of the last proposal. Null before the first proposal and once a store replacement no longer
+     * matters.
+     */
     private volatile @Nullable MvccStore asked;
     /**
-     * The term of the leader that has the proposal; 0 as long as there is no leader, negative before there is a
+     * The term of the leader that received the proposal; 0 while there is no leader, negative before the first
      * proposal.
      */
     private long givenTerm = -1;
-    /** Whether there is something to propose now. */
+    /** Whether a proposal is due. */
     private volatile boolean due;
 
     private volatile long notBeforeNanos;
@@ -42,7 +45,7 @@ final class Publication implements Agent {
                 .build();
     }
 
-    /** From now on. Any thread that wakes the agent afterwards. */
+    /** Starts publishing. May be called from any thread, which must then wake the agent. */
     void begin() {
         notBeforeNanos = member.clock().nanoTime();
         due = true;
@@ -77,7 +80,10 @@ final class Publication implements Agent {
         return 1;
     }
 
-    /** What a leader had that leads no more may be lost, and would be given up only after the whole request timeout. */
+    /**
+     * Proposes again after a leader change. The old leader may have lost the proposal, which would otherwise fail only
+     * after the full request timeout.
+     */
     private void followLeader() {
         Leadership now = member.consensus().leadership();
         if (givenTerm < 0 || now.leader() == NodeId.NONE || now.term() == givenTerm) return;
@@ -86,8 +92,8 @@ final class Publication implements Agent {
     }
 
     /**
-     * A database came from the leader. Where it holds what was proposed, that entry will not be applied here, and
-     * nobody answers.
+     * Handles a snapshot from the leader. If it already includes the proposal, that entry is never applied locally and
+     * no response will arrive.
      */
     private void takenOver() {
         asked = null;
@@ -106,7 +112,10 @@ final class Publication implements Agent {
         member.published(attributes);
     }
 
-    /** Most refusals take the whole request timeout; those that come at once must not be met at once. */
+    /**
+     * Retries after a delay. Most failures take the full request timeout, but immediate ones must not be retried
+     * immediately.
+     */
     private void again(Refusal why) {
         if (member.isReady() || why == Refusal.STOPPED) return;
         LOG.atWarn()

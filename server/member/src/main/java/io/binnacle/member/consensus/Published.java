@@ -5,13 +5,13 @@ import io.binnacle.member.apply.Membership;
 import io.binnacle.mvcc.MvccView;
 
 /**
- * What readers see: the state after one batch of entries. Immutable; the key-value part must be held while it is read.
+ * The state visible to readers after a batch of entries. Immutable; the key-value view must be held while it is read.
  *
  * @param kv keys and values
- * @param auth users and roles at the same moment
- * @param appliedIndex the last entry in it
- * @param appliedTerm that entry's term, which every response header carries
- * @param replica the state behind it, which may be newer already
+ * @param auth users and roles as of the same entry
+ * @param appliedIndex the last applied entry
+ * @param appliedTerm that entry's term, sent in every response header
+ * @param replica the underlying state, which may already be newer
  */
 public record Published(MvccView kv, AuthView auth, long appliedIndex, long appliedTerm, Replica replica) {
 

@@ -16,15 +16,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Linearizable reads that wait for a read index: all that wait at one moment share one round. A part of the consensus
- * agent.
- */
+/** Linearizable reads waiting for a read index. Concurrent reads share one round. Part of the consensus agent. */
 final class ReadBarriers {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReadBarriers.class);
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-    /** Reads that may wait; beyond, they are refused. */
+    /** Maximum waiting reads; further ones are rejected. */
     private static final int WAITING_MAX = 1 << 17;
 
     private record Waiting(LinearizableRead reader, long deadlineNanos) {}
@@ -33,19 +30,19 @@ final class ReadBarriers {
     private final Clock clock;
     private final MemberCounts counts;
     private final long timeoutNanos;
-    /** Not yet asked for. */
+    /** Reads waiting for the next round. */
     private List<Waiting> gathering = new ArrayList<>();
-    /** Asked for with {@link #context}; empty when no round is under way. */
+    /** Reads in the current round, requested with {@link #context}; empty if no round is in flight. */
     private List<Waiting> asked = new ArrayList<>();
 
     private long context;
-    /** The first context of the round under way, which later ones repeat. */
+    /** The current round's first context; later contexts are its retries. */
     private long firstContext;
 
     private long askedNanos;
     private long leaderAsked;
 
-    /** Readers that may go on once the index is applied. */
+    /** Readers that may proceed once the index is applied. */
     record Released(long index, List<LinearizableRead> readers) {}
 
     ReadBarriers(RaftNode raft, Clock clock, MemberCounts counts, long timeoutNanos) {
@@ -53,11 +50,12 @@ final class ReadBarriers {
         this.clock = clock;
         this.counts = counts;
         this.timeoutNanos = timeoutNanos;
-        // Other members' contexts meet at the leader, and those of an earlier life may still be on their way.
+        // Contexts must not collide at the leader with those of other members, or with any still in flight from before
+        // a restart.
         this.context = new RequestIds(raft.id(), clock.wallMillis()).next();
     }
 
-    /** Joins the next round. */
+    /** Adds a reader to the next round. */
     void add(LinearizableRead reader, long deadlineNanos) {
         if (gathering.size() >= WAITING_MAX) {
             reader.refused(Refusal.TOO_MANY_REQUESTS);
@@ -66,7 +64,7 @@ final class ReadBarriers {
         }
     }
 
-    /** Starts a round if somebody waits and none is under way, or repeats one that got no answer. */
+    /** Starts a round if reads are waiting and none is in flight, or retries a round that got no response. */
     void request() {
         long now = clock.nanoTime();
         if (!asked.isEmpty() && raft.leader() != leaderAsked && leaderAsked != NodeId.NONE) {
@@ -94,7 +92,8 @@ final class ReadBarriers {
     }
 
     /**
-     * The core answered; the readers of that round, to be let go when their index is applied, null for an old round.
+     * Handles a read index result. Returns the round's readers, to be released once the index is applied, or null for a
+     * stale round.
      */
     @Nullable
     Released answered(ReadState answer) {
@@ -135,7 +134,7 @@ final class ReadBarriers {
         });
     }
 
-    /** Reads that wait here. */
+    /** The number of waiting reads. */
     int size() {
         return asked.size() + gathering.size();
     }

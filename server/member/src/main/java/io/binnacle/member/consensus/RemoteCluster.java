@@ -4,13 +4,10 @@ import io.binnacle.member.apply.Member;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Asks members of a cluster, before this member is one of them, what they know. Used by the thread that starts the
- * member, which waits for the answers.
- */
+/** Queries the members of a cluster before this member has joined it. Used by the startup thread; calls block. */
 public interface RemoteCluster {
 
-    /** Where nobody is to be asked. */
+    /** An implementation with no cluster to query. */
     RemoteCluster NONE = new RemoteCluster() {
         @Override
         public @Nullable Found members(List<String> peerUrls, long timeoutNanos) {
@@ -37,37 +34,37 @@ public interface RemoteCluster {
     }
 
     /**
-     * The versions of one member.
+     * The versions a member reports.
      *
-     * @param server its own, {@code X.Y.Z}
-     * @param cluster the cluster's as it knows it, or {@code not_decided}
+     * @param server its own version, {@code X.Y.Z}
+     * @param cluster its view of the cluster version, or {@code not_decided}
      */
     record Versions(String server, String cluster) {}
 
     /**
-     * The members as the first of these URLs that gives a usable answer tells them ({@code GET /members}).
+     * Fetches the members from the first URL that gives a usable response ({@code GET /members}).
      *
-     * @param timeoutNanos for each URL
-     * @return null if none did; why is logged for each
+     * @param timeoutNanos timeout per URL
+     * @return null if all URLs failed; each failure is logged
      */
     @Nullable
     Found members(List<String> peerUrls, long timeoutNanos);
 
-    /** The versions of the member behind these URLs ({@code GET /version}), null if it does not answer. */
+    /** Fetches the versions of the member at these URLs ({@code GET /version}); null if it does not respond. */
     @Nullable
     Versions versions(List<String> peerUrls);
 
     /**
-     * Peer URLs with addresses in place of names, sorted; as they are where a name is not known, which may take a while
-     * to be found out: a member often starts before its own name is.
+     * Returns the peer URLs sorted, with host names resolved to addresses, or unresolved if a lookup fails. Failing may
+     * take a while, because a member often starts before its own name resolves.
      */
     default List<String> resolved(List<String> peerUrls) {
         return peerUrls.stream().sorted().toList();
     }
 
     /**
-     * Whether a downgrade is under way, as the member behind these URLs knows ({@code GET /downgrade/enabled}), null if
-     * it does not answer.
+     * Whether the member at these URLs reports a downgrade in progress ({@code GET /downgrade/enabled}); null if it
+     * does not respond.
      */
     @Nullable
     Boolean downgradeEnabled(List<String> peerUrls);

@@ -19,23 +19,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The replicated state, as one database holds it: a received database makes a new one. The apply agent changes it; what
- * other threads may do with a part is said there.
+ * The replicated state held in one database; installing a received database creates a new replica. The apply agent
+ * modifies it, and each component documents what other threads may do.
  */
 public record Replica(MvccStore store, Leases leases, AuthStore auth, Alarms alarms, Membership membership) {
 
     private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
 
     /**
-     * Reads what is not known yet of it from the database. For a caller that is the only user of the backend at the
-     * moment. What it does is counted in {@code counts}, which goes on from one replica to the next.
+     * Loads the rest of the state from the database. The caller must have exclusive use of the backend. Activity is
+     * recorded in {@code counts}, which carries over from one replica to the next.
      *
-     * @param keys those of this database
+     * @param keys this database's keys, already loaded
      * @throws IOException if a record cannot be read
      */
     static Replica restore(Backend backend, MemberSetup setup, StoredKeys keys, MemberCounts counts, StoreLimits limits)
             throws IOException {
-        // before the keys, which attach themselves
+        // first, because restoring keys attaches them to leases
         Leases leases = Leases.restore(backend, leaseTtlSecondsMin(setup), counts);
         MvccConfig config = new MvccConfig(
                         setup.compactionBatch(), setup.compactionPauseNanos(), counts.store, end -> log(end, backend))

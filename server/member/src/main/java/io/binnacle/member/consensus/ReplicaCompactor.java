@@ -5,7 +5,7 @@ import io.binnacle.io.Clock;
 import io.binnacle.io.Waker;
 import io.binnacle.mvcc.MvccStore;
 
-/** The compactor of whichever store is published: after a snapshot was taken over it turns to the new one. */
+/** Runs the compactor of the currently published store, switching to the new store after a snapshot is installed. */
 final class ReplicaCompactor implements Agent {
 
     private final ApplyLoop apply;

@@ -5,16 +5,14 @@ import io.binnacle.member.apply.MemberCounts;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.SlowRequests;
 
-/**
- * Counts what becomes of requests of this member, and how long it took. A part of the consensus and the apply agent.
- */
+/** Records the outcomes and latencies of this member's requests. Shared by the consensus and apply agents. */
 final class RequestEnds {
 
     private final MemberCounts counts;
     private final SlowRequests slow;
     private final long timeoutNanos;
 
-    /** {@code timeoutNanos} lies between the beginning of a proposal and its deadline. */
+    /** {@code timeoutNanos} is the time from a proposal's start to its deadline. */
     RequestEnds(MemberCounts counts, SlowRequests slow, long timeoutNanos) {
         this.counts = counts;
         this.slow = slow;
@@ -25,21 +23,24 @@ final class RequestEnds {
         return counts;
     }
 
-    /** An entry was carried out. */
+    /** Records that an entry was applied. */
     void applied(RaftRequest request, Outcome outcome, long nanos) {
         slow.applied(request, outcome, nanos);
     }
 
-    /** Who waited for it was told. */
+    /** Records that the caller received its response. */
     void answered(Proposal proposal, RaftRequest.Kind kind, long nowNanos) {
         if (proposal.deadlineNanos() == Proposal.PATIENT) return;
         counts.proposed.observe(kind, true, nowNanos - (proposal.deadlineNanos() - timeoutNanos));
     }
 
-    /** A proposal was given up; as in etcd's series it counts as failed only if the core had not taken it. */
+    /**
+     * Records an abandoned proposal. As in etcd, the latency metric labels it as failed only if the core never accepted
+     * it.
+     */
     void gaveUp(Proposal proposal, boolean taken, long nowNanos) {
         counts.failedProposals.increment();
-        // a change of the membership
+        // a membership change
         if (proposal.entry().isEmpty() || proposal.deadlineNanos() == Proposal.PATIENT) return;
         counts.proposed.observe(
                 RaftRequest.decode(proposal.entry()).kind(),

@@ -3,8 +3,8 @@ package io.binnacle.member.consensus;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Ids of requests, unique over restarts and members: the low 16 bits of the member id, then 48 bits that begin with the
- * time of the start. Safe for all threads.
+ * Generates request ids that are unique across members and restarts: the low 16 bits of the member id, then a 48-bit
+ * counter seeded from the start time. Thread-safe.
  */
 public final class RequestIds {
 
@@ -13,7 +13,7 @@ public final class RequestIds {
     private final long prefix;
     private final AtomicLong suffix;
 
-    /** For a member that starts at this time. */
+    /** Seeds the generator with the member's id and start time. */
     public RequestIds(long memberId, long wallMillis) {
         this.prefix = (memberId & 0xFFFF) << 48;
         this.suffix = new AtomicLong((wallMillis & ((1L << 40) - 1)) << 8);

@@ -9,9 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends a member that was removed from its cluster, a while after it has applied its own removal or another member has
- * refused it as removed. So it can still pass its removal on, or apply it if word of it is on its way, and answer
- * whoever asked for it.
+ * Stops a member shortly after it applies its own removal or a peer rejects it as removed. The delay lets it propagate
+ * the removal, or apply it if it is still in flight, and respond to the caller that requested it.
  */
 final class SelfRemoval implements Agent {
 
@@ -31,17 +30,20 @@ final class SelfRemoval implements Agent {
         this.clock = clock;
     }
 
-    /** Sets who ends the member. */
+    /** Sets the callback that stops the member. */
     void listener(Runnable ends) {
         this.listener = ends;
     }
 
-    /** Another member refuses this one as removed. Any thread that wakes the agent. */
+    /**
+     * Records that a peer rejected this member as removed. May be called from any thread, which must then wake the
+     * agent.
+     */
     void refused() {
         refused = true;
     }
 
-    /** The membership has changed. Apply agent. */
+    /** Called by the apply agent when the membership changes. */
     void look(Membership.State members) {
         if (!removed && members.removed().contains(self)) begin();
     }

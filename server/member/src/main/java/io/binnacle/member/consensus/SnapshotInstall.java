@@ -19,20 +19,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes a received database over, off the apply thread, since the whole of it is read: the file becomes the database,
- * then all replicated state is read from it. Meanwhile the apply agent, whose part this is, touches neither backend nor
- * state; readers keep what they hold.
+ * Installs a received database: swaps in the file, then loads all replicated state from it. Part of the apply agent,
+ * but runs off its thread because it reads the whole database. In the meantime the apply agent touches neither the
+ * backend nor the state, and readers keep their views.
  */
 final class SnapshotInstall {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotInstall.class);
 
     /**
-     * What came of it.
+     * The outcome of an install.
      *
-     * @param batch the message that asked for it
-     * @param replica the state that the database holds, null if it could not be had
-     * @param failure why not
+     * @param batch the message that requested it
+     * @param replica the state loaded from the database, null on failure
+     * @param failure the cause of a failure
      */
     record Result(
             Message batch,
@@ -66,22 +66,22 @@ final class SnapshotInstall {
         this.waker = world.coreWaker();
     }
 
-    /** Whether the backend and the state belong to this at the moment. Any thread. */
+    /** Whether an install is in progress and owns the backend and the state. Thread-safe. */
     boolean underWay() {
         return underWay;
     }
 
-    /** The database of a snapshot has come, though it is not durable yet and may never be. Any thread. */
+    /** Called when a snapshot's database has arrived. It is not durable yet and may never be. Thread-safe. */
     void arrived(long index, Path file) {
         early.begin(index, file);
     }
 
-    /** Entries up to here are applied without a snapshot. */
+    /** Records that entries up to this index were applied without a snapshot. */
     void reached(long index) {
         early.reached(index);
     }
 
-    /** Begins to take over the database of a stored snapshot. */
+    /** Starts installing the database of a stored snapshot. */
     void begin(Message batch) {
         underWay = true;
         Snapshot snapshot = Check.present(batch.snapshot());
@@ -112,12 +112,12 @@ final class SnapshotInstall {
                     .addKeyValue("took", TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - began) / 1000.0 + "s")
                     .log("applied snapshot");
             return new Result(batch, replica, null);
-        } catch (IOException | RuntimeException failed) { // the apply agent ends the member with it
+        } catch (IOException | RuntimeException failed) { // the apply agent rethrows it, stopping the member
             return new Result(batch, null, failed);
         }
     }
 
-    /** Stands the backend on a file; the answer is what the file holds. */
+    /** Switches the backend to the file and returns the file's keys. */
     private StoredKeys replace(Path file, EarlyReading.@Nullable Database read) {
         if (read == null) {
             backend.replace(file);
@@ -127,7 +127,7 @@ final class SnapshotInstall {
         return StoredKeys.read(backend, readAhead, limits);
     }
 
-    /** The outcome once there is one, which ends it; null before. */
+    /** Returns the outcome and ends the install, or returns null if it is still running. */
     @Nullable
     Result poll() {
         Result done = result;

@@ -22,17 +22,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Snapshots on their way to members that need entries that are gone. What the core asks for is sent as of the entry
- * that is applied when the database can be pinned; nothing here waits. A part of the consensus agent.
+ * Sends snapshots to members that need entries no longer in the log. A requested snapshot is taken at the applied index
+ * at the time the database is pinned. Non-blocking. Part of the consensus agent.
  */
 final class SnapshotTransfers {
 
-    /** Transfers at a time whose database is not closed yet; each holds back pages of the file. */
+    /** Maximum concurrent transfers with an open checkpoint; each pins pages of the file. */
     static final int OPEN_MAX = 16;
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotTransfers.class);
 
-    /** A pinned database, or none where it could not be had, for a message that waits for it. */
+    /** A snapshot message and its pinned database, which is null if pinning failed. */
     private record Prepared(Message message, @Nullable Checkpoint checkpoint) {}
 
     private final RaftNode raft;
@@ -42,7 +42,7 @@ final class SnapshotTransfers {
     private final Waker waker;
     private final MemberCounts counts;
     private final KeptLog kept;
-    private final Queue<Prepared> prepared = new ConcurrentLinkedQueue<>(); // no more than are open
+    private final Queue<Prepared> prepared = new ConcurrentLinkedQueue<>(); // bounded by the open transfers
     private final AtomicInteger open = new AtomicInteger();
     private volatile boolean closed;
 
@@ -63,10 +63,10 @@ final class SnapshotTransfers {
         this.kept = kept;
     }
 
-    /** The core wants a member to have a snapshot. */
+    /** Handles the core's request to send a member a snapshot. */
     void begin(Message wanted) {
         if (open.get() == OPEN_MAX) {
-            raft.reportSnapshot(wanted.to(), false); // it is probed again and asked for again
+            raft.reportSnapshot(wanted.to(), false); // the core will probe the member and retry
             return;
         }
         open.incrementAndGet();
@@ -76,9 +76,9 @@ final class SnapshotTransfers {
         ended(wanted.to(), false);
     }
 
-    /** On the apply agent, between two entries. */
+    /** Runs on the apply agent, between entries. */
     private void pin(Message wanted) {
-        if (!apply.databaseIsThere()) { // its state is that of a later entry than the snapshot would name
+        if (!apply.databaseIsThere()) { // the database is ahead of the index the snapshot would claim
             offer(new Prepared(wanted, null));
             return;
         }
@@ -127,13 +127,13 @@ final class SnapshotTransfers {
         transport.sendSnapshot(next.message(), new Pinned(checkpoint, kept.sending(to, checkpoint.lengthBytes())));
     }
 
-    /** The transport is through with one. */
+    /** Called when the transport finishes a transfer. */
     void ended(long to, boolean delivered) {
         kept.ended(to, delivered);
         raft.reportSnapshot(to, delivered);
     }
 
-    /** Gives back what the transport has not got: the member stops. */
+    /** On shutdown, releases the checkpoints not yet passed to the transport. */
     void close() {
         closed = true;
         closePrepared();
@@ -146,12 +146,12 @@ final class SnapshotTransfers {
         }
     }
 
-    /** How many databases are held or about to be. */
+    /** The number of checkpoints that are pinned or about to be. */
     int open() {
         return open.get();
     }
 
-    /** The database of a checkpoint. */
+    /** A snapshot source backed by a checkpoint. */
     private final class Pinned implements SnapshotSource {
         private final Checkpoint checkpoint;
         private final KeptLog.Latecomer receiver;

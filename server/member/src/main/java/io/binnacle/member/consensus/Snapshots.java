@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides when a snapshot is due and carries it through: first the database is made durable at exactly this entry, then
- * the log writer writes file and record (durability rule 4). A part of the apply agent.
+ * Decides when a snapshot is due and takes it: first the database is made durable at exactly this entry, then the log
+ * writer writes the snapshot file and log record (durability rule 4). Part of the apply agent.
  */
 final class Snapshots {
 
@@ -23,10 +23,10 @@ final class Snapshots {
     private long lastIndex;
     private boolean forced;
     private volatile boolean underWay;
-    /** The last one came to nothing: the next turn takes one. */
+    /** Set when the last attempt failed, so that the next duty cycle retries. */
     private volatile boolean missed;
 
-    /** The last one was taken at {@code lastIndex}. */
+    /** {@code lastIndex} is the index of the latest snapshot. */
     Snapshots(Backend backend, LogWriter logWriter, Waker waker, long everyEntries, long lastIndex) {
         this.backend = backend;
         this.logWriter = logWriter;
@@ -35,19 +35,19 @@ final class Snapshots {
         this.lastIndex = lastIndex;
     }
 
-    /** The next turn takes one, however few entries there are. */
+    /** Forces a snapshot on the next duty cycle, regardless of the entry count. */
     void force() {
         forced = true;
     }
 
-    /** There is one at this index, which came from another member. */
+    /** Records that a snapshot at this index was received from another member. */
     void taken(long index) {
         lastIndex = index;
         forced = false;
         missed = false;
     }
 
-    /** Whether one is still to be written. */
+    /** Whether a snapshot has yet to be written. */
     boolean pending() {
         return forced || missed || underWay;
     }
@@ -89,7 +89,7 @@ final class Snapshots {
         waker.wake();
     }
 
-    /** Any agent. */
+    /** May be called by any agent. */
     private void miss() {
         missed = true;
         underWay = false;

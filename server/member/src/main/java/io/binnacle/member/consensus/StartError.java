@@ -2,7 +2,9 @@ package io.binnacle.member.consensus;
 
 import java.nio.file.Path;
 
-/** A member cannot start from what its configuration and its directory hold; the text says what, where and why. */
+/**
+ * A member cannot start with its configuration and directory contents. The message says what is wrong, where and why.
+ */
 public final class StartError extends Exception {
     private static final long serialVersionUID = 1L;
     private static final int REFUSED = 1;
@@ -11,14 +13,14 @@ public final class StartError extends Exception {
     private final int exitCode;
     private final String file;
 
-    /** With a reason. */
+    /** Creates an error with a message. */
     public StartError(String message) {
         super(message);
         this.exitCode = REFUSED;
         this.file = "";
     }
 
-    /** With a reason and where it came from. */
+    /** Creates an error with a message and a cause. */
     public StartError(String message, Throwable cause) {
         this(message, cause, REFUSED, "");
     }
@@ -29,18 +31,18 @@ public final class StartError extends Exception {
         this.file = file;
     }
 
-    /** The database cannot be opened at all; etcd ends with a panic there. */
+    /** Creates the error for a database that cannot be opened, a case in which etcd panics. */
     static StartError database(Path file, Throwable cause) {
         return new StartError(
                 "failed to open database " + file + ": " + cause.getMessage(), cause, PANIC, file.toString());
     }
 
-    /** The file that cannot be opened at all; empty for every other reason. */
+    /** The file that could not be opened; empty for other errors. */
     public String file() {
         return file;
     }
 
-    /** What the process ends with: that of etcd. */
+    /** The process exit code, matching etcd's. */
     public int exitCode() {
         return exitCode;
     }

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The membership as the consensus core wants it, made from the members that the database holds, as etcd 3.7 does. */
+/** Derives the Raft configuration from the members stored in the database, as etcd 3.7 does. */
 final class StartState {
 
     private StartState() {}
@@ -30,22 +30,19 @@ final class StartState {
     }
 
     /**
-     * The members that entries add, whether committed or not: whom a member can talk to that has joined and ended again
-     * before it had applied anything.
+     * The members added by these entries, committed or not. Provides peers for a member that joined but stopped before
+     * applying anything.
      */
     static List<Member> named(List<Entry> entries) {
         List<Member> named = new ArrayList<>();
         for (Entry entry : entries) {
             Member member = entry.type() == EntryType.CONF_CHANGE.number() ? addedBy(entry) : null;
-            if (member != null && !member.peerUrls().isEmpty()) named.add(member); // a promotion names no URL
+            if (member != null && !member.peerUrls().isEmpty()) named.add(member); // a promotion has no URLs
         }
         return named;
     }
 
-    /**
-     * Null where no member is described: whether that is damage is found out when the entry is applied, which it may
-     * never be.
-     */
+    /** Returns null if the entry describes no member. Corruption is detected only if and when the entry is applied. */
     private static @Nullable Member addedBy(Entry entry) {
         try {
             if (!(MembershipChange.of(EntryType.CONF_CHANGE, entry.data()) instanceof ConfChange change)) return null;
@@ -56,7 +53,7 @@ final class StartState {
         }
     }
 
-    /** What a member of release 3.6 wants to find in a snapshot file. */
+    /** The snapshot file contents that an etcd 3.6 member expects. */
     static Bytes document(Membership.State cluster) {
         List<MembershipDocument.Member> members = new ArrayList<>();
         for (Member member : cluster.members()) {

@@ -7,14 +7,14 @@ import io.binnacle.base.Bytes;
 import io.binnacle.member.apply.SemVer;
 import org.jspecify.annotations.Nullable;
 
-/** The version of the database's layout, as the database says it. */
+/** The storage format version recorded in the database. */
 public final class StorageVersion {
 
     private static final Bytes KEY = Bytes.utf8("storageVersion");
 
     private StorageVersion() {}
 
-    /** What the database says, null if nothing. Apply agent, or before it runs. */
+    /** Reads the version, or null if none is recorded. Call on the apply agent or before it runs. */
     public static @Nullable SemVer of(Backend backend) {
         BackendView view = backend.view();
         try {
@@ -24,13 +24,13 @@ public final class StorageVersion {
         }
     }
 
-    /** The same, from a view that is held. */
+    /** Reads the version from a view the caller holds. */
     static @Nullable SemVer of(BackendView view) {
         Bytes text = view.get(Bucket.META, KEY);
         return text == null ? null : SemVer.parse(text.toUtf8());
     }
 
-    /** Sets it. Apply agent only, between entries. */
+    /** Sets the version. Apply agent only, between entries. */
     public static void set(Backend backend, SemVer version) {
         backend.put(Bucket.META, KEY, Bytes.utf8(version.minorOnly().toString()));
         backend.maintained();

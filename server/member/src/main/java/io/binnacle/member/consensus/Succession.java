@@ -8,15 +8,15 @@ import io.binnacle.raft.confchange.MembershipChange;
 import io.binnacle.raft.core.RaftNode;
 
 /**
- * Has a leader hand over its lead before its own removal enters the log. So whoever leads afterwards knows that the
- * removal is committed, whatever becomes of the member that leaves, and nobody waits for an election. A part of the
- * consensus agent.
+ * Makes a leader transfer leadership before its own removal is appended to the log. The new leader then knows that the
+ * removal is committed, whatever happens to the departing member, and the cluster does not have to wait for an
+ * election. Part of the consensus agent.
  */
 final class Succession {
 
     private final RaftNode raft;
     private final Transport transport;
-    /** In which a lead is handed over once at most: then the removal goes through the leader that it concerns. */
+    /** At most one transfer is attempted per this interval; after that attempt, the leader proposes its own removal. */
     private final long onceNanos;
 
     private boolean begun;
@@ -29,8 +29,8 @@ final class Succession {
     }
 
     /**
-     * Whether another member is to lead before this change may be proposed, and takes over now; that lasts an election
-     * timeout at most.
+     * Starts a leadership transfer if this change requires one first, and returns whether it is in progress. A transfer
+     * lasts at most one election timeout.
      */
     boolean comesBefore(MembershipChange change, long nowNanos) {
         if (raft.role() != Role.LEADER || !removesThis(change) || isRecent(nowNanos)) return false;
@@ -42,7 +42,7 @@ final class Succession {
         return raft.handsOver();
     }
 
-    /** Whether the lead was handed over for a removal not long ago. */
+    /** Whether a leadership transfer for a removal was started recently. */
     boolean isRecent(long nowNanos) {
         return begun && nowNanos - begunNanos < onceNanos;
     }
@@ -54,7 +54,7 @@ final class Succession {
         return false;
     }
 
-    /** Of the voters that are reached, the one whose log is the longest. */
+    /** The reachable voter with the longest log. */
     private long heir() {
         long heir = NodeId.NONE;
         for (long voter : raft.confState().voters()) {

@@ -4,45 +4,42 @@ import io.binnacle.raft.Message;
 import java.util.List;
 
 /**
- * What carries messages to the other members. Nothing here blocks: a message for which there is no room is dropped,
- * which the core stands, and reported through {@link TransportInbox#unreachable}. Only the consensus agent calls it,
- * but for {@link #activeSince}.
+ * Sends messages to the other members. Non-blocking: a message that cannot be queued is dropped, which Raft tolerates,
+ * and reported through {@link TransportInbox#unreachable}. Called only by the consensus agent, except for
+ * {@link #activeSince}.
  */
 public interface Transport {
 
-    /** Sets who hears of what arrives; once, before anything else. */
+    /** Sets the inbox for incoming messages. Call once, before any other method. */
     void connect(TransportInbox inbox);
 
-    /**
-     * Sends messages, in this order for each receiver; none of them is a snapshot. A message to an unknown member is
-     * dropped.
-     */
+    /** Sends non-snapshot messages, preserving their order per recipient. Messages to unknown members are dropped. */
     void send(List<Message> messages);
 
     /**
-     * Sends a snapshot message with the database behind it, at a bounded rate and off this thread; how it went comes
-     * back through {@link TransportInbox#snapshotSent}. The source is closed in the end, whatever happens.
+     * Sends a snapshot message followed by its database, at a bounded rate and on another thread. The outcome is
+     * reported through {@link TransportInbox#snapshotSent}. The source is always closed afterwards.
      */
     void sendSnapshot(Message message, SnapshotSource database);
 
-    /** Begins to talk to a member; known ones are left as they are. */
+    /** Adds a peer; does nothing if it is already known. */
     void addPeer(long id, List<String> peerUrls);
 
-    /** A member is reached elsewhere from now on. */
+    /** Updates a peer's URLs. */
     void updatePeer(long id, List<String> peerUrls);
 
-    /** Ends talking to a member. */
+    /** Disconnects and removes a peer. */
     void removePeer(long id);
 
-    /** Ends talking to all. Safe for all threads. */
+    /** Disconnects and removes all peers. Thread-safe. */
     void removeAll();
 
     /**
-     * Since when a member has been reachable without a break, in the clock's nanoseconds; {@link #INACTIVE} while it is
-     * not. Safe for all threads.
+     * The clock time, in nanoseconds, since which a member has been continuously reachable; {@link #INACTIVE} if it is
+     * unreachable. Thread-safe.
      */
     long activeSince(long id);
 
-    /** Said of a member that does not answer. */
+    /** Returned for an unreachable member. */
     long INACTIVE = Long.MAX_VALUE;
 }

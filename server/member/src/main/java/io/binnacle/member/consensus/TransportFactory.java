@@ -1,12 +1,12 @@
 package io.binnacle.member.consensus;
 
-/** Makes what carries messages once it is known who this member is: its log says so, or its configuration. */
+/** Creates the transport once the member's identity is known from its log or its configuration. */
 @FunctionalInterface
 public interface TransportFactory {
 
-    /** For a member that has nobody to talk to. */
+    /** For a member with no peers. */
     TransportFactory NONE = (memberId, clusterId) -> new NoTransport();
 
-    /** Makes the transport of this member of this cluster; it is connected before it is used. */
+    /** Creates the transport for the given member and cluster. It must be connected before use. */
     Transport open(long memberId, long clusterId);
 }

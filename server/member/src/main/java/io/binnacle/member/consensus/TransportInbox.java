@@ -3,34 +3,35 @@ package io.binnacle.member.consensus;
 import io.binnacle.raft.Message;
 import java.nio.file.Path;
 
-/** What the consensus agent takes from the transport. Safe for all threads; nothing here blocks. */
+/** Receives messages and reports from the transport for the consensus agent. Thread-safe and non-blocking. */
 public interface TransportInbox {
 
     /**
-     * A message came. A snapshot message is handed over only when the database behind it is durable in the snapshot
-     * folder under its index.
+     * Delivers a received message. A snapshot message is delivered only once its database is durable in the snapshot
+     * directory under its index.
      *
-     * @return false if it was dropped, because too much waits
+     * @return false if the message was dropped because the inbox is full
      */
     boolean received(Message message);
 
     /**
-     * The database of a snapshot is here as a whole, though not durable yet and perhaps never: its message may follow.
+     * Reports that a snapshot's database has been fully received. It is not durable yet and may never be; its message
+     * may follow.
      *
-     * @param index of the snapshot
-     * @param file for reading; it is renamed later, or removed
+     * @param index the snapshot's index
+     * @param file for reading only; will be renamed or deleted later
      */
     void arrived(long index, Path file);
 
     /** A message to this member could not be sent. */
     void unreachable(long id);
 
-    /** A snapshot has reached this member, or has not. */
+    /** Reports whether a snapshot was delivered to the given member. */
     void snapshotSent(long id, boolean delivered);
 
     /** Whether this id was removed from the cluster, so that its messages are refused. */
     boolean removed(long id);
 
-    /** Another member says that this one was removed from the cluster. */
+    /** Called when a peer reports that this member was removed from the cluster. */
     void refusedAsRemoved();
 }

@@ -1,11 +1,12 @@
 /**
- * The agents around the consensus core: proposals and reads in, entries to the log and to apply, outcomes back.
+ * The agents around the consensus core. They accept proposals and reads, persist and apply entries, and return the
+ * outcomes.
  *
- * <p>{@code Consensus} drives {@code raft}, {@code LogWriter} the log, {@code ApplyLoop} the state; they hand each
- * other work through bounded queues, so that each may have a thread, share one, or be driven by a simulator.
- * {@code MemberStart} puts one member together from its directory. Raft and storage never meet but here. Other members
- * are reached through the ports {@code Transport} and {@code RemoteCluster}; how, is not known here.
- * {@code LocalMember} is what the rest of the process sees.
+ * <p>{@code Consensus} drives {@code raft}, {@code LogWriter} the log and {@code ApplyLoop} the state. They exchange
+ * work through bounded queues, so they can run on separate threads, on a shared thread or in a simulator.
+ * {@code MemberStart} assembles a member from its directory. This is the only place where Raft and storage meet. Other
+ * members are reached through the {@code Transport} and {@code RemoteCluster} interfaces, which hide the networking.
+ * The rest of the process uses {@code LocalMember}.
  */
 @NullMarked
 package io.binnacle.member.consensus;

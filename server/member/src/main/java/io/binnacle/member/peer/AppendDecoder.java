@@ -10,10 +10,10 @@ import java.util.List;
 /** Reads what {@link AppendEncoder} writes. */
 final class AppendDecoder implements StreamDecoder {
 
-    /** Entries in one message; etcd sends at most 1 MiB of them together, and each has some bytes. */
+    /** Maximum entries per message. etcd sends at most 1 MiB of entries at once, and each takes several bytes. */
     private static final int ENTRIES_MAX = 1 << 20;
 
-    /** What comes next. */
+    /** The part of a frame expected next. */
     private enum Part {
         FORM,
         COUNT,
@@ -30,9 +30,9 @@ final class AppendDecoder implements StreamDecoder {
     private final Gather gather = new Gather();
     private final List<Entry> entries = new ArrayList<>();
     private Part part = Part.FORM;
-    private int count; // entries of the frame
-    private int length; // of the entry or message that comes
-    private long bytesLeft; // that the frame's entries may still take
+    private int count; // entries in the frame
+    private int length; // of the next entry or message
+    private long bytesLeft; // remaining size budget for the frame's entries
     private long term;
     private long index;
 
@@ -51,7 +51,7 @@ final class AppendDecoder implements StreamDecoder {
         }
     }
 
-    /** Takes one part; false if it is not complete. */
+    /** Consumes one part. Returns false if it is incomplete. */
     private boolean step() throws BadFrame {
         switch (part) {
             case FORM -> part = form(gather.single());

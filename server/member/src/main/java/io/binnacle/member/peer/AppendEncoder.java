@@ -20,10 +20,10 @@ final class AppendEncoder implements StreamEncoder {
     static final int HEARTBEAT = 0;
     static final int ENTRIES = 1;
     static final int WHOLE = 2;
-    static final int HEARTBEAT_BYTES = 2; // of the message that it stands for
+    static final int HEARTBEAT_BYTES = 2; // size of the equivalent full message
 
     private final MessageEncoder whole = new MessageEncoder();
-    private long term; // of what was sent last
+    private long term; // of the last message sent
     private long index; // the last entry sent
 
     @Override

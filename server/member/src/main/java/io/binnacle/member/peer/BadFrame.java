@@ -1,6 +1,6 @@
 package io.binnacle.member.peer;
 
-/** Another member sent bytes that mean nothing. Carries no stack trace: it speaks of input, not of code. */
+/** A peer sent malformed data. Has no stack trace, since it indicates bad input rather than a bug. */
 final class BadFrame extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -4,8 +4,8 @@ import io.binnacle.base.Bytes;
 import java.util.Arrays;
 
 /**
- * Collects a wanted number of bytes from pieces. What lies within one piece is not copied; memory grows with what has
- * arrived, not with what was announced.
+ * Accumulates a requested number of bytes from chunks. Data within a single chunk is not copied, and memory grows with
+ * the bytes received rather than the declared length.
  */
 final class Gather {
 
@@ -14,23 +14,23 @@ final class Gather {
     private byte[] collected = Bytes.EMPTY.array();
     private int have;
 
-    /** The next piece; the one before must be used up. */
+    /** Supplies the next chunk. The previous one must be fully consumed. */
     void give(Bytes next) {
         piece = next;
         at = 0;
     }
 
-    /** Whether the piece has bytes left. */
+    /** Whether the current chunk has bytes left. */
     boolean more() {
         return at < piece.length();
     }
 
-    /** One byte, 0 to 255; there must be one. */
+    /** Reads one byte, 0 to 255, which must be available. */
     int single() {
         return piece.at(at++) & 0xff;
     }
 
-    /** Whether this number of bytes is there; if not, the rest of the piece was taken in. */
+    /** Whether this many bytes are available. If not, the rest of the chunk is buffered. */
     boolean has(int wanted) {
         int left = piece.length() - at;
         if (have == 0 && left >= wanted) return true;
@@ -45,7 +45,7 @@ final class Gather {
         return have == wanted;
     }
 
-    /** The bytes that {@link #has} has just said are there. */
+    /** Consumes the bytes that {@link #has} just reported as available. */
     Bytes take(int wanted) {
         if (have == 0) {
             at += wanted;
@@ -57,14 +57,14 @@ final class Gather {
         return whole;
     }
 
-    /** What is left of the piece. */
+    /** Consumes the rest of the current chunk. */
     Bytes rest() {
         int from = at;
         at = piece.length();
         return piece.slice(from, at);
     }
 
-    /** The eight bytes that {@link #has} has just said are there, as a big-endian number. */
+    /** Consumes the eight bytes that {@link #has} just reported as available, as a big-endian number. */
     long takeNumber() {
         Bytes bytes = take(Long.BYTES);
         long number = 0;

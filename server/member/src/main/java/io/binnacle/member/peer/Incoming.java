@@ -8,10 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The way of a received message to consensus: whoever may not speak to this member is stopped here. Safe for all
- * threads.
- */
+/** Passes received messages to consensus, rejecting those this member must not accept. Thread-safe. */
 final class Incoming {
 
     private static final Logger LOG = LoggerFactory.getLogger(Incoming.class);
@@ -19,13 +16,13 @@ final class Incoming {
     private final LocalPeer self;
     private volatile @Nullable TransportInbox inbox;
 
-    /** What became of a message. */
+    /** The result of delivering a message. */
     enum Verdict {
-        /** It is on its way, or is of a kind that needs no way. */
+        /** Queued, or of a type that needs no delivery. */
         TAKEN,
-        /** Too much waits. */
+        /** The inbox is full. */
         FULL,
-        /** Its sender was removed, or it is meant for another member. */
+        /** The sender was removed, or the message is addressed to another member. */
         REFUSED
     }
 
@@ -42,7 +39,7 @@ final class Incoming {
         return Check.present(inbox);
     }
 
-    /** Whether it comes from a removed member or is meant for another one; both are logged. */
+    /** Whether the message is from a removed member or addressed to another member. Both cases are logged. */
     boolean refuses(Message message) {
         if (inbox().removed(message.from())) {
             LOG.atWarn()
@@ -63,7 +60,7 @@ final class Incoming {
 
     Verdict take(Message message) {
         if (refuses(message)) return Verdict.REFUSED;
-        if (message.type().isLocal()) return Verdict.TAKEN; // means nothing between members and is passed over
+        if (message.type().isLocal()) return Verdict.TAKEN; // local message types from peers are ignored
         return inbox().received(message) ? Verdict.TAKEN : Verdict.FULL;
     }
 }

@@ -7,18 +7,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How this member presents itself to others, and whom it lets in.
+ * This member's identity in the peer protocol and its checks on incoming requests.
  *
- * @param id its id
+ * @param id the member's id
  * @param clusterId the cluster's id
- * @param peerUrls where others reach it
- * @param version what it says its version is
+ * @param peerUrls its advertised peer URLs
+ * @param version the version it reports
  */
 public record LocalPeer(long id, long clusterId, List<String> peerUrls, SemVer version) {
 
     /** The lowest version of a cluster that this member can belong to. */
     static final SemVer CLUSTER_VERSION_MIN = new SemVer(3, 0, 0);
-    /** What a member is taken for that does not say its version. */
+    /** The version assumed for a member that reports none. */
     private static final SemVer UNSAID = new SemVer(2, 0, 0);
     /** The lowest version whose streams can be read. */
     private static final SemVer STREAM_VERSION_MIN = new SemVer(2, 1, 0);
@@ -39,7 +39,7 @@ public record LocalPeer(long id, long clusterId, List<String> peerUrls, SemVer v
         return Member.hex(clusterId);
     }
 
-    /** The header fields of a request that carries a message. */
+    /** The headers for posting a message. */
     Metadata postHeaders(String contentType) {
         return Metadata.builder()
                 .add("User-Agent", "Go-http-client/1.1")
@@ -52,7 +52,7 @@ public record LocalPeer(long id, long clusterId, List<String> peerUrls, SemVer v
                 .build();
     }
 
-    /** The header fields of a request for a stream from another member. */
+    /** The headers for requesting a stream from a peer. */
     Metadata streamHeaders(long to) {
         return Metadata.builder()
                 .add("User-Agent", "Go-http-client/1.1")
@@ -65,7 +65,7 @@ public record LocalPeer(long id, long clusterId, List<String> peerUrls, SemVer v
                 .build();
     }
 
-    /** Why a request is refused, in the words that callers look for; null if it is not. */
+    /** The reason for rejecting a request, in the exact text that peers match on; null if it is accepted. */
     @Nullable
     String refusal(Metadata headers) {
         SemVer theirs = version(headers, "X-Server-Version");
@@ -79,13 +79,13 @@ public record LocalPeer(long id, long clusterId, List<String> peerUrls, SemVer v
         return hexClusterId().equals(headers.get("X-Etcd-Cluster-ID")) ? null : CLUSTER_MISMATCH;
     }
 
-    /** Whether the streams of whoever answers so can be read. */
+    /** Whether this member can read streams from the peer that sent these response headers. */
     boolean readsStreamsOf(Metadata answer) {
         SemVer theirs = version(answer, "X-Server-Version");
         return theirs != null && (!theirs.isBelow(version) || !theirs.isBelow(STREAM_VERSION_MIN));
     }
 
-    /** Null if what is said is no version. */
+    /** Returns null if the header is not a valid version. */
     private static @Nullable SemVer version(Metadata headers, String name) {
         String said = headers.get(name);
         return said == null || said.isEmpty() ? UNSAID : SemVer.parse(said);

@@ -8,7 +8,7 @@ final class MessageDecoder implements StreamDecoder {
 
     private final MessageSink sink;
     private final Gather gather = new Gather();
-    private int length = -1; // of the message that comes; negative while its length is not known
+    private int length = -1; // of the next message; negative until known
 
     MessageDecoder(MessageSink sink) {
         this.sink = sink;
@@ -17,7 +17,7 @@ final class MessageDecoder implements StreamDecoder {
     @Override
     public void feed(Bytes bytes) throws BadFrame {
         gather.give(bytes);
-        while (length >= 0 || gather.more()) { // a message may have no byte
+        while (length >= 0 || gather.more()) { // a message may be empty
             if (length < 0) {
                 if (!gather.has(Long.BYTES)) return;
                 length = bounded(gather.takeNumber(), MESSAGE_BYTES_MAX);

@@ -2,14 +2,14 @@ package io.binnacle.member.peer;
 
 import io.binnacle.raft.Message;
 
-/** Takes decoded messages in the order of the stream. */
+/** Receives decoded messages in stream order. */
 @FunctionalInterface
 interface MessageSink {
 
     /**
-     * A message was complete; a link heartbeat is one too ({@link RaftMessages#isLinkHeartbeat}).
+     * Called for each complete message, including link heartbeats ({@link RaftMessages#isLinkHeartbeat}).
      *
-     * @param bytes length of the message in its full form, which is what is counted
+     * @param bytes the size of the message's full encoding, as used in metrics
      */
     void message(Message message, long bytes);
 }

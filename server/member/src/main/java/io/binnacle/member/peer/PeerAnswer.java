@@ -3,12 +3,12 @@ package io.binnacle.member.peer;
 import io.binnacle.base.Bytes;
 import io.binnacle.rpc.Metadata;
 
-/** What came of a small request to another member. */
+/** The outcome of a small request to a peer. */
 public sealed interface PeerAnswer {
 
-    /** The member has answered, whatever it said. */
+    /** The peer responded, with any status. */
     record Answered(int status, Metadata headers, Bytes body) implements PeerAnswer {}
 
-    /** Nobody has answered within the time; why not at the last URL. */
+    /** No URL responded in time. Holds the error from the last URL tried. */
     record Failed(String why) implements PeerAnswer {}
 }

@@ -1,47 +1,44 @@
 package io.binnacle.member.peer;
 
-/**
- * Hears what is to be counted about other members. Called on any event loop and on the consensus agent's thread; must
- * not block.
- */
+/** A listener for peer metrics. Called on any event loop and on the consensus agent's thread; must not block. */
 public interface PeerEvents {
 
-    /** Hears nothing. */
+    /** Ignores all events. */
     PeerEvents NONE = new PeerEvents() {};
 
-    /** A member became reachable, or is no longer. */
+    /** A member became reachable or unreachable. */
     default void active(long id, boolean active) {}
 
-    /** Messages went out: their length in bytes. */
+    /** Messages totalling this many bytes were sent. */
     default void sent(long to, long bytes) {}
 
-    /** A message came in: its length in bytes; link heartbeats come from 0. */
+    /** A message of this many bytes was received. Link heartbeats have sender 0. */
     default void received(long from, long bytes) {}
 
     /** A message could not be sent. */
     default void sendFailed(long to) {}
 
     /**
-     * A message could not be read or taken; from a member (its id in hexadecimal), or an address where that is not
-     * known.
+     * A message could not be read or accepted. The sender is a hexadecimal member id, or an address if the id is
+     * unknown.
      */
     default void receiveFailed(String from) {}
 
-    /** A smoothed round trip in nanoseconds. */
+    /** Reports the smoothed round-trip time, in nanoseconds. */
     default void roundTrip(long to, long nanos) {}
 
-    /** The sending of a snapshot begins. */
+    /** An outgoing snapshot transfer started. */
     default void snapshotSending(long to) {}
 
-    /** It has ended. */
+    /** An outgoing snapshot transfer ended. */
     default void snapshotSent(long to, boolean delivered, long nanos) {}
 
-    /** The receiving of a snapshot begins; from a member, its id in hexadecimal. */
+    /** An incoming snapshot transfer started. The sender is a hexadecimal member id. */
     default void snapshotReceiving(String from) {}
 
-    /** It has ended. */
+    /** An incoming snapshot transfer ended. */
     default void snapshotReceived(String from, boolean whole, long nanos) {}
 
-    /** A snapshot was refused before it began. */
+    /** A snapshot was rejected before its transfer started. */
     default void snapshotRefused(String from) {}
 }

@@ -3,16 +3,16 @@ package io.binnacle.member.peer;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Times and bounds of the transport, in nanoseconds and bytes. The defaults are etcd's where it has them.
+ * Transport timeouts and limits, in nanoseconds and bytes. The defaults match etcd's where it has equivalents.
  *
- * @param connectNanos how long a connection may take to stand
- * @param silenceNanos after how long without a byte a stream is given up, and without taking one too
- * @param heartbeatNanos how often an attached stream says that it is alive
- * @param redialNanos at most one attempt for each stream in this time
- * @param postNanos how long the answer to a posted message may take
- * @param snapshotStallNanos how long a snapshot may make no progress
- * @param snapshotAnswerNanos how long the receiver may take to answer once it has all of a snapshot
- * @param snapshotBytesPerSecond at most this fast is a snapshot sent
+ * @param connectNanos connect timeout
+ * @param silenceNanos how long a stream may go without delivering or accepting a byte before it is closed
+ * @param heartbeatNanos heartbeat interval on an attached stream
+ * @param redialNanos minimum interval between dial attempts, per stream
+ * @param postNanos response timeout for a posted message
+ * @param snapshotStallNanos how long a snapshot transfer may stall
+ * @param snapshotAnswerNanos response timeout once the receiver has the whole snapshot
+ * @param snapshotBytesPerSecond rate limit for sending a snapshot
  */
 public record PeerLimits(
         long connectNanos,
@@ -24,19 +24,19 @@ public record PeerLimits(
         long snapshotAnswerNanos,
         long snapshotBytesPerSecond) {
 
-    /** Messages that wait for one stream. */
+    /** Maximum queued messages per stream. */
     static final int STREAM_MESSAGES_MAX = 4096;
-    /** Data of entries that waits for one stream, in bytes; it may have left the log's memory already. */
+    /** Maximum queued entry data per stream, in bytes. The in-memory log may already have evicted these entries. */
     static final long STREAM_BYTES_MAX = 64L << 20;
-    /** Messages that wait to be posted to one member. */
+    /** Maximum messages queued for posting to one member. */
     static final int PIPELINE_MESSAGES_MAX = 64;
-    /** Posts to one member that are under way. */
+    /** Maximum in-flight posts to one member. */
     static final int PIPELINE_POSTS_MAX = 4;
 
     /**
-     * The usual ones for an election timeout: dialling may take 1 s more than it.
+     * The default limits for an election timeout. The connect timeout is the election timeout plus 1 s.
      *
-     * @param silence after how long without a byte a stream is given up; heartbeats come three times as often
+     * @param silence the stream idle timeout; heartbeats are sent at a third of this interval
      */
     public static PeerLimits of(long electionNanos, long silence) {
         long second = TimeUnit.SECONDS.toNanos(1);

@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * All that connects this member with one other. What dials belongs to one loop; {@link #send} and {@link #flush} are
- * the consensus agent's.
+ * All connections between this member and one peer. Outbound connections are confined to one event loop; {@link #send}
+ * and {@link #flush} are called by the consensus agent.
  */
 final class PeerLink {
 
@@ -38,14 +38,14 @@ final class PeerLink {
     private final AtomicReference<@Nullable StreamWriter> messageWriter = new AtomicReference<>();
     private final List<StreamReader> readers;
     private final List<Prober> probers;
-    private @Nullable SnapshotPost snapshot; // under way
+    private @Nullable SnapshotPost snapshot; // transfer in progress
     private volatile boolean stopped;
     private volatile long quietUntilNanos;
 
     /**
-     * A link to a member.
+     * Creates a link to a peer.
      *
-     * @param full whether it is a member of the cluster; else one that is only answered, since it is not known here yet
+     * @param full true for a known cluster member; false for a sender not yet known here, which only gets responses
      */
     PeerLink(long id, List<String> urls, Loop loop, Surroundings around, boolean full) {
         this.id = id;
@@ -62,7 +62,7 @@ final class PeerLink {
         this.quietUntilNanos = around.clock().nanoTime();
     }
 
-    // What the parts work with.
+    // Accessors for the link's components.
 
     long id() {
         return id;
@@ -108,14 +108,14 @@ final class PeerLink {
         return status;
     }
 
-    // The consensus agent's.
+    // Called by the consensus agent.
 
     void start() {
         LOG.atInfo().addKeyValue("remote-peer-id", Member.hex(id)).log("starting remote peer");
         loop.execute(() -> {
             if (stopped) return;
             pipeline.start();
-            for (StreamKind _ : StreamKind.values()) { // they write once the other member has connected
+            for (StreamKind _ : StreamKind.values()) { // writers become active once the peer connects
                 LOG.atInfo()
                         .addKeyValue("local-member-id", self().hexId())
                         .addKeyValue("remote-peer-id", Member.hex(id))
@@ -148,7 +148,10 @@ final class PeerLink {
         });
     }
 
-    /** Gives a message to the best channel there is: its own stream, the stream of all messages, single posts. */
+    /**
+     * Queues a message on the best available channel: its dedicated stream, then the general stream, then individual
+     * posts.
+     */
     void send(Message message) {
         StreamWriter writer = message.type() == MessageType.APP ? writer(StreamKind.APPEND) : null;
         if (writer == null && message.type() != MessageType.SNAP) writer = writer(StreamKind.MESSAGE);
@@ -166,7 +169,7 @@ final class PeerLink {
         dropped(message);
     }
 
-    /** The stream that the other member has dialled; null while there is none. Any thread. */
+    /** The writer for the stream that the peer has dialled, or null if there is none. Thread-safe. */
     @Nullable
     StreamWriter writer(StreamKind kind) {
         return slot(kind).get();
@@ -179,7 +182,7 @@ final class PeerLink {
         };
     }
 
-    /** Has what was given sent. */
+    /** Triggers sending of the queued messages. */
     void flush() {
         StreamWriter appends = appendWriter.get();
         if (appends != null) appends.wake();
@@ -190,7 +193,7 @@ final class PeerLink {
 
     void sendSnapshot(Message message, SnapshotSource database) {
         loop.execute(() -> {
-            if (stopped || snapshot != null) { // the core sends one at a time; another is refused and repeated
+            if (stopped || snapshot != null) { // the core sends one at a time; a second fails and is retried
                 around.offload().run(database::close);
                 inbox().snapshotSent(id, false);
                 return;
@@ -200,13 +203,13 @@ final class PeerLink {
         });
     }
 
-    // From the parts.
+    // Called by the link's components.
 
     void snapshotOver(SnapshotPost which) {
         if (snapshot == which) snapshot = null;
     }
 
-    /** The other member has dialled a stream: write into it from now on. On the exchange's loop. */
+    /** Starts writing to a stream that the peer has dialled. Runs on the exchange's event loop. */
     void attach(StreamKind kind, HttpExchange exchange, Metadata headers) {
         StreamWriter next = new StreamWriter(this, kind, exchange);
         next.start(headers);
@@ -234,7 +237,7 @@ final class PeerLink {
         around.events().sent(id, bytes);
     }
 
-    /** A message came on a stream of the other member. */
+    /** Handles a message received on one of the peer's streams. */
     void received(Message message, long bytes) {
         around.events().received(message.from(), bytes);
         if (RaftMessages.isLinkHeartbeat(message)) return;
@@ -250,7 +253,7 @@ final class PeerLink {
                 .log("dropped internal Raft message since receiving buffer is full (overloaded network)");
     }
 
-    /** A message will not arrive. */
+    /** Reports a message that will not be delivered. */
     void dropped(Message message) {
         around.events().sendFailed(id);
         unreachable();
@@ -261,7 +264,10 @@ final class PeerLink {
         if (!stopped) inbox().unreachable(id);
     }
 
-    /** What a refused post means; tells consensus where it means that this member was removed. */
+    /**
+     * Returns the error text for a rejected post, and notifies consensus if the response means that this member was
+     * removed.
+     */
     String refusal(HttpTarget target, String path, int code, Metadata headers, String text) {
         switch (code) {
             case 403, 410 -> {

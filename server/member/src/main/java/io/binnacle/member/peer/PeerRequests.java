@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Small requests to other members: versions, members, hashes, leases. Safe for all threads. */
+/** Small requests to other members: versions, members, hashes and leases. Thread-safe. */
 public final class PeerRequests {
 
     private static final int ANSWER_BYTES_MAX = 16 << 20;
@@ -22,19 +22,19 @@ public final class PeerRequests {
     private final List<Loop> loops;
     private final AtomicInteger turn = new AtomicInteger();
 
-    /** Requests over this client, on these loops in turn. */
+    /** Sends requests through this client, round-robin across these event loops. */
     public PeerRequests(HttpClient http, List<Loop> loops) {
         this.http = http;
         this.loops = List.copyOf(loops);
     }
 
     /**
-     * Makes a request to one member, at its URLs in turn until one of them answers; returns at once.
+     * Sends a request to one member, trying its URLs in turn until one responds. Returns immediately.
      *
-     * @param urls where the member is reached; each gets an equal share of the time that is left
-     * @param headers further header fields
-     * @param timeoutNanos for all of it
-     * @param then hears the outcome, once, on an event loop; must not block
+     * @param urls the member's URLs; each gets an equal share of the remaining time
+     * @param headers additional headers
+     * @param timeoutNanos overall timeout
+     * @param then receives the outcome, once, on an event loop; must not block
      */
     public void call(
             List<String> urls,
@@ -57,7 +57,7 @@ public final class PeerRequests {
                 .next("no URL to ask at"));
     }
 
-    /** One request. Owned by its loop. */
+    /** One request. Confined to its event loop. */
     private final class Request {
         private final Loop loop;
         private final List<String> urls;
@@ -104,7 +104,7 @@ public final class PeerRequests {
         }
     }
 
-    /** A request at one URL. */
+    /** One attempt against one URL. */
     private final class Attempt implements HttpClientReceiver {
         private final Request request;
         private final ByteArrayOutputStream collected = new ByteArrayOutputStream();

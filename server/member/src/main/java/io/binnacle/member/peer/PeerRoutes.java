@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What other members ask of this one's transport, to be put on the peer listener. */
+/** The transport's inbound HTTP routes, served on the peer listener. */
 public final class PeerRoutes {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerRoutes.class);
@@ -23,7 +23,7 @@ public final class PeerRoutes {
     private final LocalPeer self;
     private final SnapshotRoute snapshots;
 
-    /** The routes of a transport that puts received databases into this folder. */
+    /** Creates the routes for a transport, storing received databases in the given directory. */
     public PeerRoutes(RaftTransport transport, SnapshotFolder folder) {
         this.transport = transport;
         this.around = transport.around();
@@ -31,7 +31,7 @@ public final class PeerRoutes {
         this.snapshots = new SnapshotRoute(this, around, folder);
     }
 
-    /** Adds them to a table. */
+    /** Adds the routes to a routing table. */
     public HttpRoutes.Builder addTo(HttpRoutes.Builder routes) {
         return routes.exact("/raft", this::message)
                 .exact("/raft/snapshot", snapshots)
@@ -146,21 +146,24 @@ public final class PeerRoutes {
         }
     }
 
-    // What the routes share.
+    // Helpers shared by the routes.
 
-    /** The header field that every answer but one to a wrong method carries. */
+    /** The header included in every response except "method not allowed". */
     Metadata clusterId() {
         return Metadata.of("X-Etcd-Cluster-Id", self.hexClusterId());
     }
 
-    /** Answers any other method. */
+    /** Rejects the request unless it uses the given method. */
     boolean allowed(HttpExchange exchange, String method) {
         if (exchange.method().equals(method)) return true;
         error(exchange, 405, "Method Not Allowed", Metadata.of("Allow", method));
         return false;
     }
 
-    /** Checks version and cluster, answering who does not fit, and remembers a sender that is not a member yet. */
+    /**
+     * Rejects a request with an incompatible version or cluster id, and registers a sender that is not yet a known
+     * member.
+     */
     boolean welcome(HttpExchange exchange, Metadata answer) {
         String refusal = refusal(exchange);
         if (refusal != null) {
@@ -202,7 +205,7 @@ public final class PeerRoutes {
         if (id != null && urls != null && !urls.isEmpty()) transport.met(id, List.of(urls.split(",", -1)));
     }
 
-    /** An id in hexadecimal, or null. */
+    /** Parses a hexadecimal id; null if invalid. */
     private static @Nullable Long idOf(String text) {
         try {
             return Long.parseUnsignedLong(text, 16);
@@ -211,13 +214,13 @@ public final class PeerRoutes {
         }
     }
 
-    /** An answer in the form of Go's http.Error. */
+    /** Responds in the format of Go's http.Error. */
     void error(HttpExchange exchange, int status, String text, Metadata more) {
         Metadata.Builder headers = Metadata.builder()
                 .add("Content-Type", "text/plain; charset=utf-8")
                 .add("X-Content-Type-Options", "nosniff");
         for (int at = 0; at < more.size(); at++) headers.add(more.name(at), more.value(at));
-        if (status == 500) headers.add("Connection", "close"); // etcd breaks the connection off here
+        if (status == 500) headers.add("Connection", "close"); // etcd closes the connection here
         exchange.respond(status, headers.build(), Bytes.utf8(text + "\n"));
     }
 }

@@ -6,7 +6,7 @@ import io.binnacle.member.consensus.Transport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Whether a member is reachable, and since when. Safe for all threads. */
+/** Tracks whether a member is reachable, and since when. Thread-safe. */
 final class PeerStatus {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerStatus.class);
@@ -30,7 +30,7 @@ final class PeerStatus {
         return activeSince != Transport.INACTIVE;
     }
 
-    /** Something reached the member or came from it. */
+    /** Marks the peer active after a successful send or receive. */
     void activate() {
         if (active()) return;
         synchronized (this) {
@@ -41,7 +41,7 @@ final class PeerStatus {
         }
     }
 
-    /** Something failed: {@code failed to ACTION MEMBER on SOURCE (WHY)}. */
+    /** Marks the peer inactive and logs {@code failed to ACTION MEMBER on SOURCE (WHY)}. */
     synchronized void deactivate(String source, String action, String why) {
         String error = "failed to " + action + " " + Member.hex(id) + " on " + source + " (" + why + ")";
         if (!active()) {

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Posts messages one by one while there is no stream. {@link #offer} and {@link #wake} are the consensus agent's;
- * everything else belongs to the member's loop.
+ * Posts messages individually while no stream is available. {@link #offer} and {@link #wake} are called by the
+ * consensus agent; everything else is confined to the link's event loop.
  */
 final class Pipeline {
 
@@ -30,7 +30,7 @@ final class Pipeline {
     private final PeerLink link;
     private final Queue<Message> queue = new SpscVarHandleArrayQueue<>(PeerLimits.PIPELINE_MESSAGES_MAX);
     private final AtomicBoolean woken = new AtomicBoolean();
-    private final Set<Post> posts = new HashSet<>(); // under way
+    private final Set<Post> posts = new HashSet<>(); // in flight
     private boolean stopped;
 
     Pipeline(PeerLink link) {
@@ -71,7 +71,7 @@ final class Pipeline {
                 .log("stopped HTTP pipelining with remote peer");
     }
 
-    /** One message on its way. */
+    /** One in-flight message. */
     private final class Post implements PostAnswer.Outcome {
         private final Message message;
         private final HttpTarget target;

@@ -5,7 +5,7 @@ import io.binnacle.rpc.HttpClientReceiver;
 import io.binnacle.rpc.HttpTarget;
 import io.binnacle.rpc.Metadata;
 
-/** The answer to what was posted to another member: 204, or some words why not. Owned by the member's loop. */
+/** Handles a peer's response to a post: 204 or an error message. Confined to the link's event loop. */
 final class PostAnswer implements HttpClientReceiver {
 
     private static final int TEXT_LENGTH_MAX = 1024;
@@ -18,12 +18,12 @@ final class PostAnswer implements HttpClientReceiver {
     private Metadata headers = Metadata.EMPTY;
     private String text = "";
 
-    /** Who has posted. */
+    /** Receives the outcome of the post. */
     interface Outcome {
-        /** The member has taken it. */
+        /** The peer accepted the post. */
         void taken();
 
-        /** It has not, or nobody knows. */
+        /** The post failed or its outcome is unknown. */
         void failed(String why);
     }
 

@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks a member every 4 s whether it is there, and tells how long that takes and whether its clock is far off; nothing
- * follows from it. Owned by the member's loop.
+ * Probes a peer every 4 s and reports the round-trip time and any large clock drift. Informational only. Confined to
+ * the link's event loop.
  */
 final class Prober {
 
@@ -39,7 +39,7 @@ final class Prober {
     private long driftNanos;
     private boolean stopped;
 
-    /** A prober under the name that the log gives it. */
+    /** Takes the name to use in log lines. */
     Prober(PeerLink link, String name) {
         this.link = link;
         this.name = name;
@@ -58,7 +58,7 @@ final class Prober {
 
     private void probe() {
         if (stopped) return;
-        if (call != null) { // the one before has no answer yet
+        if (call != null) { // the previous probe is still pending
             call.abort();
             answered(0, "i/o timeout");
         }
@@ -96,7 +96,7 @@ final class Prober {
         var _ = loop.schedule(this::probe, PROBE_NANOS);
     }
 
-    /** What is wrong with an answer; empty if nothing is. */
+    /** Validates a probe response. Returns the error, or an empty string if there is none. */
     private String understand(String text, long roundTripNanos) {
         try {
             Json answer = Json.parse(Bytes.utf8(text));

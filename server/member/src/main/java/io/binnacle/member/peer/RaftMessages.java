@@ -16,10 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The core's messages and entries as they are on the wire, and back. */
+/** Converts the core's messages and entries to and from the wire format. */
 final class RaftMessages {
 
-    /** From nobody to nobody: says that a stream is alive and is not for raft. */
+    /** A stream keep-alive with no sender or recipient. Never passed to Raft. */
     static final io.binnacle.raft.Message LINK_HEARTBEAT =
             io.binnacle.raft.Message.bare(MessageType.HEARTBEAT, 0, 0, 0);
 
@@ -30,10 +30,10 @@ final class RaftMessages {
     }
 
     /**
-     * Reads a message.
+     * Decodes a message.
      *
-     * @return null for a type that this version does not know: it is passed over, as raft does with it
-     * @throws BadFrame if it is none
+     * @return null for a type unknown to this version, which is ignored, as Raft would ignore it
+     * @throws BadFrame if the message is malformed
      */
     static io.binnacle.raft.@Nullable Message decode(Bytes bytes) throws BadFrame {
         Message wire;
@@ -145,7 +145,7 @@ final class RaftMessages {
                         snapshot.term()));
     }
 
-    /** Length of an append request in its full form, which counters count whatever form was sent. */
+    /** The size of an append request's full encoding, which metrics use regardless of the encoding sent. */
     static long appendBytes(io.binnacle.raft.Message append) {
         long bytes = 2L
                 + Wire.sizeOfVarintField(2, append.to())

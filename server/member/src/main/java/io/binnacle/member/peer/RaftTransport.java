@@ -18,29 +18,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries raft's messages between members over HTTP as etcd does. Its other half, what others ask of this member, is
- * {@link PeerRoutes}. Methods are the consensus agent's, but for {@link #activeSince}.
+ * Carries Raft messages between members over HTTP, as etcd does. The inbound side is {@link PeerRoutes}. Methods are
+ * called by the consensus agent, except for {@link #activeSince}.
  */
 public final class RaftTransport implements Transport {
 
     private static final Logger LOG = LoggerFactory.getLogger(RaftTransport.class);
-    /** Senders that are answered though they are not known as members yet. */
+    /** Maximum senders to respond to that are not yet known as members. */
     private static final int REMOTES_MAX = 64;
 
     private final Surroundings around;
     private final List<Loop> loops;
     private final Map<Long, PeerLink> peers = new ConcurrentHashMap<>();
     private final Map<Long, PeerLink> remotes = new ConcurrentHashMap<>();
-    private final List<PeerLink> touched = new ArrayList<>(); // in one batch
+    private final List<PeerLink> touched = new ArrayList<>(); // links used in the current batch
 
     /**
-     * A transport that talks to nobody yet.
+     * Creates a transport with no peers.
      *
      * @param self this member
-     * @param loops where connections live; the same as the client's
-     * @param http makes the connections
-     * @param offload reads and writes snapshots off the loops
-     * @param events hears what is to be counted
+     * @param loops event loops for connections; the same ones the HTTP client uses
+     * @param http opens the connections
+     * @param offload reads and writes snapshots off the event loops
+     * @param events the metrics listener
      */
     public RaftTransport(
             LocalPeer self,
@@ -145,7 +145,7 @@ public final class RaftTransport implements Transport {
         return loops.get((int) Long.remainderUnsigned(id, loops.size()));
     }
 
-    // For the routes, on any loop.
+    // Called by the routes, on any event loop.
 
     Surroundings around() {
         return around;
@@ -157,8 +157,8 @@ public final class RaftTransport implements Transport {
     }
 
     /**
-     * Somebody of the same cluster spoke who is not known as a member here, because this member is behind: it is
-     * answered where it says that it can be reached, until it is known.
+     * Registers a sender from the same cluster that this member does not know yet because it is lagging. Responses go
+     * to the sender's advertised URLs until it becomes a known member.
      */
     void met(long id, List<String> peerUrls) {
         if (id == around.self().id()

@@ -6,19 +6,19 @@ import io.binnacle.raft.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What stands before the database in the body of a snapshot's transfer: {@code u64 length | message}, big-endian. Reads
- * it piece by piece; one thread at a time.
+ * The header that precedes the database in a snapshot transfer: {@code u64 length | message}, big-endian. Parsed
+ * incrementally; use from one thread at a time.
  */
 final class SnapshotEnvelope {
 
-    /** The longest message that is taken, in bytes; etcd's own bound. */
+    /** Maximum message size in bytes, as in etcd. */
     private static final long MESSAGE_BYTES_MAX = 64L << 20;
 
     private final Gather gather = new Gather();
     private int length = -1;
     private @Nullable Message message;
 
-    /** The envelope of a message. */
+    /** Encodes the envelope for a message. */
     static Bytes of(Message message) {
         ProtoWriter writer = new ProtoWriter(256);
         new MessageEncoder().encode(message, writer);
@@ -26,10 +26,10 @@ final class SnapshotEnvelope {
     }
 
     /**
-     * Takes the next bytes.
+     * Consumes the next chunk.
      *
-     * @return the bytes behind the envelope, once it is complete; null before
-     * @throws BadFrame if this is no envelope
+     * @return the bytes after the envelope, or null while it is incomplete
+     * @throws BadFrame if the envelope is malformed
      */
     @Nullable
     Bytes feed(Bytes bytes) throws BadFrame {
@@ -52,7 +52,7 @@ final class SnapshotEnvelope {
         return message;
     }
 
-    /** Bytes of the message, once its length is known. */
+    /** The message size in bytes, once known. */
     int messageBytes() {
         return length;
     }

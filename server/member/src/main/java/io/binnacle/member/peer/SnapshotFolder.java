@@ -8,12 +8,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where received databases are put: {@code tmpN} while they come, {@code %016x.snap.db} when they are durable. What an
- * end in between leaves is removed at the next start. Safe for all threads.
+ * The directory for received databases, which are named {@code tmpN} during the transfer and {@code %016x.snap.db} once
+ * durable. Files left by a stop mid-transfer are removed at the next startup. Thread-safe.
  */
 public final class SnapshotFolder {
 
-    /** Databases that may come at once. */
+    /** Maximum concurrent incoming databases. */
     private static final int RECEIPTS_MAX = 2;
 
     private final Disk disk;
@@ -22,14 +22,14 @@ public final class SnapshotFolder {
     private final AtomicInteger open = new AtomicInteger();
     private final AtomicLong made = new AtomicLong();
 
-    /** The folder of a member's snapshots, which exists when the first one comes. */
+    /** Takes the member's snapshot directory, which must exist by the time the first snapshot arrives. */
     public SnapshotFolder(Disk disk, Path folder, Offload offload) {
         this.disk = disk;
         this.folder = folder;
         this.offload = offload;
     }
 
-    /** Begins to receive a database; null if too many come already. */
+    /** Starts receiving a database. Returns null if too many transfers are in progress. */
     @Nullable
     SnapshotReceipt begin(long index, SnapshotReceipt.Watcher watcher) {
         if (open.incrementAndGet() > RECEIPTS_MAX) {

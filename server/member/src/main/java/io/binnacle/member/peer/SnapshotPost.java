@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends a snapshot message and the database behind it: a piece is read off the loop while the connection takes the last
- * one, so that no more than two are in memory, and they go at a bounded rate. Owned by the member's loop.
+ * Sends a snapshot message followed by its database, at a bounded rate. The next chunk is read off the event loop while
+ * the previous one is being sent, so at most two are in memory. Confined to the link's event loop.
  */
 final class SnapshotPost implements PostAnswer.Outcome {
 
@@ -27,7 +27,7 @@ final class SnapshotPost implements PostAnswer.Outcome {
     private static final String SOURCE = "sendMsgSnap";
     private static final String PATH = "/raft/snapshot";
     private static final int PIECE_BYTES = 1024 * 1024;
-    /** So late may a piece be and the next ones still make up for it. */
+    /** The longest delay that later chunks may make up for by bursting. */
     private static final long BURST_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -40,13 +40,13 @@ final class SnapshotPost implements PostAnswer.Outcome {
     private final long total;
     private final long begunNanos;
     private @Nullable HttpClientCall call;
-    private long offset; // of the piece that is read or waits
+    private long offset; // of the chunk being read or waiting to be sent
     private @Nullable ByteBuffer next;
-    private final ArrayDeque<ByteBuffer> free = new ArrayDeque<>(); // to read the next piece into
-    private long earliestNanos; // of the next piece
+    private final ArrayDeque<ByteBuffer> free = new ArrayDeque<>(); // buffers available for the next read
+    private long earliestNanos; // earliest send time of the next chunk
     private long progressNanos;
-    private boolean waiting; // for the rate
-    private boolean reading; // a piece, off the loop
+    private boolean waiting; // for the rate limit
+    private boolean reading; // an offloaded read is in progress
     private boolean bodyEnded;
     private boolean over;
 
@@ -102,7 +102,7 @@ final class SnapshotPost implements PostAnswer.Outcome {
         if (over || waiting || bodyEnded || to == null) return;
         if (next == null && offset < total) {
             ByteBuffer buffer = reading ? null : free.poll();
-            if (buffer == null) return; // until it is read, or one is sent
+            if (buffer == null) return; // resumes when a read or send completes
             reading = true;
             link.offload().run(() -> readPiece(buffer));
             return;
@@ -137,10 +137,10 @@ final class SnapshotPost implements PostAnswer.Outcome {
             free.add(piece);
             pump();
         });
-        pump(); // so that the next piece is read while this one is on its way
+        pump(); // read the next chunk while this one is in flight
     }
 
-    /** Off the loop, one at a time. */
+    /** Runs off the event loop, one read at a time. */
     private void readPiece(ByteBuffer piece) {
         piece.clear().limit((int) Math.min(PIECE_BYTES, total - offset));
         String failure = null;
@@ -189,7 +189,7 @@ final class SnapshotPost implements PostAnswer.Outcome {
         failed(why);
     }
 
-    /** The member is gone or this one ends. */
+    /** Aborts the transfer because the peer was removed or this member is stopping. */
     void stop() {
         if (!over) breakOff("the transport is stopped");
     }

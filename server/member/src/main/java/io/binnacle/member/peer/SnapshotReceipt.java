@@ -13,35 +13,35 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One database that comes in: pieces are queued by the connection's loop and written by one off-loaded task at a time.
- * It ends in exactly one way: durable under its name, or gone.
+ * Writes one incoming database to disk. The connection's event loop queues chunks, and one offloaded task at a time
+ * writes them. The file ends up either durable under its final name or deleted.
  */
 final class SnapshotReceipt {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotReceipt.class);
-    private static final int WAITING_BYTES_HIGH = 4 << 20; // that are not written yet, before there must be no more
+    private static final int WAITING_BYTES_HIGH = 4 << 20; // unwritten bytes that trigger backpressure
     private static final int WAITING_BYTES_LOW = 1 << 20;
     /**
-     * Synced in between, beside the writing, so that neither the end nor the log's own syncs wait for a whole large
-     * database. A smaller one is here sooner without, and is read while the disk writes it.
+     * Bytes between background syncs, so that neither the final sync nor WAL syncs have to wait for an entire large
+     * database. A smaller database arrives sooner without them and is read while it is being flushed.
      */
     private static final long SYNC_BYTES = 512L << 20;
-    /** How much may be written ahead of that before the writing waits for it. */
+    /** Maximum unsynced bytes before writing waits for a sync. */
     private static final long UNSYNCED_BYTES_MAX = 2 * SYNC_BYTES;
 
-    /** Hears how it goes, on the off-loaded thread. */
+    /** A progress listener, called on the offload thread. */
     interface Watcher {
-        /** All is written, to a file that is not durable yet. */
+        /** All data has been written, but the file is not durable yet. */
         void written(Path temporaryFile);
 
-        /** There may be more pieces again, after one that was too much. */
+        /** Backpressure has cleared, so more chunks may be queued. */
         void room();
 
-        /** It ended; bytes in all. A null failure means that the database is durable. */
+        /** The transfer ended after this many bytes. A null failure means that the database is durable. */
         void ended(long bytes, @Nullable String failure);
     }
 
-    /** Bytes in somebody's memory, and what gives it back. */
+    /** A borrowed buffer and the callback that releases it. */
     private record Piece(ByteBuffer bytes, Runnable release) {}
 
     private final Disk disk;
@@ -50,17 +50,17 @@ final class SnapshotReceipt {
     private final Offload offload;
     private final Watcher watcher;
     private final Runnable released;
-    private final ArrayDeque<Piece> pieces = new ArrayDeque<>(); // guarded by itself, as the next five
+    private final ArrayDeque<Piece> pieces = new ArrayDeque<>(); // guards itself and the next five fields
     private int waitingBytes;
-    private boolean full; // and the watcher will hear of room
+    private boolean full; // the watcher is notified when this clears
     private boolean running;
     private boolean complete;
     private boolean abandoned;
-    private @Nullable DiskFile file; // of the running task, as the rest
+    private @Nullable DiskFile file; // owned by the running task, as are the fields below
     private long length;
-    private volatile long synced; // up to here, or begun to be; written by whoever syncs
-    private volatile boolean syncing; // beside the running task
-    // by a sync beside it: a later one may hold good again, without what was lost
+    private volatile long synced; // offset synced so far; written by the syncing thread
+    private volatile boolean syncing; // a background sync is running
+    // background sync failure; a later sync may succeed despite the lost data
     private volatile @Nullable IOException lost;
     private boolean over;
 
@@ -74,8 +74,8 @@ final class SnapshotReceipt {
     }
 
     /**
-     * Takes the next piece, and gives its memory back when it is written; whether there must be no more before the
-     * watcher hears of room.
+     * Queues a chunk and releases its buffer once written. Returns true if the caller must pause until the watcher is
+     * notified that there is space.
      */
     boolean write(ByteBuffer bytes, Runnable release) {
         synchronized (pieces) {
@@ -87,7 +87,7 @@ final class SnapshotReceipt {
         }
     }
 
-    /** There are no more pieces. */
+    /** Signals that there are no more chunks. */
     void complete() {
         synchronized (pieces) {
             complete = true;
@@ -95,7 +95,7 @@ final class SnapshotReceipt {
         }
     }
 
-    /** Nobody wants it any more; after its end without effect. */
+    /** Cancels the transfer. Does nothing if it has already ended. */
     void abandon() {
         synchronized (pieces) {
             abandoned = true;
@@ -171,7 +171,7 @@ final class SnapshotReceipt {
         if (failed != null) throw failed;
     }
 
-    /** Has a file of its own, since syncs and writes of one may not meet. */
+    /** Uses a separate file handle, since one handle must not be synced and written concurrently. */
     private void syncBeside(long upTo) {
         try (DiskFile same = disk.open(temporary, Disk.Open.WRITE)) {
             same.datasync();
@@ -184,7 +184,7 @@ final class SnapshotReceipt {
     }
 
     private void finish() throws IOException {
-        // an empty one: the next reader says so
+        // empty database; the next reader reports it
         if (file == null) file = disk.open(temporary, Disk.Open.CREATE_OR_TRUNCATE);
         DiskFile whole = Check.present(file);
         watcher.written(temporary);

@@ -45,7 +45,7 @@ final class SnapshotRoute implements HttpHandler {
         transfer.lookLater();
     }
 
-    /** One snapshot that comes in. Owned by the exchange's loop. */
+    /** One incoming snapshot. Confined to the exchange's event loop. */
     private final class Transfer implements HttpBody, SnapshotReceipt.Watcher {
         private final HttpExchange exchange;
         private final String from;
@@ -83,7 +83,7 @@ final class SnapshotRoute implements HttpHandler {
             }
         }
 
-        /** Reads the message before the database; what follows it, once it is whole. */
+        /** Reads the message that precedes the database and, once it is complete, returns the bytes after it. */
         private @Nullable Bytes envelope(Bytes bytes) {
             Bytes behind;
             try {
@@ -104,7 +104,7 @@ final class SnapshotRoute implements HttpHandler {
                 refuse(400, "wrong raft message type");
                 return null;
             }
-            if (around.incoming().refuses(message)) { // etcd finds out when it has the whole database
+            if (around.incoming().refuses(message)) { // etcd checks this only after receiving the whole database
                 refuse(500, "failed to process raft message (" + Incoming.Verdict.REFUSED + ")");
                 return null;
             }
@@ -162,11 +162,11 @@ final class SnapshotRoute implements HttpHandler {
             if (!bodyEnded) exchange.pauseBody(pause);
         }
 
-        /** The sender has gone, or is silent: half a database is of no use, a whole one is. */
+        /** Handles a sender that disconnected or timed out. A partial database is discarded; a complete one is kept. */
         private void left() {
             if (over || bodyEnded) return;
             if (receipt != null) {
-                receipt.abandon(); // which ends it all
+                receipt.abandon(); // this ends the transfer
             } else {
                 over = true;
             }
@@ -187,7 +187,7 @@ final class SnapshotRoute implements HttpHandler {
             }
         }
 
-        // From the disk's side.
+        // Callbacks from the disk writer.
 
         @Override
         public void room() {

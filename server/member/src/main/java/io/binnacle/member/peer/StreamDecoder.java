@@ -2,16 +2,19 @@ package io.binnacle.member.peer;
 
 import io.binnacle.base.Bytes;
 
-/** Reads one stream piece by piece, however the pieces were cut. One thread at a time; of no use after an error. */
+/**
+ * Decodes one stream incrementally, regardless of chunk boundaries. Use from one thread at a time; unusable after an
+ * error.
+ */
 sealed interface StreamDecoder permits AppendDecoder, MessageDecoder {
 
-    /** The longest message that is taken, in bytes; etcd's own bound. */
+    /** Maximum message size in bytes, as in etcd. */
     long MESSAGE_BYTES_MAX = 512L << 20;
 
     /**
-     * Takes the next bytes and hands on what is complete.
+     * Consumes the next chunk and emits any complete messages.
      *
-     * @throws BadFrame if this is not such a stream
+     * @throws BadFrame if the stream is malformed
      */
     void feed(Bytes bytes) throws BadFrame;
 }

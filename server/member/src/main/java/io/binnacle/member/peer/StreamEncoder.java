@@ -7,12 +7,12 @@ import io.binnacle.raft.Message;
 sealed interface StreamEncoder permits AppendEncoder, MessageEncoder {
 
     /**
-     * Appends the frame of a message.
+     * Appends a message's frame.
      *
-     * @return length of the message in its full form, which is what is counted
+     * @return the size of the message's full encoding, as used in metrics
      */
     long encode(Message message, ProtoWriter to);
 
-    /** Appends the frame that says that this side is alive. */
+    /** Appends a link heartbeat frame. */
     void heartbeat(ProtoWriter to);
 }

@@ -4,9 +4,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The two streams between members. */
 enum StreamKind {
-    /** Append requests alone, in their short form. */
+    /** Append requests only, in their compact encoding. */
     APPEND("msgapp", "stream MsgApp v2"),
-    /** Everything else, and append requests while there is no stream of their own. */
+    /** All other messages, plus append requests while their own stream is unavailable. */
     MESSAGE("message", "stream Message");
 
     private final String path;
@@ -17,7 +17,7 @@ enum StreamKind {
         this.label = label;
     }
 
-    /** The part of the URL that names it. */
+    /** The URL path segment for this stream. */
     String path() {
         return path;
     }
@@ -34,7 +34,7 @@ enum StreamKind {
         return null;
     }
 
-    /** A new encoder for a new connection from {@code local} to another member. */
+    /** A new encoder for a new connection to another member. */
     StreamEncoder encoder() {
         return switch (this) {
             case APPEND -> new AppendEncoder();

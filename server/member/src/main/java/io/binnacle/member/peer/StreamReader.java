@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Dials one stream of another member, reads it, and dials again whenever it ends. Owned by the member's loop. */
+/** Dials one of a peer's streams, reads it, and redials whenever it ends. Confined to the link's event loop. */
 final class StreamReader {
 
     private static final Logger LOG = LoggerFactory.getLogger(StreamReader.class);
-    private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1) / 2; // whether the stream is silent
-    private static final int TEXT_BYTES_MAX = 1024; // of a refusal
+    private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1) / 2; // idle check interval
+    private static final int TEXT_BYTES_MAX = 1024; // of an error response
 
     private final PeerLink link;
     private final StreamKind kind;
@@ -75,14 +75,14 @@ final class StreamReader {
         var _ = loop.schedule(this::dial, Math.max(0, wait));
     }
 
-    /** One connection, or the attempt to make one. */
+    /** One connection or connection attempt. */
     private final class Attempt implements HttpClientReceiver {
         final HttpTarget target;
 
         @Nullable
         HttpClientCall call;
 
-        private @Nullable StreamDecoder decoder; // once it is a stream
+        private @Nullable StreamDecoder decoder; // set once the stream is established
         private int status;
         private Metadata headers = Metadata.EMPTY;
         private String text = "";
@@ -188,14 +188,14 @@ final class StreamReader {
             }
         }
 
-        /** There is no stream; the next attempt goes to the next URL. */
+        /** Handles a failure to establish the stream. The next attempt uses the next URL. */
         private void refused(String why, boolean counts) {
             link.urls().failed(target);
             if (counts) link.status().deactivate(kind.label(), "dial", why);
             giveUp();
         }
 
-        /** There was a stream. Its plain end says nothing about the other member. */
+        /** Handles the loss of an established stream. A clean end of stream does not imply that the peer is down. */
         private void broken(String why, boolean counts) {
             LOG.atWarn()
                     .addKeyValue("stream-reader-type", kind.label())

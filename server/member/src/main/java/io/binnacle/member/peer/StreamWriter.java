@@ -16,16 +16,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A stream that another member has dialled, with the messages that wait for it, bounded by number and by the data of
- * their entries. Messages are encoded when the connection takes them, so that what waits shares the entries that the
- * log holds. {@link #offer} and {@link #wake} are the consensus agent's; everything else belongs to the connection's
- * loop.
+ * Writes to a stream that a peer has dialled. The queue is bounded by message count and entry data size. Messages are
+ * encoded only when the connection is writable, so queued messages share their entries with the log. {@link #offer} and
+ * {@link #wake} are called by the consensus agent; everything else is confined to the connection's event loop.
  */
 final class StreamWriter {
 
     private static final Logger LOG = LoggerFactory.getLogger(StreamWriter.class);
     private static final int PIECE_BYTES = 64 * 1024;
-    private static final int SCRATCH_BYTES_MAX = 1 << 20; // a larger one is not kept
+    private static final int SCRATCH_BYTES_MAX = 1 << 20; // larger buffers are not reused
 
     private final PeerLink link;
     private final StreamKind kind;
@@ -33,11 +32,11 @@ final class StreamWriter {
     private final Loop loop;
     private final StreamEncoder encoder;
     private final Queue<Message> queue = new SpscVarHandleArrayQueue<>(PeerLimits.STREAM_MESSAGES_MAX);
-    private final AtomicLong waitingBytes = new AtomicLong(); // data of the entries in the queue
+    private final AtomicLong waitingBytes = new AtomicLong(); // entry data in the queue
     private final AtomicBoolean woken = new AtomicBoolean();
     private final Runnable turn = this::turn;
     private ProtoWriter scratch = new ProtoWriter(1024);
-    private long takenNanos; // when the connection last took something
+    private long takenNanos; // when the connection last accepted data
     private boolean closed;
 
     StreamWriter(PeerLink link, StreamKind kind, HttpExchange exchange) {
@@ -48,31 +47,34 @@ final class StreamWriter {
         this.encoder = kind.encoder();
     }
 
-    // The consensus agent's.
+    // Called by the consensus agent.
 
-    /** Lets a message wait; false if too many do, or too much data, though one message of any size may. */
+    /**
+     * Queues a message. Returns false if the count or size limit is reached, though a single message of any size is
+     * allowed.
+     */
     boolean offer(Message message) {
         long bytes = message.entries().dataBytes();
         long waiting = waitingBytes.get();
         if (waiting > 0 && waiting + bytes > PeerLimits.STREAM_BYTES_MAX) return false;
-        if (bytes > 0) waitingBytes.addAndGet(bytes); // before it can be taken
+        if (bytes > 0) waitingBytes.addAndGet(bytes); // count it before it can be dequeued
         if (queue.offer(message)) return true;
         waitingBytes.addAndGet(-bytes);
         return false;
     }
 
-    /** Has what waits sent, if anything does. */
+    /** Triggers sending of any queued messages. */
     void wake() {
         if (!queue.isEmpty() && woken.compareAndSet(false, true)) loop.execute(turn);
     }
 
-    // The loop's.
+    // Called on the event loop.
 
-    /** Answers the other member and begins to write. */
+    /** Sends the response headers and starts writing. */
     void start(Metadata headers) {
         exchange.start(200, headers);
         exchange.read(
-                new HttpBody() { // so that the connection is read and its end is seen
+                new HttpBody() { // keep reading to detect a disconnect
                     @Override
                     public void chunk(Bytes bytes) {}
 
@@ -86,14 +88,14 @@ final class StreamWriter {
     }
 
     private void turn() {
-        woken.set(false); // before looking: whoever offers from now on wakes anew
+        woken.set(false); // clear before polling, so later offers trigger a new wake-up
         while (!closed && exchange.writable() && encode()) {
             exchange.write(scratch.toBytes());
             if (scratch.array().length > SCRATCH_BYTES_MAX) scratch = new ProtoWriter(1024);
         }
     }
 
-    /** Encodes what waits, up to a piece; whether anything did. */
+    /** Encodes up to one chunk of queued messages. Returns whether there were any. */
     private boolean encode() {
         scratch.reset();
         takenNanos = loop.nanoTime();
@@ -136,11 +138,11 @@ final class StreamWriter {
         beatLater();
     }
 
-    /** The connection has ended, or does not take anything any more: what was written may not have arrived. */
+    /** Handles a closed or stalled connection. Data already written may not have arrived. */
     private void lost() {
         if (closed) return;
         closed = true;
-        exchange.end(); // for whoever has only ended its own side
+        exchange.end(); // in case the peer only half-closed
         link.detached(kind, this);
         LOG.atWarn()
                 .addKeyValue("stream-writer-type", kind.label())
@@ -150,7 +152,7 @@ final class StreamWriter {
         link.unreachable();
     }
 
-    /** Ends the stream from this side; any thread. */
+    /** Closes the stream from this side. Thread-safe. */
     void close(boolean replaced) {
         loop.execute(() -> {
             if (closed) return;

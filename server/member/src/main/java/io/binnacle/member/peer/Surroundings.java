@@ -4,7 +4,7 @@ import io.binnacle.io.Clock;
 import io.binnacle.io.Offload;
 import io.binnacle.rpc.HttpClient;
 
-/** What every part of the transport works with. */
+/** Dependencies shared by all parts of the transport. */
 record Surroundings(
         LocalPeer self,
         HttpClient http,

@@ -8,10 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Which of a member's URLs is used: the same until it fails, then the next. Owned by the member's loop. */
+/**
+ * Selects one of a peer's URLs, sticking with it until it fails and then moving to the next. Confined to the link's
+ * event loop.
+ */
 final class UrlChoice {
 
-    /** For a member without a URL that can be used: there is no such port, so nobody is asked for the name. */
+    /** Placeholder for a member with no usable URL. The port is out of range, so the name is never looked up. */
     private static final HttpTarget NOWHERE = new HttpTarget(false, "no-usable-peer-url.invalid", 1 << 16);
 
     private List<HttpTarget> targets;
@@ -26,7 +29,7 @@ final class UrlChoice {
         return targets.get(chosen);
     }
 
-    /** This one did not answer. */
+    /** Reports that this URL did not respond. */
     void failed(HttpTarget target) {
         if (pick().equals(target)) chosen = (chosen + 1) % targets.size();
     }
@@ -45,7 +48,9 @@ final class UrlChoice {
         return targets.isEmpty() ? List.of(NOWHERE) : targets;
     }
 
-    /** Where the URL of a member leads; null for any other text. A port that there is not shows when it is dialled. */
+    /**
+     * Converts a member URL to a dial target; null if it is invalid. An invalid port is detected only when dialling.
+     */
     static @Nullable HttpTarget targetOf(String text) {
         try {
             MemberUrl url = MemberUrl.of(text);
@@ -56,11 +61,11 @@ final class UrlChoice {
                     ? null
                     : HttpTarget.ofFile(url.secure(), Path.of(url.file()).toString());
         } catch (MemberUrl.Invalid | InvalidPathException _) {
-            return null; // stored by a release that took it, or said by another server
+            return null; // stored by a more lenient release, or sent by another server
         }
     }
 
-    /** The URL as it stands in logs. */
+    /** Formats the URL for logging. */
     static String text(HttpTarget target) {
         if (target.socketFile()) return (target.secure() ? "unixs://" : "unix://") + target.host();
         String host = target.host().indexOf(':') >= 0 ? "[" + target.host() + "]" : target.host();

@@ -36,8 +36,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * etcd's Auth service but for logins ({@link Logins}). Everything goes through the log and is judged there; what
- * happens here is that passwords become hashes first, so that none is ever in the log.
+ * etcd's Auth service, except for logins ({@link Logins}). Every request goes through the Raft log and is checked when
+ * applied. This class hashes passwords first so that they never appear in the log.
  */
 public final class AuthService {
 
@@ -47,14 +47,14 @@ public final class AuthService {
     private final Passwords passwords;
     private final Logins logins;
 
-    /** The service of one member. */
+    /** Creates the service for a member. */
     public AuthService(Services services, Passwords passwords, Logins logins) {
         this.services = services;
         this.passwords = passwords;
         this.logins = logins;
     }
 
-    /** Its methods. */
+    /** The service's methods. */
     public List<RpcMethod> methods() {
         return List.of(
                 logged("AuthEnable", AuthEnableRequest.getDefaultInstance(), Kind.AUTH_ENABLE),
@@ -64,7 +64,7 @@ public final class AuthService {
                         AuthStatusRequest.getDefaultInstance(),
                         AuthStatusRequest.parser(),
                         (call, _) ->
-                                // from anybody, so without what was added
+                                // open to anyone, so drop any extra fields
                                 propose(call, Kind.AUTH_STATUS, AuthStatusRequest.getDefaultInstance())),
                 unary(
                         "Authenticate",
@@ -101,7 +101,7 @@ public final class AuthService {
         void handle(UnaryCall call, T request);
     }
 
-    /** A method whose request goes through the log as it is. */
+    /** A method whose request is proposed unchanged. */
     private RpcMethod logged(String method, Message prototype, Kind kind) {
         return unary(method, prototype, prototype.getParserForType(), (call, request) -> propose(call, kind, request));
     }
@@ -181,7 +181,7 @@ public final class AuthService {
                 kind,
                 Bytes.EMPTY,
                 who,
-                () -> // nothing is worth hashing for somebody unknown
+                () -> // do not spend a hash on an unauthenticated caller
                 passwords.hash(
                                 PasswordAsker.of(call),
                                 password,

@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Tells of unary calls that took long, and at level debug of all. For all loops. */
+/** Logs slow unary calls, or all unary calls at debug level. Safe to use from any event loop. */
 public final class CallEnds {
 
     private static final Logger LOG = LoggerFactory.getLogger(CallEnds.class);
@@ -32,22 +32,22 @@ public final class CallEnds {
     private static final int SUCCEEDED_FIELD = 2;
     private static final int SUCCESS_FIELD = 2;
     private static final int FAILURE_FIELD = 3;
-    /** Stands for counts and lengths of methods whose messages are not looked into. */
+    /** Placeholder counts and sizes for methods whose messages are not inspected. */
     private static final Content NOT_LOOKED_AT = new Content(-1, -1, -1, -1, "");
 
     private final Clock clock;
     private volatile long limitNanos = LIMIT_NANOS_DEFAULT;
 
-    /** {@code clock} tells the date. */
+    /** {@code clock} supplies wall-clock time. */
     CallEnds(Clock clock) {
         this.clock = clock;
     }
 
-    /** What a line says of a call's messages. */
+    /** The logged summary of a call's messages. */
     private record Content(
             long requestCount, long requestBytes, long responseCount, long responseBytes, String request) {}
 
-    /** Sets what counts as long. */
+    /** Sets the slow-call threshold. */
     public void limitNanos(long nanos) {
         limitNanos = nanos;
     }
@@ -96,11 +96,11 @@ public final class CallEnds {
                 default -> NOT_LOOKED_AT;
             };
         } catch (ProtoFormatException notAMessage) {
-            return NOT_LOOKED_AT; // the client was told
+            return NOT_LOOKED_AT; // already reported to the client
         }
     }
 
-    /** Counted are the operations that were carried out. */
+    /** Counts only the operations of the branch that ran. */
     private static Content txn(Bytes request, Bytes response, long responseBytes) {
         int branch = ProtoFields.number(response, SUCCEEDED_FIELD) != 0 ? SUCCESS_FIELD : FAILURE_FIELD;
         long[] bytes = {0};

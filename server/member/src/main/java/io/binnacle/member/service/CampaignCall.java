@@ -20,8 +20,8 @@ import io.binnacle.rpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of Campaign: a key with the candidate's value, then the wait until it is the oldest. Who leaves while
- * waiting resigns.
+ * One Campaign call: creates a key with the candidate's value, then waits until it is the oldest. A caller that cancels
+ * while waiting resigns.
  */
 final class CampaignCall implements CallReceiver {
 
@@ -30,7 +30,7 @@ final class CampaignCall implements CallReceiver {
     private final Call call;
     private final StrictWalk walk;
     private @Nullable Candidacy candidacy;
-    /** The own key while it waits for its turn; null before and after. */
+    /** The caller's key while it is waiting; null before and after. */
     private @Nullable LeaderKey waiting;
 
     CampaignCall(Services services, InnerCalls calls, Call call, StrictWalk walk) {

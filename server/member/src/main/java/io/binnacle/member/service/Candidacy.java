@@ -23,8 +23,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One caller's place in a queue of keys under a prefix, each with its owner's lease; who has the oldest key has the
- * lock or the lead. What locks and elections have in common. On the caller's loop.
+ * The logic shared by locks and elections: one caller's place in a queue of keys under a prefix, each attached to its
+ * owner's lease. The owner of the oldest key holds the lock or the leadership. Runs on the caller's event loop.
  */
 final class Candidacy {
 
@@ -37,9 +37,7 @@ final class Candidacy {
     private final Consumer<String> failure;
     private InnerCalls.@Nullable InnerStream watch;
 
-    /**
-     * A candidacy of a call under {@code name/}; {@code failure} hears the text of what goes wrong, and ends the call.
-     */
+    /** Creates a call's candidacy under {@code name/}. {@code failure} receives any error message and ends the call. */
     Candidacy(InnerCalls calls, Call call, ByteString name, Consumer<String> failure) {
         this.calls = calls;
         this.call = call;
@@ -47,19 +45,19 @@ final class Candidacy {
         this.failure = failure;
     }
 
-    /** All keys of the queue begin so. */
+    /** The prefix of all keys in the queue. */
     ByteString prefix() {
         return prefix;
     }
 
-    /** The key that a lease has in the queue. */
+    /** The queue key for a lease. */
     ByteString key(long lease) {
         // as Go prints a signed number
         String hex = lease < 0 ? "-" + Long.toHexString(-lease) : Long.toHexString(lease);
         return prefix.concat(ByteString.copyFromUtf8(hex));
     }
 
-    /** Goes on with the lease, or with a new one for 0, which nobody renews. */
+    /** Continues with the given lease or, for 0, with a new lease that is never renewed. */
     void withLease(long lease, LongConsumer then) {
         if (lease != 0) {
             then.accept(lease);
@@ -75,17 +73,17 @@ final class Candidacy {
                 orFail(granted -> then.accept(granted.getID())));
     }
 
-    /** Makes a transaction. */
+    /** Executes a transaction. */
     void txn(TxnRequest request, Consumer<TxnResponse> then) {
         calls.unary(call, "etcdserverpb.KV/Txn", request, TxnResponse.parser(), orFail(then));
     }
 
-    /** Makes a linearizable read. */
+    /** Performs a linearizable read. */
     void range(RangeRequest request, Consumer<RangeResponse> then) {
         calls.unary(call, RANGE, request, RangeResponse.parser(), orFail(then));
     }
 
-    /** An answer goes on unless the caller has left meanwhile; a refusal ends the call. */
+    /** Passes a response on unless the caller has gone. A refusal fails the call. */
     private <T> InnerCalls.Answered<T> orFail(Consumer<T> then) {
         return new InnerCalls.Answered<>() {
             @Override
@@ -100,12 +98,12 @@ final class Candidacy {
         };
     }
 
-    /** How etcd reports what goes wrong inside. */
+    /** The status etcd uses for internal failures. */
     static Status unknown(String text) {
         return new Status(Code.UNKNOWN, text);
     }
 
-    /** That a key does not exist, or that it was created at a revision. */
+    /** A comparison that a key was created at a revision or, for 0, does not exist. */
     static Compare created(ByteString key, long revision) {
         return Compare.newBuilder()
                 .setTarget(Compare.CompareTarget.CREATE)
@@ -115,7 +113,7 @@ final class Candidacy {
                 .build();
     }
 
-    /** The oldest key of the queue. */
+    /** A request for the oldest key in the queue. */
     RangeRequest first() {
         return queue().setSortOrder(RangeRequest.SortOrder.ASCEND).build();
     }
@@ -129,8 +127,9 @@ final class Candidacy {
     }
 
     /**
-     * Waits until the caller's key, which was created at a revision, is the oldest. Whether it still is that key is
-     * read last: its lease may have ended meanwhile. Then {@code lost} runs, and nothing is left to clean up.
+     * Waits until the caller's key, created at the given revision, is the oldest. Finally checks that the same key
+     * still exists, since its lease may have ended in the meantime. If it does not, {@code lost} runs and there is
+     * nothing to clean up.
      */
     void awaitTurn(ByteString key, long created, Consumer<ResponseHeader> then, Runnable lost) {
         RangeRequest newestBefore = queue().setSortOrder(RangeRequest.SortOrder.DESCEND)
@@ -154,7 +153,7 @@ final class Candidacy {
         });
     }
 
-    /** Goes on once the key is gone, or perhaps is: a compaction may have overtaken the watch. */
+    /** Continues once the key is deleted, or may have been because a compaction overtook the watch. */
     private void awaitDeletion(ByteString key, long from, Runnable then) {
         WatchCreateRequest create = WatchCreateRequest.newBuilder()
                 .setKey(key)
@@ -175,9 +174,9 @@ final class Candidacy {
     }
 
     /**
-     * Watches, one thing at a time. Unless {@link #leaveWatch} comes before, it ends once: {@code compacted} runs where
-     * a compaction has overtaken it, so that only reading again tells what there is, and {@code lost} hears why else it
-     * can't go on.
+     * Starts a watch; only one may be active at a time. Unless {@link #leaveWatch} is called first, it ends with
+     * exactly one callback: {@code compacted} if a compaction overtook it and the state must be read again, or
+     * {@code lost} with the reason for any other failure.
      */
     void watch(WatchCreateRequest create, Consumer<WatchResponse> events, Runnable compacted, Consumer<String> lost) {
         WatchRequest request =

@@ -6,10 +6,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
-/** Counts calls by the version of the API that their client names, and by whether they stream. Safe for all threads. */
+/** Counts calls by the client's reported API version and by type, unary or streaming. Thread-safe. */
 public final class ClientRequests {
 
-    /** Versions told apart; clients write them, so there must be a bound. */
+    /** Maximum distinct versions. The values come from clients, so they must be bounded. */
     private static final int VERSIONS_MAX = 100;
 
     private static final Bytes UNKNOWN = Bytes.utf8("unknown");
@@ -17,14 +17,14 @@ public final class ClientRequests {
     private final Map<Bytes, LongAdder> unary = new ConcurrentHashMap<>();
     private final Map<Bytes, LongAdder> streams = new ConcurrentHashMap<>();
 
-    /** Hears of each version. */
+    /** Visits the count for each version. */
     @FunctionalInterface
     public interface Visitor {
-        /** Counts calls. */
+        /** Receives the call count for one version and call type. */
         void visit(String version, boolean stream, long count);
     }
 
-    /** A call came; a version of null is one that was not named. */
+    /** Counts a call. The version is null if the client reported none. */
     public void count(@Nullable Bytes version, boolean stream) {
         Map<Bytes, LongAdder> counts = stream ? streams : unary;
         Bytes key = version == null ? UNKNOWN : version;
@@ -36,7 +36,7 @@ public final class ClientRequests {
         known.increment();
     }
 
-    /** All versions that were named. */
+    /** Visits all reported versions. */
     public void forEach(Visitor visitor) {
         unary.forEach((version, count) -> visitor.visit(version.toUtf8(), false, count.sum()));
         streams.forEach((version, count) -> visitor.visit(version.toUtf8(), true, count.sum()));

@@ -29,23 +29,23 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** etcd's Cluster service: who belongs to the cluster. */
+/** etcd's Cluster service, which manages membership. */
 public final class ClusterService {
 
     private static final String NAME = "etcdserverpb.Cluster";
-    /** How long a change is waited for whose client names no deadline. */
+    /** Maximum wait for a membership change, even if the client sets no deadline. */
     private static final long PATIENCE_NANOS = TimeUnit.HOURS.toNanos(1);
 
     private final Services services;
     private final Reconfiguration changes;
 
-    /** The service of one member. */
+    /** Creates the service for a member. */
     public ClusterService(Services services, Reconfiguration changes) {
         this.services = services;
         this.changes = changes;
     }
 
-    /** Its methods. */
+    /** The service's methods. */
     public List<RpcMethod> methods() {
         return List.of(
                 unary("MemberAdd", MemberAddRequest.parser(), MemberAddRequest.getDefaultInstance(), this::add),
@@ -161,7 +161,7 @@ public final class ClusterService {
                         .build());
     }
 
-    /** When the caller stops waiting, on the member's clock. */
+    /** The caller's deadline on the member's clock. */
     private long deadline(Call call) {
         long now = services.member().clock().nanoTime();
         long left = call.deadlineNanos() == Long.MAX_VALUE
@@ -189,7 +189,7 @@ public final class ClusterService {
         };
     }
 
-    /** Answers of this service carry no revision. */
+    /** This service's responses carry no revision. */
     private void reply(Call call, Message response) {
         ResponseHeader full = services.header(0);
         ResponseHeader header = new ResponseHeader(full.clusterId(), full.memberId(), 0, full.raftTerm());

@@ -75,9 +75,7 @@ final class DowngradeCalls {
                 }));
     }
 
-    /**
-     * Whatever goes wrong, "there is nothing to cancel" included, the client is told that all is well, as etcd does.
-     */
+    /** As in etcd, reports success whatever goes wrong, even if there is nothing to cancel. */
     private void cancel(Call call) {
         if (!services.member().membership().downgrade().enabled()) {
             answer(call);

@@ -21,7 +21,7 @@ import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.RpcMethod;
 import java.util.List;
 
-/** etcd's Election service, on keys and leases of the same member. */
+/** etcd's Election service, built on this member's keys and leases. */
 public final class ElectionService {
 
     private static final String NAME = "v3electionpb.Election";
@@ -34,13 +34,13 @@ public final class ElectionService {
     private final Services services;
     private final InnerCalls calls;
 
-    /** The service of a member whose keys, leases and watches {@code inner} serve. */
+    /** Creates the service; {@code inner} provides the member's KV, lease and watch methods. */
     public ElectionService(Services services, List<RpcMethod> inner) {
         this.services = services;
         this.calls = new InnerCalls(inner);
     }
 
-    /** Its methods. */
+    /** The service's methods. */
     public List<RpcMethod> methods() {
         return List.of(
                 new RpcMethod(
@@ -85,7 +85,7 @@ public final class ElectionService {
         }
     }
 
-    /** Sets the value of a key that is still the one that was created for the candidate. */
+    /** Builds a transaction that sets the candidate's key if its create revision is unchanged. */
     static TxnRequest proclamation(LeaderKey leader, long lease, ByteString value) {
         PutRequest put = PutRequest.newBuilder()
                 .setKey(leader.getKey())
@@ -140,7 +140,7 @@ public final class ElectionService {
         }
     }
 
-    /** Deletes a key that is still the one that was created for the candidate. */
+    /** Builds a transaction that deletes the candidate's key if its create revision is unchanged. */
     static TxnRequest resignation(LeaderKey leader) {
         return TxnRequest.newBuilder()
                 .addCompare(Candidacy.created(leader.getKey(), leader.getRev()))

@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * gRPC's standard health service: the member as a whole, named by the empty name, serves for as long as it answers, but
- * for the time that it is paused. Any thread may pause it; each call is answered on its own loop.
+ * The standard gRPC health service. The empty service name refers to the whole member, which reports that it is serving
+ * unless paused. Any thread may pause it; each call is handled on its own event loop.
  */
 public final class HealthService {
 
@@ -33,17 +33,17 @@ public final class HealthService {
     private static final Logger LOG = LoggerFactory.getLogger(HealthService.class);
 
     private final Services services;
-    /** Those who watch and wait for the next change; bounded by the streams of the connections. */
+    /** Open Watch calls waiting for the next change; bounded by the connections' stream limits. */
     private final Set<WatchCall> watching = ConcurrentHashMap.newKeySet();
 
     private volatile boolean paused;
 
-    /** The service of one member. */
+    /** Creates the service for a member. */
     public HealthService(Services services) {
         this.services = services;
     }
 
-    /** Says from now on that the member does not serve, or serves again; those who watch are told. */
+    /** Switches the reported status to not serving, or back to serving, and notifies watchers. */
     public void pause(boolean pauses) {
         paused = pauses;
         LOG.atInfo()
@@ -59,7 +59,7 @@ public final class HealthService {
         return paused ? ServingStatus.NOT_SERVING : ServingStatus.SERVING;
     }
 
-    /** Its methods. */
+    /** The service's methods. */
     public List<RpcMethod> methods() {
         return List.of(
                 new RpcMethod(NAME, "Check", CallKind.UNARY, call -> services.unary(call, CHECK, this::check)),
@@ -94,7 +94,7 @@ public final class HealthService {
                 HealthCheckResponse.newBuilder().setStatus(status).build().toByteArray());
     }
 
-    /** The status now, and each one that it changes to. */
+    /** Streams the current status and every later change. */
     private record WatchCall(HealthService health, Call call) implements CallReceiver {
 
         @Override

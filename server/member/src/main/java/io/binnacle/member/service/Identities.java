@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who makes a call: by the token in its metadata, else, where that is switched on, by the client's certificate. On the
- * call's loop.
+ * Identifies the caller by the token in the call's metadata or else, if enabled, by the client certificate. Runs on the
+ * call's event loop.
  */
 public final class Identities {
 
@@ -25,9 +25,9 @@ public final class Identities {
     private final boolean certificatesName;
 
     /**
-     * Identities for a member.
+     * Identifies the callers of a member.
      *
-     * @param certificatesName whether a verified client certificate names a user
+     * @param certificatesName whether a verified client certificate identifies a user
      */
     public Identities(LocalMember member, TokenScheme scheme, boolean certificatesName) {
         this.member = member;
@@ -39,7 +39,9 @@ public final class Identities {
         return scheme;
     }
 
-    /** Who asks; null for a token that is not valid. While authentication is off everybody is nobody. */
+    /**
+     * The caller's identity; null if the token is invalid. All callers are anonymous while authentication is disabled.
+     */
     @Nullable
     Identity of(Call call) {
         AuthView auth = member.published().auth();
@@ -51,7 +53,7 @@ public final class Identities {
         return named ? new Identity(HostNames.commonName(chain.getFirst()), auth.revision()) : Identity.NONE;
     }
 
-    /** Who shows a token, null for none; null if it is not valid. */
+    /** The identity for a token, which may be null if there is none. Returns null if the token is invalid. */
     @Nullable
     Identity of(@Nullable String token) {
         AuthView auth = member.published().auth();
@@ -60,7 +62,7 @@ public final class Identities {
                 token, auth, member.clock().nanoTime(), member.clock().wallMillis());
     }
 
-    /** The token in a call's metadata; null without one. */
+    /** The token in a call's metadata; null if there is none. */
     static @Nullable String tokenOf(Call call) {
         String token = call.headers().get("token");
         if (token == null) token = call.headers().get("authorization");
@@ -68,8 +70,8 @@ public final class Identities {
     }
 
     /**
-     * Goes on as soon as this member can judge the call's token: it may have been made by an entry that other members
-     * have applied and this one not yet. At once in nearly all cases; at the latest after the request timeout.
+     * Runs the callback once this member can validate the call's token, which may come from an entry that other members
+     * have applied but this one has not. Almost always immediate; waits at most the request timeout.
      */
     void whenKnown(Call call, Runnable then) {
         if (isKnown(call)) {

@@ -7,15 +7,15 @@ import io.binnacle.rpc.MessageBody;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.Status;
 
-/** A call without a connection, in the name of another call and on its loop; what is sent goes to a listener. */
+/** An in-process call made on behalf of another call, on that call's event loop. Responses go to a listener. */
 final class InnerCall implements ForwardingCall {
 
-    /** Who made the call. */
+    /** Receives the call's responses. */
     interface Listener {
-        /** A message. */
+        /** Called for each response message. */
         void message(Bytes message);
 
-        /** The end, after all messages; not called for who cancelled. */
+        /** Called after all messages, unless the call was cancelled. */
         void ended(Status status);
     }
 
@@ -32,7 +32,7 @@ final class InnerCall implements ForwardingCall {
         this.listener = listener;
     }
 
-    /** Ends the call without a word; false if it had ended. */
+    /** Ends the call without notifying the listener. Returns false if it had already ended. */
     boolean cancel() {
         if (ended) return false;
         ended = true;
@@ -52,7 +52,7 @@ final class InnerCall implements ForwardingCall {
 
     @Override
     public void responseHeaders(Metadata headers) {
-        // nobody reads them
+        // headers are unused
     }
 
     @Override
@@ -69,7 +69,7 @@ final class InnerCall implements ForwardingCall {
     public void send(long length, MessageBody body) {
         try (body) {
             if (ended) return;
-            // a key or two: that is all that services ask of each other
+            // small: services only request a key or two from each other
             byte[] whole = new byte[Math.toIntExact(length)];
             int at = 0;
             while (at < whole.length) {
@@ -83,12 +83,12 @@ final class InnerCall implements ForwardingCall {
 
     @Override
     public boolean writable() {
-        return true; // the listener takes whatever comes
+        return true; // the listener applies no backpressure
     }
 
     @Override
     public void request(int messages) {
-        // there is only the one that was given
+        // the initial request is the only one
     }
 
     @Override

@@ -16,43 +16,43 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Calls that a service makes to the other services of its own member in the name of its caller: with the caller's
- * metadata, hence rights, and on the caller's loop. All checks are those of the service that is called.
+ * Lets a service call the member's other services on behalf of its caller: with the caller's metadata, and therefore
+ * permissions, and on the caller's event loop. The target service performs all checks.
  */
 final class InnerCalls {
 
     private final Map<String, RpcMethod> methods = new HashMap<>();
 
-    /** Calls may go to these methods. */
+    /** Takes the methods that may be called. */
     InnerCalls(List<RpcMethod> methods) {
         for (RpcMethod method : methods) this.methods.put(method.service() + "/" + method.method(), method);
     }
 
-    /** Takes the end of a unary call: its answer, or why there is none. */
+    /** Receives the response or error of a unary call. */
     interface Answered<T> {
-        /** The answer. */
+        /** Called with the response. */
         void answered(T response);
 
-        /** Why there is none, in the service's own words. */
+        /** Called with the target service's error status. */
         void refused(Status why);
     }
 
-    /** For calls whose end nobody waits for. */
+    /** A callback for fire-and-forget calls. */
     static <T> Answered<T> unheard() {
         return new Answered<>() {
             @Override
             public void answered(T response) {
-                // nobody asked
+                // the response is not needed
             }
 
             @Override
             public void refused(Status why) {
-                // the lease ends in time what could not be cleaned up
+                // lease expiry eventually removes anything left behind
             }
         };
     }
 
-    /** Makes a unary call; on the loop of {@code outer}, where {@code then} is called too. */
+    /** Makes a unary call. Call on the event loop of {@code outer}, where {@code then} also runs. */
     <T> void unary(Call outer, String method, Message request, Parser<T> response, Answered<T> then) {
         InnerCall call = new InnerCall(outer, method, new InnerCall.Listener() {
             private Bytes answer = Bytes.EMPTY;
@@ -79,7 +79,7 @@ final class InnerCalls {
         if (!call.ended()) receiver.message(Bytes.of(request.toByteArray()));
     }
 
-    /** A stream under way; on the loop of its outer call. */
+    /** An open stream, confined to its outer call's event loop. */
     static final class InnerStream {
         private final InnerCall call;
         private final CallReceiver receiver;
@@ -89,14 +89,15 @@ final class InnerCalls {
             this.receiver = receiver;
         }
 
-        /** Leaves the stream; nothing is heard of it any more. */
+        /** Cancels the stream. No further callbacks run. */
         void cancel() {
             if (call.cancel()) receiver.cancelled(new Status(Code.CANCELLED, "context canceled"));
         }
     }
 
     /**
-     * Opens a stream with one request; {@code messages} hears what comes, {@code ended} the end unless it is cancelled.
+     * Opens a stream with one request. {@code messages} receives the responses, and {@code ended} the final status
+     * unless the stream is cancelled.
      */
     InnerStream stream(Call outer, String method, Message request, Consumer<Bytes> messages, Consumer<Status> ended) {
         InnerCall call = new InnerCall(outer, method, new InnerCall.Listener() {
@@ -115,7 +116,7 @@ final class InnerCalls {
         Bytes first = Bytes.of(request.toByteArray());
         outer.loop()
                 .execute(
-                        () -> { // not before the caller has the stream in hand
+                        () -> { // deferred until the caller has the stream handle
                             if (!call.ended()) receiver.message(first);
                         });
         return stream;

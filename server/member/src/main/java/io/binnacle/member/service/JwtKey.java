@@ -18,12 +18,12 @@ import javax.crypto.Mac;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key with the algorithm that web tokens are signed by: the names of RFC 7518 and RFC 8037 on the JDK's providers.
- * Immutable; safe for all threads.
+ * A JWT key and its signing algorithm. Maps the names in RFC 7518 and RFC 8037 to the JDK's providers. Immutable and
+ * thread-safe.
  */
 public final class JwtKey {
 
-    /** The names that stand for an algorithm. */
+    /** The supported algorithm names. */
     public static final Set<String> ALGORITHMS = Set.of(
             "HS256", "HS384", "HS512", "RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES256", "ES384", "ES512",
             "EdDSA");
@@ -35,11 +35,11 @@ public final class JwtKey {
     private final Key verifying;
 
     /**
-     * A key pair, or a shared secret twice.
+     * Takes a key pair, or the same shared secret as both keys.
      *
      * @param algorithm one of {@link #ALGORITHMS}
-     * @param signing null if tokens are only checked
-     * @throws InvalidKeyException if the keys are not for the algorithm, or do not belong together
+     * @param signing null if tokens are only verified
+     * @throws InvalidKeyException if the keys do not suit the algorithm or do not match each other
      */
     public JwtKey(String algorithm, @Nullable Key signing, Key verifying) throws InvalidKeyException {
         this.algorithm = algorithm;
@@ -48,7 +48,7 @@ public final class JwtKey {
         try {
             byte[] probe = new byte[1];
             if (signing == null) {
-                verify(probe, probe); // tells whether the key is of the right kind
+                verify(probe, probe); // checks the key type
             } else if (!verify(probe, sign(probe))) {
                 throw new InvalidKeyException("auth: public and private keys don't match");
             }
@@ -86,7 +86,7 @@ public final class JwtKey {
             signature.update(text);
             return signature.verify(by);
         } catch (SignatureException noSignature) {
-            return false; // of another length or form
+            return false; // wrong signature length or format
         } catch (GeneralSecurityException unusable) {
             throw new IllegalArgumentException("no key for " + algorithm + ": " + unusable.getMessage(), unusable);
         }

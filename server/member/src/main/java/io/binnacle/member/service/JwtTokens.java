@@ -12,26 +12,24 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * JSON web tokens (RFC 7519, compact form) with the claims that etcd's carry: {@code username}, {@code revision} of
- * users and roles when the token was made, {@code exp}. A token is judged by its signature alone, so it outlives
- * restarts, and by its revision, so it serves for keys only until users or roles change. Safe for all threads.
+ * JSON web tokens (RFC 7519, compact form) with etcd's claims: {@code username}, the auth {@code revision} at the time
+ * of issue, and {@code exp}. A token is verified by its signature alone, so it survives restarts. Its revision is also
+ * checked, so it grants access to keys only until users or roles change. Thread-safe.
  */
 public final class JwtTokens {
 
     private static final Base64.Encoder ENCODER = Base64.getUrlEncoder().withoutPadding();
     private static final Base64.Decoder DECODER = Base64.getUrlDecoder();
-    /**
-     * Checked signatures that are remembered; a signature costs tens of microseconds, and tokens come with every call.
-     */
+    /** Size of the verified-token cache. Verification takes tens of microseconds, and every call carries a token. */
     private static final int CHECKED_MAX = 4096;
-    /** The longest token looked at. */
+    /** Maximum token length. */
     private static final int TOKEN_CHARS_MAX = 8192;
 
     private final JwtKey key;
     private final long ttlNanos;
     private final ConcurrentHashMap<String, Claims> checked = new ConcurrentHashMap<>();
 
-    /** What a token with a good signature says; seconds since 1970, or the end of time. */
+    /** The claims of a verified token. Times are seconds since 1970, or infinite if absent. */
     private record Claims(Identity who, double notBefore, double expiry) {
         boolean holdAt(long wallMillis) {
             double now = wallMillis / 1000.0;
@@ -39,18 +37,18 @@ public final class JwtTokens {
         }
     }
 
-    /** Tokens made and checked with a key; new ones live for {@code ttlNanos}. */
+    /** Signs and verifies tokens with the key. New tokens expire after {@code ttlNanos}. */
     public JwtTokens(JwtKey key, long ttlNanos) {
         this.key = key;
         this.ttlNanos = ttlNanos;
     }
 
-    /** Whether there is only the public half of the key, so that no token can be made here. */
+    /** Whether only the public key is available, so that this member cannot issue tokens. */
     boolean verifiesOnly() {
         return key.verifiesOnly();
     }
 
-    /** A new token; takes up to a millisecond for the signature. */
+    /** Issues a token. Signing takes up to a millisecond. */
     String sign(Identity who, long wallMillis) {
         String header = "{\"alg\":\"" + key.algorithm() + "\",\"typ\":\"JWT\"}";
         StringBuilder claims = new StringBuilder("{\"exp\":")
@@ -67,14 +65,17 @@ public final class JwtTokens {
         return ENCODER.encodeToString(json.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Who shows a token; null if it is not one, of another algorithm, not signed by the key, or out of date. */
+    /**
+     * The token's identity; null if the token is malformed, uses another algorithm, is not signed by the key or is
+     * outside its validity period.
+     */
     @Nullable
     Identity identify(String token, long wallMillis) {
         Claims claims = checked.get(token);
         if (claims == null) {
             claims = check(token);
             if (claims == null) return null;
-            if (checked.size() >= CHECKED_MAX) checked.clear(); // filled by many logins: begin anew
+            if (checked.size() >= CHECKED_MAX) checked.clear(); // filled by many logins; start over
             checked.put(token, claims);
         }
         return claims.holdAt(wallMillis) ? claims.who() : null;
@@ -88,13 +89,13 @@ public final class JwtTokens {
         }
         try {
             Json header = Json.parse(Bytes.of(DECODER.decode(token.substring(0, first))));
-            // never the one that the token would like
+            // never let the token choose the algorithm
             if (!header.get("alg").text().equals(key.algorithm())) return null;
             byte[] signed = token.substring(0, second).getBytes(StandardCharsets.UTF_8);
             if (!key.verify(signed, DECODER.decode(token.substring(second + 1)))) return null;
             return claims(Json.parse(Bytes.of(DECODER.decode(token.substring(first + 1, second)))));
         } catch (BadJson | IllegalArgumentException noToken) {
-            return null; // neither JSON nor base64: nobody's
+            return null; // invalid JSON or base64
         }
     }
 
@@ -109,11 +110,11 @@ public final class JwtTokens {
                 || expiry == null) {
             return null;
         }
-        long authRevision = Double.valueOf(revision.text()).longValue(); // etcd has it as a floating-point number, too
+        long authRevision = Double.valueOf(revision.text()).longValue(); // etcd also treats it as floating-point
         return new Claims(new Identity(user.text(), authRevision), notBefore, expiry);
     }
 
-    /** A time, or what stands for none; null if it is not a number. */
+    /** Reads a time claim, using the default if it is absent. Returns null if it is not a number. */
     private static @Nullable Double seconds(Json time, double none) {
         return switch (time.kind()) {
             case ABSENT -> none;

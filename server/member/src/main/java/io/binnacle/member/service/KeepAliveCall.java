@@ -17,8 +17,8 @@ import io.binnacle.rpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One keep-alive stream: for each request one answer, in order. The next request is taken when the one before is
- * answered, so a client that does not read is not read from.
+ * One keep-alive stream, with one response per request, in order. The next request is read only after the previous
+ * response is sent, which applies backpressure to a client that is not reading.
  */
 final class KeepAliveCall implements CallReceiver {
 
@@ -27,7 +27,7 @@ final class KeepAliveCall implements CallReceiver {
     private final Services services;
     private final LeaderLeases leases;
     private final Call call;
-    /** Whether a message was asked for that has not been answered yet. */
+    /** Whether a message has been requested and not yet responded to. */
     private boolean asked;
 
     private boolean answering;
@@ -122,6 +122,6 @@ final class KeepAliveCall implements CallReceiver {
 
     @Override
     public void cancelled(Status why) {
-        // nothing is held
+        // nothing to release
     }
 }

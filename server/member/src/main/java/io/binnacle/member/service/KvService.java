@@ -38,8 +38,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * etcd's KV service. The order of checks is that of etcd: quota, arguments, who asks, size; everything that depends on
- * replicated state is judged again where the entry is applied.
+ * etcd's KV service. Checks run in etcd's order: quota, arguments, caller identity, size. Anything that depends on
+ * replicated state is checked again when the entry is applied.
  */
 public final class KvService {
 
@@ -50,24 +50,24 @@ public final class KvService {
     private static final StrictWalk TXN = Services.walk(TxnRequest.getDescriptor());
     private static final StrictWalk COMPACTION = Services.walk(CompactionRequest.getDescriptor());
 
-    /** The longest message that clients take, as etcd has it. */
+    /** Maximum size of a message sent to clients, as in etcd. */
     private static final int MESSAGE_BYTES_MAX = Integer.MAX_VALUE;
 
     private final Services services;
     private final LongReads longReads;
 
-    /** The service of one member; long reads are worked out off the loops. */
+    /** Creates the service for a member. Large reads run off the event loops. */
     public KvService(Services services, Offload offload) {
         this(services, offload, LongReads.LOOP_KEYS_MAX);
     }
 
-    /** The same; reads of up to a number of keys stay on the loops. */
+    /** Creates the service with a custom limit on the number of keys read on an event loop. */
     public KvService(Services services, Offload offload, int loopKeysMax) {
         this.services = services;
         this.longReads = new LongReads(offload, loopKeysMax);
     }
 
-    /** Its methods. */
+    /** The service's methods. */
     public List<RpcMethod> methods() {
         return List.of(
                 new RpcMethod(
@@ -207,7 +207,7 @@ public final class KvService {
         Published now = services.member().hold();
         try {
             Refusal denied = new Permissions(now.auth(), services.member().leases()).txn(who, request);
-            // even if it names no key
+            // even if it touches no key
             if (denied == null && now.auth().isOutdated(who)) denied = Refusal.AUTH_OLD_REVISION;
             if (denied != null) {
                 Services.refuse(call, denied);
@@ -237,7 +237,7 @@ public final class KvService {
         return true;
     }
 
-    /** Puts the request into the log: its own bytes, or, if some member would read those differently, encoded anew. */
+    /** Proposes the request's original bytes, or a re-encoding if some member would decode them differently. */
     private void log(Call call, Kind kind, StrictWalk walk, Bytes message, Supplier<Bytes> anew) {
         Identity who = services.identify(call);
         if (who != null) services.propose(call, kind, alike(walk, message, anew), who);

@@ -4,8 +4,8 @@ import io.binnacle.member.apply.Refusal;
 import io.binnacle.rpc.Call;
 
 /**
- * Ends a stream whose client wants a leader ({@code hasleader}) when there has been none for three election timeouts:
- * less would make every election cost all streams. On the call's loop.
+ * Ends a stream that requires a leader ({@code hasleader}) after three election timeouts without one. A shorter wait
+ * would drop all streams on every election. Runs on the call's event loop.
  */
 final class LeaderGuard {
 
@@ -22,7 +22,9 @@ final class LeaderGuard {
         this.release = release;
     }
 
-    /** Guards an admitted stream, if its client asks for it; {@code release} runs before the guard ends the call. */
+    /**
+     * Guards an admitted stream if its client requires a leader. {@code release} runs before the guard ends the call.
+     */
     static void watch(Services services, Call call, Runnable release) {
         if ("true".equals(call.headers().get("hasleader"))) new LeaderGuard(services, call, release).schedule();
     }

@@ -28,7 +28,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** etcd's Lease service, but for the keep-alive stream ({@link KeepAliveCall}). */
+/** etcd's Lease service, except for the keep-alive stream ({@link KeepAliveCall}). */
 public final class LeaseService {
 
     private static final String NAME = "etcdserverpb.Lease";
@@ -40,13 +40,13 @@ public final class LeaseService {
     private final Services services;
     private final LeaderLeases leases;
 
-    /** The service of one member; {@code leases} as the leader knows them. */
+    /** Creates the service for a member; {@code leases} gives access to the leader's lease state. */
     public LeaseService(Services services, LeaderLeases leases) {
         this.services = services;
         this.leases = leases;
     }
 
-    /** Its methods. */
+    /** The service's methods. */
     public List<RpcMethod> methods() {
         return List.of(
                 new RpcMethod(NAME, "LeaseGrant", CallKind.UNARY, call -> services.unary(call, GRANT, this::grant)),
@@ -102,7 +102,7 @@ public final class LeaseService {
         leases.times(call.loop(), request.getID(), request.getKeys(), reply -> answer(call, request, who, auth, reply));
     }
 
-    /** The keys are those that the leader names, so it is they that are judged: this member may not know them yet. */
+    /** Checks permissions against the keys the leader returned, since this member may not know about them yet. */
     private void answer(
             Call call, LeaseTimeToLiveRequest request, Identity who, AuthView asked, Reply<LeaseTimes> reply) {
         LeaseTimeToLiveResponse.Builder response =

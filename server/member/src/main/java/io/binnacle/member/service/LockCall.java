@@ -21,8 +21,8 @@ import io.binnacle.rpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of Lock: a key in the queue, then the wait until it is the oldest. Who leaves while waiting, or whose wait
- * fails, leaves the queue too.
+ * One Lock call: adds a key to the queue, then waits until it is the oldest. The key is removed if the caller cancels
+ * while waiting or the wait fails.
  */
 final class LockCall implements CallReceiver {
 
@@ -31,7 +31,7 @@ final class LockCall implements CallReceiver {
     private final Call call;
     private final StrictWalk walk;
     private @Nullable Candidacy candidacy;
-    /** The own key while it waits for its turn; null before and after. */
+    /** The caller's key while it is waiting; null before and after. */
     private @Nullable ByteString waiting;
 
     LockCall(Services services, InnerCalls calls, Call call, StrictWalk walk) {

@@ -14,7 +14,7 @@ import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.Status;
 import java.util.List;
 
-/** etcd's Lock service, on keys and leases of the same member. */
+/** etcd's Lock service, built on this member's keys and leases. */
 public final class LockService {
 
     private static final String NAME = "v3lockpb.Lock";
@@ -24,13 +24,13 @@ public final class LockService {
     private final Services services;
     private final InnerCalls calls;
 
-    /** The service of a member whose keys, leases and watches {@code inner} serve. */
+    /** Creates the service; {@code inner} provides the member's KV, lease and watch methods. */
     public LockService(Services services, List<RpcMethod> inner) {
         this.services = services;
         this.calls = new InnerCalls(inner);
     }
 
-    /** Its methods. */
+    /** The service's methods. */
     public List<RpcMethod> methods() {
         return List.of(
                 new RpcMethod(NAME, "Lock", CallKind.UNARY, call -> new LockCall(services, calls, call, LOCK)),

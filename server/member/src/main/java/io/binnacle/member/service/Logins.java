@@ -19,20 +19,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The calls of Authenticate: the password is checked by this member, against users and roles as of a revision; then the
- * login goes through the log, without the password. If users or roles changed between, the whole is done again.
+ * Handles Authenticate calls. This member checks the password at a given auth revision, then proposes the login without
+ * the password. If users or roles changed in between, the whole process is retried.
  */
 public final class Logins {
 
     private static final Logger LOG = LoggerFactory.getLogger(Logins.class);
-    /** Changes of users and roles during one login after which it is given up. */
+    /** Maximum attempts for one login while users or roles keep changing. */
     private static final int ATTEMPTS_MAX = 16;
 
     private final Services services;
     private final Passwords passwords;
     private final Offload offload;
 
-    /** Logins of a member; {@code offload} makes signatures. */
+    /** Handles a member's logins; {@code offload} runs token signing. */
     public Logins(Services services, Passwords passwords, Offload offload) {
         this.services = services;
         this.passwords = passwords;
@@ -88,7 +88,7 @@ public final class Logins {
                 InternalAuthenticateRequest.newBuilder().setName(request.getName());
         switch (services.identities().scheme()) {
             case TokenScheme.Simple simple -> login.setSimpleToken(simple.prefix());
-            case TokenScheme.Jwt _ -> {} // signed here when the entry is applied
+            case TokenScheme.Jwt _ -> {} // signed locally once the entry is applied
             case TokenScheme.None _ -> {
                 deny(call, request, Refusal.AUTHENTICATION_FAILED);
                 return;

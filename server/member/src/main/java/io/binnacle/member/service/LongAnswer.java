@@ -7,14 +7,14 @@ import io.binnacle.rpc.Call;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A long answer while its client takes it. Once a second it goes on from the newest state, so that it does not keep the
- * database from using again what was deleted since. If what it reads is compacted meanwhile it keeps its state, as it
- * keeps the memory of what it has sorted, but not for ever. On the call's loop.
+ * Manages a large response while the client reads it. Once a second the response moves to the latest view, so that it
+ * does not stop the database from reusing space freed since. If its revision has been compacted it keeps its old view,
+ * just as a sorted response keeps its memory, but only for a limited time. Runs on the call's event loop.
  */
 final class LongAnswer {
 
     private static final long STEP_NANOS = TimeUnit.SECONDS.toNanos(1);
-    /** How long a client may keep what others could use. */
+    /** How long a client may tie up shared resources. */
     static final long KEPT_NANOS_MAX = TimeUnit.MINUTES.toNanos(10);
 
     private final LocalMember member;
@@ -29,7 +29,7 @@ final class LongAnswer {
         this.keepsSinceNanos = call.loop().nanoTime();
     }
 
-    /** Looks after an answer that was handed to the transport. */
+    /** Starts managing a response that was passed to the transport. */
     static void attend(LocalMember member, Call call, RangeBody body) {
         new LongAnswer(member, call, body).later();
     }
@@ -42,7 +42,7 @@ final class LongAnswer {
         if (body.closed()) return;
         long now = call.loop().nanoTime();
         if (goesOnFromNewest()) keepsSinceNanos = now;
-        if (now - keepsSinceNanos > KEPT_NANOS_MAX) body.close(); // who comes back after that is told
+        if (now - keepsSinceNanos > KEPT_NANOS_MAX) body.close(); // a client that resumes reading gets an error
         later();
     }
 

@@ -9,28 +9,28 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Works answers out beside the event loops where that takes long, for as long as their clients wait.
+ * Runs expensive reads off the event loops, for as long as their clients keep waiting.
  *
- * @param offload runs them
- * @param loopKeysMax answers of so many keys are worked out on event loops
+ * @param offload runs the reads
+ * @param loopKeysMax reads of up to this many keys run on the event loop
  */
 record LongReads(Offload offload, int loopKeysMax) {
 
-    /** An event loop needs about a millisecond for an answer of this many keys; others wait meanwhile. */
+    /** Reading this many keys blocks an event loop for about a millisecond. */
     static final int LOOP_KEYS_MAX = 10_000;
 
-    /** Whether an answer of about this many keys is worked out on its event loop. */
+    /** Whether a read of about this many keys should run on its event loop. */
     boolean onLoop(long keys) {
         return keys <= loopKeysMax;
     }
 
     /**
-     * Reads a view, which the caller holds.
+     * Reads from a view that the caller holds.
      *
-     * @param wanted whether the client still waits; for any thread
-     * @param read does it, on another thread; it is given what to ask every few milliseconds, and stops anywhere on a
-     *     no
-     * @param then gets what was read, on the call's loop, unless nobody waited from the start
+     * @param wanted whether the client is still waiting; must be thread-safe
+     * @param read performs the read on another thread, polling its argument every few milliseconds and aborting if it
+     *     returns false
+     * @param then receives the result on the call's event loop, unless the client left before the read started
      */
     <T> void read(
             Call call, MvccView view, BooleanSupplier wanted, Function<BooleanSupplier, T> read, Consumer<T> then) {

@@ -48,14 +48,14 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** etcd's Maintenance service. Hashes read much, so they run off the event loops. */
+/** etcd's Maintenance service. Hashing reads a lot of data, so it runs off the event loops. */
 public final class MaintenanceService {
 
     private static final String NAME = "etcdserverpb.Maintenance";
     private static final Logger LOG = LoggerFactory.getLogger(MaintenanceService.class);
     private static final int HASH_PAIRS_PER_STEP = 4096;
     private static final int HASHES_WAITING_MAX = 64;
-    /** How long a transfer is waited for whose client names no deadline. */
+    /** Maximum wait for a leadership transfer, even if the client sets no deadline. */
     private static final long TRANSFER_NANOS_MAX = TimeUnit.MINUTES.toNanos(10);
 
     private final Services services;
@@ -64,14 +64,14 @@ public final class MaintenanceService {
     private final Consumer<Boolean> defragmenting;
     private final Turns hashes = new Turns(1, HASHES_WAITING_MAX);
 
-    /** The service of one member; {@code offload} runs what reads the whole database. */
+    /** Creates the service for a member; {@code offload} runs full database scans. */
     public MaintenanceService(Services services, Offload offload) {
         this(services, offload, _ -> {});
     }
 
     /**
-     * As {@link #MaintenanceService(Services, Offload)}; {@code defragmenting} is told when a defragmentation begins
-     * and when it ends.
+     * Like {@link #MaintenanceService(Services, Offload)}; {@code defragmenting} is notified when a defragmentation
+     * starts and ends.
      */
     public MaintenanceService(Services services, Offload offload, Consumer<Boolean> defragmenting) {
         this.services = services;
@@ -80,7 +80,7 @@ public final class MaintenanceService {
         this.downgrades = new DowngradeCalls(services);
     }
 
-    /** Its methods. */
+    /** The service's methods. */
     public List<RpcMethod> methods() {
         return List.of(
                 unary("Alarm", AlarmRequest.parser(), AlarmRequest.getDefaultInstance(), this::alarm),
@@ -176,7 +176,7 @@ public final class MaintenanceService {
 
     private void defragment(Call call, DefragmentRequest request) {
         if (!services.administers(call)) return;
-        // what was written before is committed before: its space counts
+        // commit earlier writes first so that their space is accounted for
         boolean taken = services.member().checkpoint(held -> {
             held.close();
             defragment(call);
@@ -217,7 +217,7 @@ public final class MaintenanceService {
         });
     }
 
-    /** A hash reads the whole database, so there is one at a time, and none for a client that has left. */
+    /** Hashing scans the whole database, so requests run one at a time and are skipped if the client has gone. */
     private void inTurn(UnaryCall call, Consumer<Runnable> begin) {
         boolean taken = hashes.take(end -> {
             if (call.wanted()) {
@@ -308,7 +308,7 @@ public final class MaintenanceService {
         }
     }
 
-    /** Looks once a tick whether the target leads, for as long as the client waits. */
+    /** Checks on every tick whether the target has become leader, for as long as the client waits. */
     private void awaitLeader(Call call, long target, long before, long startedNanos) {
         LocalMember member = services.member();
         if (call.ended()) return;

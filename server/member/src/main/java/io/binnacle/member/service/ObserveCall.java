@@ -20,14 +20,13 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of Observe: the present leader's key, its changes, then the next leader's. What goes wrong inside ends the
- * stream as if all were well, as with etcd. A client that reads slowly makes the watch wait: while a certain number of
- * messages has not been taken the watch is left and begun again where it stood, or with the latest if that is
- * compacted.
+ * One Observe call: streams the current leader's key and its updates, then the next leader's. As in etcd, an internal
+ * error ends the stream with an OK status. If a slow client leaves too many messages unread, the watch is cancelled and
+ * later resumed where it left off, or from the latest state if that revision has been compacted.
  */
 final class ObserveCall implements CallReceiver {
 
-    /** Messages kept for a client that does not read. */
+    /** Maximum messages buffered for a slow client. */
     private static final int WAITING_MAX = 64;
 
     private final Services services;
@@ -36,11 +35,11 @@ final class ObserveCall implements CallReceiver {
     private final StrictWalk walk;
     private final Queue<LeaderResponse> waiting = new ArrayDeque<>();
     private @Nullable Candidacy queue;
-    /** The leader's key that is followed, and the revision from which on; empty while there is no leader. */
+    /** The leader key being watched, empty while there is no leader, and the revision to watch from. */
     private ByteString followed = ByteString.EMPTY;
 
     private long from;
-    /** Whether the watch was left because the client does not read. */
+    /** Whether the watch is suspended because the client is not reading. */
     private boolean paused;
 
     ObserveCall(Services services, InnerCalls calls, Call call, StrictWalk walk) {
@@ -83,7 +82,7 @@ final class ObserveCall implements CallReceiver {
         follow(at, leader.getKey(), found.getHeader().getRevision() + 1);
     }
 
-    /** Nobody leads: the first key that is put under the prefix is the next leader's. */
+    /** With no leader, the first key put under the prefix belongs to the next one. */
     private void awaitFirst(Candidacy at, long revision) {
         WatchCreateRequest create = WatchCreateRequest.newBuilder()
                 .setKey(at.prefix())
@@ -110,7 +109,7 @@ final class ObserveCall implements CallReceiver {
         followed = key;
         from = revision;
         if (waiting.size() > WAITING_MAX / 2) {
-            paused = true; // goes on when the client reads
+            paused = true; // resumes when the client reads
             return;
         }
         WatchCreateRequest create = WatchCreateRequest.newBuilder()
@@ -138,7 +137,7 @@ final class ObserveCall implements CallReceiver {
         }
     }
 
-    /** The header of the response that brought an event, as of that event. */
+    /** The watch response's header, with the event's revision. */
     private static ResponseHeader atRevision(WatchResponse response, KeyValue pair) {
         return response.getHeader().toBuilder()
                 .setRevision(pair.getModRevision())

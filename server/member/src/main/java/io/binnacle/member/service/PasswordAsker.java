@@ -7,18 +7,18 @@ import java.util.HexFormat;
 import java.util.function.BooleanSupplier;
 
 /**
- * A caller that waits for a password to be hashed or compared.
+ * A caller waiting for a password to be hashed or verified.
  *
- * @param host where the call comes from; calls from one host share its turns
- * @param waits whether the answer is still of use; for any thread
- * @param refused told, on any thread, if the work will not be done because too many wait
+ * @param host the caller's host; calls from one host share its turn in the queue
+ * @param waits whether the result is still needed; must be thread-safe
+ * @param refused called, on any thread, if the job is rejected because the queue is full
  */
 record PasswordAsker(String host, BooleanSupplier waits, Runnable refused) {
 
-    /** What the networks of one owner have in common at least, of an IPv6 address. */
+    /** The length of the IPv6 prefix assumed to belong to a single owner. */
     private static final int NETWORK_BYTES = 8;
 
-    /** The client of a call, which is refused with it. */
+    /** Wraps a call's client. Rejecting the job fails the call. */
     static PasswordAsker of(UnaryCall call) {
         long deadline = call.deadlineNanos();
         return new PasswordAsker(
@@ -28,7 +28,10 @@ record PasswordAsker(String host, BooleanSupplier waits, Runnable refused) {
                 () -> call.loop().execute(() -> Services.refuse(call, Refusal.TOO_MANY_REQUESTS)));
     }
 
-    /** The host of an address with a port. Of IPv6 it is the network: who has one address there has them all. */
+    /**
+     * The host part of an address with a port. For IPv6 this is the network prefix, since a client with one address in
+     * it can use them all.
+     */
     static String hostOf(String address) {
         if (!address.startsWith("[")) return address.substring(0, Math.max(0, address.lastIndexOf(':')));
         String host = address.substring(1, address.indexOf(']'));

@@ -8,8 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Work on passwords that waits, one piece of each host in turn: a client that asks a thousand times waits for its own
- * requests, and others for one of them. When it is full, the host that has most in it gives way. One thread at a time.
+ * A queue of password jobs, served round-robin by host, so a client that sends a thousand requests delays others by
+ * only one. When the queue is full, the host with the most jobs loses one. Use from one thread at a time.
  */
 final class PasswordQueue {
 
@@ -17,7 +17,7 @@ final class PasswordQueue {
     record Job(PasswordAsker asker, Runnable work) {}
 
     private final int jobsMax;
-    /** By host, the one whose turn is next first; none is empty. */
+    /** Per-host queues in service order. None is empty. */
     private final LinkedHashMap<String, ArrayDeque<Job>> hosts = new LinkedHashMap<>();
 
     private int size;
@@ -26,7 +26,7 @@ final class PasswordQueue {
         this.jobsMax = jobsMax;
     }
 
-    /** Adds a job; the answer is the one that there is no room for now, be it this one, or null. */
+    /** Adds a job. Returns the job rejected for lack of space, which may be this one, or null. */
     @Nullable
     Job add(Job job) {
         if (size == jobsMax) dropUnawaited();
@@ -37,14 +37,14 @@ final class PasswordQueue {
         return loser;
     }
 
-    /** The next job that somebody still waits for; null if there is none. */
+    /** The next job whose caller is still waiting; null if there is none. */
     @Nullable
     Job poll() {
         while (size > 0) {
             Map.Entry<String, ArrayDeque<Job>> next = hosts.pollFirstEntry();
             Job job = next.getValue().removeFirst();
             size--;
-            if (!next.getValue().isEmpty()) hosts.put(next.getKey(), next.getValue()); // behind all others
+            if (!next.getValue().isEmpty()) hosts.put(next.getKey(), next.getValue()); // move the host to the back
             if (job.asker().waits().getAsBoolean()) return job;
         }
         return null;
@@ -59,7 +59,10 @@ final class PasswordQueue {
         });
     }
 
-    /** Takes out the newest job of the host with most of them, unless {@code newcomer} would have as many then. */
+    /**
+     * Evicts the newest job of the host with the most jobs, unless {@code newcomer} would have at least as many by
+     * adding one.
+     */
     private @Nullable Job lastOfLongest(String newcomer) {
         int own = hosts.containsKey(newcomer) ? hosts.get(newcomer).size() : 0;
         ArrayDeque<Job> longest = Collections.max(hosts.values(), Comparator.comparingInt(ArrayDeque::size));

@@ -15,29 +15,29 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.security.crypto.bcrypt.BCrypt;
 
 /**
- * Makes and compares bcrypt hashes, each of which takes tens of milliseconds of a core: never on a loop or an agent,
- * and only a few at a time, so that a crowd of logins waits for itself and not everybody for it.
+ * Computes and verifies bcrypt hashes. Each takes tens of milliseconds of CPU, so they never run on an event loop or
+ * agent, and only a few run at a time so that a burst of logins delays only other logins.
  *
- * <p>Clients log in again whenever a token ends or a connection breaks, nearly always with the password that was right
- * before. So a password that was right is remembered, in memory only, by a hash of the lowest cost: that compares in
- * one or two milliseconds. What is wrong is never quicker than the stored hash allows. Safe for all threads.
+ * <p>Clients log in again whenever a token expires or a connection drops, nearly always with the same correct password.
+ * A verified password is therefore cached, in memory only, as a minimum-cost hash that takes one or two milliseconds to
+ * check. A wrong password always pays the full cost of the stored hash. Thread-safe.
  */
 public final class Passwords {
 
-    /** The longest password that bcrypt looks at whole. */
+    /** The longest password that bcrypt uses in full. */
     static final int PASSWORD_BYTES_MAX = 72;
 
     private static final int WAITING_MAX = 1024;
     private static final int REMEMBERED_MAX = 1024;
-    private static final int REMEMBERED_COST = 4; // the least there is
+    private static final int REMEMBERED_COST = 4; // bcrypt's minimum
 
     private final Offload offload;
     private final SecureRandom random;
     private final int cost;
     private final int atOnceMax;
-    private final PasswordQueue waiting = new PasswordQueue(WAITING_MAX); // guarded by itself, with running
+    private final PasswordQueue waiting = new PasswordQueue(WAITING_MAX); // guards itself and running
     private int running;
-    /** By stored hash, the longest unused first; guarded by itself. */
+    /** Keyed by stored hash, least recently used first; guarded by itself. */
     private final LinkedHashMap<String, String> remembered = new LinkedHashMap<>(16, 0.75f, true) {
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, String> eldest) {
@@ -46,11 +46,11 @@ public final class Passwords {
     };
 
     /**
-     * Hashes off the loops.
+     * Creates a hasher that runs off the event loops.
      *
-     * @param random for salts
-     * @param cost the binary logarithm of the rounds of new hashes, 4 to 31
-     * @param atOnceMax how many may be under way at a time, at least 1
+     * @param random source of salts
+     * @param cost base-2 logarithm of the number of rounds for new hashes, 4 to 31
+     * @param atOnceMax maximum concurrent jobs, at least 1
      */
     public Passwords(Offload offload, SecureRandom random, int cost, int atOnceMax) {
         Check.that(cost >= 4 && cost <= 31 && atOnceMax >= 1, "cost %d, %d at once", cost, atOnceMax);
@@ -61,8 +61,8 @@ public final class Passwords {
     }
 
     /**
-     * Hashes a password of at most {@value #PASSWORD_BYTES_MAX} bytes and gives the base64 of the text to {@code then},
-     * on a thread of the off-load. Nothing is called if the asker waits no more.
+     * Hashes a password of at most {@value #PASSWORD_BYTES_MAX} bytes and passes the base64-encoded hash to
+     * {@code then} on an offload thread. No callback runs if the caller has stopped waiting.
      */
     void hash(PasswordAsker asker, String password, Consumer<String> then) {
         submit(new Job(asker, () -> {
@@ -76,13 +76,16 @@ public final class Passwords {
         return BCrypt.hashpw(seen, BCrypt.gensalt("$2a", cost, random));
     }
 
-    /** Whether the password is that of a stored hash; as {@link #hash}. What is no hash is nobody's. */
+    /**
+     * Checks a password against a stored hash, calling back like {@link #hash}. A malformed hash matches no password.
+     */
     void check(PasswordAsker asker, String password, Bytes stored, Consumer<Boolean> then) {
         submit(new Job(asker, () -> then.accept(matches(password.getBytes(StandardCharsets.UTF_8), stored.toUtf8()))));
     }
 
     /**
-     * Takes as long as comparing a wrong password does, for a user whom there is not: time must not tell who there is.
+     * For an unknown user, takes as long as checking a wrong password, so that timing does not reveal which users
+     * exist.
      */
     void checkNobodys(PasswordAsker asker, String password, Runnable then) {
         submit(new Job(asker, () -> {
@@ -99,7 +102,7 @@ public final class Passwords {
             quick = remembered.get(stored);
         }
         if (quick != null && BCrypt.checkpw(password, quick)) return true;
-        // always, so that a wrong password takes the same time
+        // up front, so a wrong password takes the same time whether cached or not
         String next = quick == null ? hash(password, REMEMBERED_COST) : quick;
         if (!matchesStored(password, stored)) return false;
         if (password.length <= PASSWORD_BYTES_MAX) {
@@ -133,7 +136,10 @@ public final class Passwords {
         if (loser != null) loser.asker().refused().run();
     }
 
-    /** Does one job, then whatever waits: as many threads as may be under way, each as long as there is work. */
+    /**
+     * Runs one job, then drains the queue. There is one worker thread per concurrent job, and each exits when no work
+     * is left.
+     */
     private void work(Job first) {
         @Nullable Job job = first;
         try {
@@ -146,7 +152,7 @@ public final class Passwords {
         }
     }
 
-    /** An error ends this thread, but not the turn of those who wait. */
+    /** Starts a new worker for the queued jobs when an error kills this one. */
     private void leaveToOthers() {
         Job next = next();
         if (next != null) offload.run(() -> work(next));

@@ -20,8 +20,8 @@ import io.binnacle.rpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of KV.RangeStream: chunk by chunk while the client reads, each from the newest view, all at the revision of
- * the first. A client that stops reading stops the reading of the store.
+ * One KV.RangeStream call. Chunks are produced as the client reads them, each from the latest view but all at the first
+ * chunk's revision. Store reads pause when the client stops reading.
  */
 final class RangeStreamCall implements CallReceiver {
 
@@ -33,7 +33,7 @@ final class RangeStreamCall implements CallReceiver {
     private final StrictWalk walk;
     private final LongReads longReads;
     private @Nullable RangeStream stream;
-    /** Whether a step is worked out beside the loop. */
+    /** Whether a step is running off the event loop. */
     private boolean aside;
 
     private volatile boolean left;

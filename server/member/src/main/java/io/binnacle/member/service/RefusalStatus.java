@@ -7,7 +7,8 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * The code and text of each refusal. Clients compare the texts, so they are API; they are known here and nowhere else.
+ * The status code and message for each refusal. Clients match on the messages, so they are part of the API and are
+ * defined only here.
  */
 public final class RefusalStatus {
 
@@ -19,7 +20,7 @@ public final class RefusalStatus {
 
     private RefusalStatus() {}
 
-    /** What a client is told. */
+    /** The client-facing status for a refusal. */
     public static Status of(Refusal why) {
         Status status = BY_REFUSAL.get(why);
         if (status == null) throw new IllegalStateException("no status for " + why);

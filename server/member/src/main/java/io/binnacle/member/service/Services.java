@@ -26,12 +26,12 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What all services need: the member, its limits, who asks, and how an answer is put together. Every method runs on the
- * call's loop.
+ * Support shared by all services: the member, its limits, caller identification and response building. Every method
+ * runs on the call's event loop.
  */
 public final class Services {
 
-    /** What the gRPC layer allows above {@code --max-request-bytes}. */
+    /** The gRPC layer's allowance on top of {@code --max-request-bytes}. */
     public static final int GRPC_OVERHEAD_BYTES = 512 * 1024;
 
     private final LocalMember member;
@@ -41,12 +41,12 @@ public final class Services {
     private final Strangers strangers;
     private final CallEnds ends;
     private final ClientRequests clients = new ClientRequests();
-    /** What {@link #isLearner} has found, for as long as the members are these. */
+    /** The cached result of {@link #isLearner}, valid until the membership changes. */
     private volatile Standing standing;
 
     private record Standing(Membership.@Nullable State state, boolean learner) {}
 
-    /** The member behind the services, who calls them, and the limits of requests. */
+    /** Takes the member, the means of identifying callers, and the request limits. */
     public Services(LocalMember member, Identities identities, int maxRequestBytes, int maxTxnOps) {
         this.member = member;
         this.identities = identities;
@@ -57,12 +57,12 @@ public final class Services {
         this.ends = new CallEnds(member.clock());
     }
 
-    /** Where ended calls are looked at. */
+    /** The logger for completed calls. */
     public CallEnds ends() {
         return ends;
     }
 
-    /** Who calls. */
+    /** Request counts by client version. */
     public ClientRequests clients() {
         return clients;
     }
@@ -83,39 +83,42 @@ public final class Services {
         return maxTxnOps;
     }
 
-    /** Carries out one request message, already judged by the walk for its type. */
+    /** Handles one request message that has passed the strict walk for its type. */
     @FunctionalInterface
     interface Unary {
-        /** Answers the call now or later, once. */
+        /** Responds to the call exactly once, now or later. */
         void handle(UnaryCall call, Bytes request);
     }
 
-    /** The receiver of a unary call that learners do not answer: judges the message, then hands it over. */
+    /**
+     * Creates the receiver for a unary call that learners do not serve. It validates the message, then passes it to the
+     * handler.
+     */
     CallReceiver unary(Call call, StrictWalk walk, Unary then) {
         return unary(call, walk, message -> false, then);
     }
 
-    /** The same of a call of which learners answer these messages. */
+    /** Creates the receiver for a unary call that learners serve if the message matches the predicate. */
     CallReceiver unary(Call call, StrictWalk walk, Predicate<Bytes> onLearner, Unary then) {
         return new UnaryCall(this, call, walk, onLearner, then).receiver();
     }
 
-    /** The walk for messages of a type. */
+    /** The strict walk that validates messages of a type. */
     static StrictWalk walk(Descriptor type) {
         return StrictWalk.of(type);
     }
 
-    /** What a client is told if its message is not of the method's type. */
+    /** The status for a request that cannot be parsed as the method's type. */
     static Status unreadable(@Nullable String reason) {
         return new Status(Code.INTERNAL, "grpc: error unmarshalling request: " + reason);
     }
 
-    /** The same on a call that streams, where etcd's library says it otherwise. */
+    /** The status for an unparseable request on a streaming call, which etcd's gRPC library words differently. */
     static Status unreadableOnStream(@Nullable String reason) {
         return new Status(Code.INTERNAL, "grpc: failed to unmarshal the received message: " + reason);
     }
 
-    /** Whether this member is a learner, which serves little. */
+    /** Whether this member is a learner, which serves only a few kinds of request. */
     boolean isLearner() {
         Standing now = standing;
         Membership.State state = member.membership();
@@ -126,22 +129,23 @@ public final class Services {
         return learner;
     }
 
-    /** Counts a range that the store has carried out. */
+    /** Records a range read executed by the store. */
     void counted(boolean succeeded, long nanos) {
         member.counts().storeRanges[succeeded ? 1 : 0].observeNanos(nanos);
         member.counts().store.ended(1, 0, 0, 0);
     }
 
     /**
-     * Refuses a stream if this member is a learner or the call's metadata say so; before the stream takes a message.
+     * Rejects a stream if this member is a learner or the call's metadata checks fail. Call before the stream reads a
+     * message.
      */
     boolean admits(Call call) {
         return admits(call, !isLearner(), true);
     }
 
     /**
-     * Refuses the call unless it is {@code served} here and its metadata allow it: after a unary call has read its
-     * message.
+     * Rejects the call unless it is {@code served} here and its metadata checks pass. For a unary call, this runs after
+     * the message is read.
      */
     boolean admits(Call call, boolean served, boolean stream) {
         if (!served) {
@@ -171,7 +175,7 @@ public final class Services {
         call.finish(RefusalStatus.of(why));
     }
 
-    /** Who asks; null if the call was refused for its token. */
+    /** Identifies the caller. If the token is invalid, rejects the call and returns null. */
     @Nullable
     Identity identify(Call call) {
         Identity who = identities.of(call);
@@ -179,12 +183,12 @@ public final class Services {
         return who;
     }
 
-    /** The credentials that came with the call, null for none. */
+    /** The call's auth token, or null if there is none. */
     static @Nullable String token(Call call) {
         return Identities.tokenOf(call);
     }
 
-    /** Whether credentials, null for none, are those of an administrator; null if so. */
+    /** Checks a token (null for none) for admin permission. Returns the refusal, or null if permitted. */
     public @Nullable Refusal mayAdminister(@Nullable String token) {
         Identity who = identities.of(token);
         return who == null
@@ -192,7 +196,7 @@ public final class Services {
                 : member.published().auth().mayAdminister(who);
     }
 
-    /** Refuses the call unless its client may do what only an administrator may. */
+    /** Rejects the call unless the caller has admin permission. */
     boolean administers(Call call) {
         Identity who = identify(call);
         if (who == null) return false;
@@ -202,7 +206,7 @@ public final class Services {
         return false;
     }
 
-    /** Refuses the call unless its client is anybody, where anybody must be somebody. */
+    /** Rejects the call if authentication is enabled and the caller is anonymous. */
     boolean isSomebody(Call call) {
         Identity who = identify(call);
         if (who == null) return false;
@@ -211,19 +215,19 @@ public final class Services {
         return false;
     }
 
-    /** The header of an answer; revision 0 stands for the newest. */
+    /** Builds a response header; revision 0 means the latest. */
     ResponseHeader header(long revision) {
         Published now = member.published();
         return new ResponseHeader(
                 member.clusterId(), member.id(), revision == 0 ? now.kv().revision() : revision, now.appliedTerm());
     }
 
-    /** Answers with a header and the fields that follow it. */
+    /** Responds with a header followed by the encoded fields. */
     void reply(Call call, long revision, Bytes body) {
         call.reply(headed(header(revision), body));
     }
 
-    /** A message of a header and the fields that follow it. */
+    /** Builds a message from a header and the encoded fields that follow it. */
     static Bytes headed(ResponseHeader header, Bytes body) {
         ProtoWriter out = new ProtoWriter(ResponseWriter.headerLength(header) + body.length());
         new ResponseWriter(out).header(header);
@@ -231,7 +235,7 @@ public final class Services {
         return out.take();
     }
 
-    /** Answers with a header and a body that may be long; the body is closed in any case. */
+    /** Responds with a header and a potentially large body. The body is always closed. */
     void reply(Call call, long revision, ResponseBody body) {
         if (body instanceof ResponseBody.Whole whole) {
             reply(call, revision, whole.bytes());
@@ -242,7 +246,7 @@ public final class Services {
         call.finish(Status.OK);
     }
 
-    /** The header, then the body as it is made. */
+    /** Streams the header, then the body as it is produced. */
     private static final class HeadedBody implements MessageBody {
         private final ResponseBody body;
         private Bytes header;
@@ -267,8 +271,8 @@ public final class Services {
     }
 
     /**
-     * Whether the database has room for this many bytes. If not the call is refused, and the alarm is raised first; but
-     * not for a stranger, for it ends the writes of all.
+     * Whether the database has space for this many bytes. If not, raises the NOSPACE alarm and then rejects the call.
+     * Unauthenticated callers do not raise the alarm, since it blocks writes for everyone.
      */
     boolean hasRoom(Call call, long costBytes) {
         if (member.quota().admits(costBytes)) return true;
@@ -281,12 +285,12 @@ public final class Services {
         return false;
     }
 
-    /** Puts a request into the log in somebody's name; its outcome answers the call. */
+    /** Proposes a request under the given identity and responds to the call with its outcome. */
     void propose(Call call, Kind kind, Bytes request, Identity who) {
         propose(call, kind, request, who, UnaryOperator.identity());
     }
 
-    /** The same; {@code told} makes of the outcome what the call is answered. */
+    /** Proposes a request; {@code told} transforms the outcome before it is sent to the client. */
     void propose(Call call, Kind kind, Bytes request, Identity who, UnaryOperator<Outcome> told) {
         if (strangers.isOne(who)) {
             strangers.judge(this, call, kind, request, () -> enter(call, kind, request, who, told));
@@ -295,7 +299,10 @@ public final class Services {
         }
     }
 
-    /** Goes on unless a request for the log would be refused because nobody is behind it; then it is refused now. */
+    /**
+     * Runs the callback unless the request would fail on apply because the caller is unauthenticated, in which case it
+     * is rejected up front.
+     */
     void unlessStranger(Call call, Kind kind, Bytes request, Identity who, Runnable then) {
         if (strangers.isOne(who)) {
             strangers.judge(this, call, kind, request, then);
@@ -311,7 +318,7 @@ public final class Services {
                 .propose(kind, request, who, maxRequestBytes, outcome -> replyOutcome(call, told.apply(outcome)));
     }
 
-    /** Answers a call with the outcome of its command, on the call's loop whoever has it. */
+    /** Responds with a command's outcome on the call's event loop. May be called from any thread. */
     void replyOutcome(Call call, Outcome outcome) {
         call.loop().execute(() -> {
             call.trace().reaches("Receive raft result");
@@ -322,7 +329,10 @@ public final class Services {
         });
     }
 
-    /** Goes on, on the call's loop, once a linearizable read is allowed; at once where no round is needed. */
+    /**
+     * Runs the callback on the call's event loop once a linearizable read may proceed; immediately if no read index
+     * round is needed.
+     */
     void afterBarrier(Call call, Runnable then) {
         member.readBarrier(new LinearizableRead() {
             @Override

@@ -28,14 +28,15 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * One call of Maintenance.Snapshot: the database as of one entry, in messages of 32 KiB, then its SHA-256. Pieces are
- * read off the loop, some at a time and only while the client takes them; the pages are held until the call ends.
+ * One Maintenance.Snapshot call: streams the database as of one entry in 32 KiB messages, followed by its SHA-256.
+ * Chunks are read off the event loop, a few at a time and only while the client keeps reading. The pages stay pinned
+ * until the call ends.
  */
 final class SnapshotCall implements CallReceiver {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotCall.class);
     private static final int PIECE_BYTES = 32 * 1024;
-    /** Messages that are read in one go. */
+    /** Messages per offloaded read. */
     private static final int PIECES_PER_TURN = 16;
 
     private final Services services;
@@ -115,7 +116,8 @@ final class SnapshotCall implements CallReceiver {
     }
 
     /**
-     * What was read as messages, and the digest after the last; off the loop, since hashing takes longer than reading.
+     * Splits the data into messages, adding the digest after the last one. Runs off the event loop, since hashing takes
+     * longer than reading.
      */
     private List<Bytes> messages(byte[] bytes, int read, long left) {
         digest.update(bytes, 0, read);
@@ -177,7 +179,7 @@ final class SnapshotCall implements CallReceiver {
     @Override
     public void cancelled(Status why) {
         if (reading) {
-            over = true; // the pages are let go when the read that is under way has ended
+            over = true; // the pages are released when the current read finishes
         } else {
             end();
         }

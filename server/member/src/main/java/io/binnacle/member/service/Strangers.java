@@ -15,9 +15,9 @@ import io.binnacle.rpc.Call;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests for the log by callers who show no login where one is needed. They would be refused where their entry is
- * applied, on all members and after it was written to all disks; so they are refused here, for the same reasons in the
- * same order. On the call's loop.
+ * Rejects proposals from unauthenticated callers early when authentication is required. They would otherwise be written
+ * to every member's disk only to be rejected on apply, so the same checks run here in the same order. Runs on the
+ * call's event loop.
  */
 final class Strangers {
 
@@ -29,7 +29,7 @@ final class Strangers {
         this.member = member;
     }
 
-    /** Whether a caller has to show a login and has not. */
+    /** Whether authentication is required and the caller has not authenticated. */
     boolean isOne(Identity who) {
         return who.authRevision() == 0
                 && who.user().isEmpty()
@@ -37,8 +37,8 @@ final class Strangers {
     }
 
     /**
-     * Refuses a stranger's request, or goes on: users may have been switched off by a change that this member has not
-     * applied yet.
+     * Rejects an unauthenticated request or lets it proceed. Decides after a read barrier, since an entry not yet
+     * applied here may have disabled authentication.
      */
     void judge(Services services, Call call, Kind kind, Bytes request, Runnable then) {
         Refusal unseen = member.proposals().refusal(kind, request, services.maxRequestBytes());
@@ -57,7 +57,7 @@ final class Strangers {
         });
     }
 
-    /** What the entry would be refused for; null if it would be carried out. */
+    /** Why the entry would be rejected on apply; null if it would be executed. */
     private @Nullable Refusal refusal(Kind kind, Bytes request) {
         AuthView auth = member.published().auth();
         if (!auth.enabled()) return null;
@@ -72,7 +72,7 @@ final class Strangers {
                         new Permissions(auth, member.leases()).txn(Identity.NONE, txn));
             }
             case AUTH_STATUS -> null;
-            case AUTH_USER_GET -> // everybody may ask for oneself, and nobody's name is empty
+            case AUTH_USER_GET -> // users may look themselves up, and an anonymous caller's name is empty
                 ProtoFields.bytes(request, USER_NAME_FIELD).isEmpty() ? Refusal.USER_NOT_FOUND : Refusal.USER_EMPTY;
             default -> auth.mayAdminister(Identity.NONE);
         };

@@ -6,28 +6,28 @@ import io.binnacle.member.apply.SimpleTokens;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** What a login gives and what a client shows for it: {@code --auth-token}. Safe for all threads. */
+/** The type of token issued at login and presented by clients, selected by {@code --auth-token}. Thread-safe. */
 public sealed interface TokenScheme {
 
     /**
-     * Who shows this token; null if it is not valid.
+     * The token's identity; null if the token is invalid.
      *
-     * @param nowNanos the monotonic clock
-     * @param wallMillis the date
+     * @param nowNanos monotonic time
+     * @param wallMillis wall-clock time
      */
     @Nullable
     Identity identify(String token, AuthView auth, long nowNanos, long wallMillis);
 
-    /** The index of the entry that must be applied here before the token can be judged; 0 for none. */
+    /** The index that must be applied locally before the token can be validated; 0 for none. */
     long waitsFor(String token);
 
-    /** Random letters and the number of the login's entry; every member knows them, until it restarts. */
+    /** Tokens made of random letters and the login entry's index. Every member knows them until it restarts. */
     final class Simple implements TokenScheme {
         private static final int LETTERS = 16;
         private static final String ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
         private final RandomGenerator random;
 
-        /** Draws letters from a source that nobody can foretell. */
+        /** The random source must be unpredictable. */
         public Simple(RandomGenerator random) {
             this.random = random;
         }
@@ -43,7 +43,7 @@ public sealed interface TokenScheme {
             return Math.max(0, SimpleTokens.indexOf(token));
         }
 
-        /** The beginning of a new token; the entry's index completes it. Cannot be guessed. */
+        /** Generates the unguessable prefix of a new token, to which the entry's index is appended. */
         String prefix() {
             StringBuilder letters = new StringBuilder(LETTERS);
             for (int at = 0; at < LETTERS; at++) letters.append(ALPHABET.charAt(random.nextInt(ALPHABET.length())));
@@ -51,7 +51,7 @@ public sealed interface TokenScheme {
         }
     }
 
-    /** No tokens at all: users can only be told by their certificates. */
+    /** No tokens: users can be identified only by their certificates. */
     final class None implements TokenScheme {
 
         @Override
@@ -65,7 +65,7 @@ public sealed interface TokenScheme {
         }
     }
 
-    /** Signed by a key that members, or others, have ({@link JwtTokens}). */
+    /** Tokens signed with a key held by the members or by an external issuer ({@link JwtTokens}). */
     record Jwt(JwtTokens keys) implements TokenScheme {
 
         @Override

@@ -13,11 +13,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps transactions that write and read at a revision of their own alike on all members. Where nobody waits for the
- * answer, etcd before 3.7 leaves such reads out, even if the revision is compacted or still to come, for which the
- * member that was asked refuses the whole: from then on their data differ. Reads of nested transactions it leaves in.
- * So while such members may be there, each such read stands in the log a second time, in a nested transaction at the
- * end, of which the client hears nothing.
+ * Keeps members consistent when a write transaction also reads at an explicit revision. Before 3.7, etcd skips such
+ * reads on members where no client awaits the response. If the revision is compacted or in the future, the member that
+ * received the request rejects the whole transaction while those members apply it, and their data diverges. Reads in
+ * nested transactions are not skipped. So while older members may be present, each such read is repeated in a nested
+ * transaction at the end of the entry, hidden from the client.
  */
 final class TxnGuard {
 
@@ -26,7 +26,7 @@ final class TxnGuard {
 
     private TxnGuard() {}
 
-    /** Whether the transaction needs one in a cluster of this version. */
+    /** Whether the transaction needs a guard at this cluster version. */
     static boolean isNeeded(@Nullable SemVer clusterVersion, Txn request) {
         boolean alike = clusterVersion != null && !clusterVersion.isBelow(ALIKE_FROM);
         return !alike
@@ -39,7 +39,7 @@ final class TxnGuard {
         Bytes guards = new Txn(List.of(), guard(request.success()), guard(request.failure())).encoded();
         ProtoWriter guarded = new ProtoWriter(message.length() + guards.length());
         guarded.raw(message);
-        guarded.raw(guards); // messages in a row are one with the lists of both
+        guarded.raw(guards); // concatenating protobuf messages merges their repeated fields
         return guarded.take();
     }
 
@@ -51,12 +51,12 @@ final class TxnGuard {
         return reads.isEmpty() ? List.of() : List.of(new Txn(List.of(), reads, List.of()));
     }
 
-    /** The cheapest read that is refused for the same revision. */
+    /** The cheapest read that fails for the same revision. */
     private static Op look(Range range) {
         return new Range(range.key(), Bytes.EMPTY, 0, range.revision(), 0, 0, false, false, true, 0, 0, 0, 0);
     }
 
-    /** What the client is answered: the outcome without that of the guard. */
+    /** Strips the guard's result from the outcome before it is sent to the client. */
     static Outcome unguarded(Outcome outcome, Txn request) {
         if (!(outcome instanceof Outcome.Done(long revision, Bytes body))) return outcome;
         ProtoReader reader = new ProtoReader(body);

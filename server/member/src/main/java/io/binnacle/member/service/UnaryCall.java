@@ -13,8 +13,8 @@ import io.binnacle.rpc.Status;
 import java.util.function.Predicate;
 
 /**
- * A unary call: judges its message, hands it over, and stands for the transport's call meanwhile, so that its end is
- * seen and a slow one is told of. On the call's loop.
+ * Wraps the transport's unary call: validates the message, passes it to the handler, and observes completion so that
+ * slow calls can be logged. Runs on the call's event loop.
  */
 final class UnaryCall implements ForwardingCall {
 
@@ -25,7 +25,7 @@ final class UnaryCall implements ForwardingCall {
     private final Services.Unary then;
     private final long beganNanos;
     private Bytes request = Bytes.EMPTY;
-    /** The answer where it was sent in one piece. */
+    /** The response, if it was sent in one piece. */
     private Bytes response = Bytes.EMPTY;
 
     private long responseBytes;
@@ -33,7 +33,7 @@ final class UnaryCall implements ForwardingCall {
     private boolean over;
     private volatile boolean left;
 
-    /** What a call reads without the log. */
+    /** The kind of read a call performs without going through the Raft log. */
     enum Reading {
         NOTHING,
         RANGE,
@@ -54,27 +54,27 @@ final class UnaryCall implements ForwardingCall {
         return request;
     }
 
-    /** The answer; empty where there is none yet, or one that was not made as a whole. */
+    /** The response; empty if it has not been sent yet or was produced in chunks. */
     Bytes responseMessage() {
         return response;
     }
 
-    /** The length of the answer. */
+    /** The response size in bytes. */
     long responseBytes() {
         return responseBytes;
     }
 
-    /** Whether the client still waits. For any thread. */
+    /** Whether the client is still waiting. Thread-safe. */
     boolean wanted() {
         return !left;
     }
 
-    /** The call reads from now on, the wait for the others included. */
+    /** Marks the start of a read, including any wait for the read barrier. */
     void reads(Reading what) {
         reading = what;
     }
 
-    /** What the transport tells. */
+    /** The receiver for transport events. */
     CallReceiver receiver() {
         return new Receiver(this);
     }
@@ -88,7 +88,7 @@ final class UnaryCall implements ForwardingCall {
 
         @Override
         public void cancelled(Status why) {
-            // what is in the log cannot be taken back; its outcome goes to an ended call, which is without effect
+            // a proposal cannot be withdrawn; the ended call ignores its outcome
             call.left = true;
         }
     }

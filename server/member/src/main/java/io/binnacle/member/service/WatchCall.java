@@ -18,14 +18,15 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of Watch.Watch: requests in, one at a time; answers out through the stream of its loop's shard; the timers
- * of progress reports and of the watch over the leader. A half-closed call goes on until the client leaves.
+ * One Watch.Watch call. Reads requests one at a time, sends responses through a stream on its event loop's shard, and
+ * runs the timers for progress notifications and the leader check. A half-closed call continues until the client
+ * disconnects.
  */
 final class WatchCall implements CallReceiver {
 
     private static final StrictWalk WALK = Services.walk(WatchRequest.getDescriptor());
     private static final long PROGRESS_NANOS_MIN = 100_000_000;
-    /** Clients begin anew elsewhere, and go on from what they have heard. */
+    /** Makes clients reconnect elsewhere and resume from the last event they received. */
     private static final Status BROKEN = new Status(Code.UNAVAILABLE, "the member can't go on with this stream");
 
     private final Services services;
@@ -33,7 +34,7 @@ final class WatchCall implements CallReceiver {
     private final WatchStream stream;
     private final long progressNanos;
     private Loop.@Nullable Timer progressTimer;
-    /** Whether a message was asked for that has not come yet. */
+    /** Whether a message has been requested but has not arrived yet. */
     private boolean asked;
 
     WatchCall(Services services, Call call, WatchShard shard, long progressNanos, RandomGenerator random) {
@@ -41,7 +42,8 @@ final class WatchCall implements CallReceiver {
         this.call = call;
         this.stream = shard.open(new CallSink(call, this::writable), new WatchRights(services, call));
         long interval = Math.max(progressNanos, PROGRESS_NANOS_MIN);
-        this.progressNanos = interval + random.nextLong(interval / 10); // so that streams do not report in step
+        // jitter, so that streams do not report in lockstep
+        this.progressNanos = interval + random.nextLong(interval / 10);
         if (!services.admits(call)) {
             stream.close();
             return;
@@ -58,7 +60,7 @@ final class WatchCall implements CallReceiver {
             end(Services.unreadableOnStream(reason));
             return;
         }
-        services.identities().whenKnown(call, () -> request(message)); // the next message is not asked for before
+        services.identities().whenKnown(call, () -> request(message)); // the next message is not requested until then
     }
 
     private void request(Bytes message) {
@@ -108,7 +110,7 @@ final class WatchCall implements CallReceiver {
         stream.tick();
     }
 
-    /** {@code resumed} is told once the client takes more after a long answer. */
+    /** {@code resumed} runs when the client can accept more data after a large response. */
     private record CallSink(Call call, Runnable resumed) implements WatchSink {
 
         @Override

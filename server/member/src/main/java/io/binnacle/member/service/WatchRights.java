@@ -12,15 +12,15 @@ import io.binnacle.rpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the client of a watch call may watch. A new watcher is judged by the call's token. One that was let in goes on
- * for as long as the user has the right and the password that the token was given for; the token itself may have run
- * out since, as it does when nobody uses it. On the call's loop.
+ * Checks permissions for a watch call. A new watcher is authorized by the call's token. Once admitted, it continues as
+ * long as the user keeps the permission and the password the token was issued for, even if the token has expired, as
+ * idle tokens do. Runs on the call's event loop.
  */
 final class WatchRights implements WatchGate {
 
     private final Services services;
     private final Call call;
-    /** Who was let in; null while nobody had to say who they are. */
+    /** The admitted user; null until authentication has been required. */
     private @Nullable Identity known;
 
     private ByteString password = ByteString.EMPTY;
@@ -55,13 +55,13 @@ final class WatchRights implements WatchGate {
         return mayRead ? null : text(Refusal.PERMISSION_DENIED);
     }
 
-    /** The hash that a token stands for; empty for a certificate, which needs none. */
+    /** The password hash behind the token; empty for certificate authentication, which needs no password. */
     private ByteString passwordOf(AuthView auth, Identity who) {
         User user = auth.users().get(who.user());
         return user == null || Identities.tokenOf(call) == null ? ByteString.EMPTY : user.getPassword();
     }
 
-    /** Go's status type has these words, which clients compare. */
+    /** Formats the error like Go's status type, since clients match on the text. */
     private static String text(Refusal denied) {
         Status status = RefusalStatus.of(denied);
         return "rpc error: code = " + status.code().title() + " desc = " + status.message();

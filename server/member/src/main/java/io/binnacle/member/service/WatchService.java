@@ -37,17 +37,17 @@ public final class WatchService implements ApplyLoop.ChangeListener {
 
         @Override
         public void executeLater(Runnable task) {
-            var _ = loop.schedule(task, 0); // what is merely executed runs before the sockets have their turn
+            var _ = loop.schedule(task, 0); // a plain execute would run before pending socket I/O
         }
     }
 
     /**
-     * The service of a member.
+     * Creates the service for a member.
      *
-     * @param loops all loops on which calls may run
-     * @param progressNanos the time between progress reports of one watcher
-     * @param catchUpWaker wakes the agent of {@link #catchUp}
-     * @param random the source of the streams' jitter
+     * @param loops all event loops that may run calls
+     * @param progressNanos interval between a watcher's progress notifications
+     * @param catchUpWaker wakes the {@link #catchUp} agent
+     * @param random source of per-stream jitter
      */
     public WatchService(
             Services services,
@@ -64,7 +64,7 @@ public final class WatchService implements ApplyLoop.ChangeListener {
                 WatchLimits.defaults(services.maxRequestBytes() + Services.GRPC_OVERHEAD_BYTES));
     }
 
-    /** The same with other limits. */
+    /** Creates the service with custom limits. */
     public WatchService(
             Services services,
             List<? extends Loop> loops,
@@ -75,7 +75,7 @@ public final class WatchService implements ApplyLoop.ChangeListener {
         this.services = services;
         this.progressNanos = progressNanos;
         List<WatchLoop> watchLoops = new ArrayList<>();
-        List<RandomGenerator> forLoops = new ArrayList<>(); // one each, since none may be shared between threads
+        List<RandomGenerator> forLoops = new ArrayList<>(); // one per loop, since they are not thread-safe
         for (Loop loop : loops) {
             watchLoops.add(new LoopOfWatchers(loop));
             forLoops.add(random.split());
@@ -94,24 +94,27 @@ public final class WatchService implements ApplyLoop.ChangeListener {
         return List.of(new RpcMethod("etcdserverpb.Watch", "Watch", CallKind.BIDI, this::start));
     }
 
-    /** Changes that can now be read. Apply agent, once per published state; never waits. */
+    /** Publishes newly readable changes. Called by the apply agent once per published state; never blocks. */
     @Override
     public void changed(List<EventBatch> batches) {
         hub.publish(batches);
     }
 
-    /** The store was replaced by another member's: watchers read from it what they missed. Apply agent; never waits. */
+    /**
+     * Called by the apply agent when a received snapshot replaces the store, so that watchers catch up from it. Never
+     * blocks.
+     */
     @Override
     public void replaced() {
         hub.replaced();
     }
 
-    /** The agent that reads what watchers missed. */
+    /** The agent that reads missed events for lagging watchers. */
     public Agent catchUp() {
         return hub.catchUp();
     }
 
-    /** The watchers behind it, for metrics and for a store that was replaced. */
+    /** The underlying watch hub, for metrics and store replacement. */
     public WatchHub hub() {
         return hub;
     }
@@ -144,7 +147,7 @@ public final class WatchService implements ApplyLoop.ChangeListener {
 
         @Override
         public Object rights() {
-            return member.published().auth(); // made anew by each change of users, roles and the switch
+            return member.published().auth(); // replaced whenever users, roles or the enabled flag change
         }
     }
 }

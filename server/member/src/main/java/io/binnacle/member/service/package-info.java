@@ -1,9 +1,9 @@
 /**
- * One class a gRPC service: from the wire to a command or a read, and from the outcome back to the wire; admission by
- * local facts (size, quota, backlog, identity).
+ * One class per gRPC service. Each turns requests into commands or reads and outcomes into responses, with admission
+ * checks based on local state (size, quota, backlog, identity).
  *
- * <p>Everything here runs on the event loop of the call and never blocks. It is written against the ports of
- * {@code rpc}, so it knows no socket and no Netty.
+ * <p>Everything here runs on the call's event loop and never blocks. It is written against the {@code rpc} interfaces
+ * and does not depend on sockets or Netty.
  */
 @NullMarked
 package io.binnacle.member.service;

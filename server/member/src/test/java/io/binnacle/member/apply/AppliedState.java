@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The replicated state of one member on a model of the database, with the applier that changes it. */
+/** One member's replicated state on a model backend, together with its applier. */
 final class AppliedState implements ApplyEvents {
 
     static final long TTL_SECONDS_MIN = 2;
@@ -47,12 +47,12 @@ final class AppliedState implements ApplyEvents {
     private final Agent compactor;
     private long lastIndex;
 
-    /** An empty one without a limit of its size. */
+    /** Creates an empty state with no quota. */
     AppliedState() throws Exception {
         this(new ModelBackend(), -1);
     }
 
-    /** What the backend holds, with a limit in bytes. */
+    /** Restores the state from the backend, with a quota in bytes. */
     AppliedState(Backend backend, long quotaBytes) throws Exception {
         this.backend = backend;
         this.leases = Leases.restore(backend, TTL_SECONDS_MIN, new MemberCounts());
@@ -91,7 +91,7 @@ final class AppliedState implements ApplyEvents {
         return outcome;
     }
 
-    /** Applies a request that this test makes up, by nobody or a user. */
+    /** Applies a test request, anonymously or as a user. */
     Outcome apply(RaftRequest.Kind kind, com.google.protobuf.MessageLite request, Identity who) {
         return apply(kind, Bytes.of(request.toByteArray()), who);
     }
@@ -114,10 +114,10 @@ final class AppliedState implements ApplyEvents {
         return lastIndex;
     }
 
-    /** Lets a compaction that is under way remove all that it may. */
+    /** Runs a compaction in progress until it has removed everything it can. */
     void finishCompaction() throws Exception {
         for (int turn = 0; turn < 10_000; turn++) {
-            MvccView view = store.view(); // what the agent reads, as if the apply agent had published it
+            MvccView view = store.view(); // the agent's view, as if the apply agent had published it
             int work = compactor.doWork() + store.maintain();
             backend.entryApplied(lastIndex, 0);
             view.release();

@@ -169,8 +169,8 @@ class AuthStoreTest {
     }
 
     /**
-     * Intervals begin and end at keys of one or two letters. Those keys and their successors stand for all keys: any
-     * two keys without one of these between them lie in the same intervals.
+     * Interval bounds are one- or two-letter keys. Those keys and their successors represent the whole key space: any
+     * two keys not separated by one of them fall in the same intervals.
      */
     @Test
     void intervalsCoverExactlyWhatANaiveSetOfKeysCovers() {
@@ -257,7 +257,7 @@ class AuthStoreTest {
                         .build());
     }
 
-    /** A user with a role of its own for each permission. */
+    /** Adds a user with a separate role for each permission. */
     private void user(String name, Permission... permissions) {
         addUser(name);
         for (Permission permission : permissions) {

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Time is the leader's alone, existence is everybody's. */
+/** Only the leader tracks lease time; every member tracks which leases exist. */
 class LeasesTest {
 
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
@@ -53,7 +53,7 @@ class LeasesTest {
         revoke(1);
 
         assertThat(called).containsExactly("patient");
-        patient.run(); // without effect
+        patient.run(); // no effect
     }
 
     @Test

@@ -26,7 +26,7 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What log lines show of requests. */
+/** Tests how requests are rendered in log lines. */
 class MessageTextTest {
 
     private static final Put PUT = new Put(Bytes.utf8("foo"), Bytes.utf8("bar"), 0, false, false, false);

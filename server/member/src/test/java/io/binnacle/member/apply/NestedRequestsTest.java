@@ -24,7 +24,7 @@ import io.binnacle.base.Bytes;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Whatever depth another member has let into the log, this one carries it out. */
+/** A request that another member admitted to the log is applied regardless of its nesting depth. */
 class NestedRequestsTest {
 
     private static final int DEEP = 4_900;

@@ -27,7 +27,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** What others have put into log and database: odd values are lived with, damage is named. */
+/** Tests log and database contents written by others: unusual values are tolerated and corruption is reported. */
 class OddValuesTest {
 
     private final ModelBackend backend = new ModelBackend();
@@ -37,7 +37,7 @@ class OddValuesTest {
         state = new AppliedState(backend, -1);
     }
 
-    /** A message of texts that need not be UTF-8, by field number. */
+    /** Builds a message from strings keyed by field number. They need not be valid UTF-8. */
     private static Bytes message(Map<Integer, String> latin) {
         UnknownFieldSet.Builder message = UnknownFieldSet.newBuilder();
         latin.forEach((number, text) -> message.addField(
@@ -81,7 +81,7 @@ class OddValuesTest {
         Bytes role = latin("caf\u00e9");
         Bytes user = latin("u\u00fe\u00e2\u0082");
         state.apply(Kind.AUTH_ROLE_ADD, message(Map.of(1, "caf\u00e9")), Identity.NONE);
-        state.apply(Kind.AUTH_ROLE_ADD, message(Map.of(1, "caf\u00e8")), Identity.NONE); // another one
+        state.apply(Kind.AUTH_ROLE_ADD, message(Map.of(1, "caf\u00e8")), Identity.NONE); // a distinct role
         state.apply(Kind.AUTH_USER_ADD, message(Map.of(1, "u\u00fe\u00e2\u0082", 3, "\u0008\u0001")), Identity.NONE);
         for (String name : new String[] {"caf\u00e9", "caf\u00e8"}) {
             assertThat(state.apply(
@@ -117,7 +117,7 @@ class OddValuesTest {
         assertThat(Records.all(backend, Bucket.AUTH_USERS)).isEmpty();
     }
 
-    /** Go's JSON has the escape for each byte that is no UTF-8. */
+    /** Go's JSON encoder writes one escape for each invalid UTF-8 byte. */
     @Test
     void theNameOfAMemberThatIsNoUtf8IsStoredAsEtcdStoresIt() {
         backend.put(Bucket.MEMBERS, Bytes.utf8("5"), Bytes.utf8("{\"id\":5,\"peerURLs\":[]}"));
@@ -153,7 +153,7 @@ class OddValuesTest {
         assertThat(read.membership.state().clusterVersion()).isEqualTo(new SemVer(3, 5, 0));
     }
 
-    /** As Go writes it: all fields, without an envelope. */
+    /** Encodes a legacy request as Go does: all fields present, no envelope. */
     private static Bytes legacy(String method, String path, String value) {
         return Bytes.of(Request.newBuilder()
                 .setID(7)
@@ -183,7 +183,7 @@ class OddValuesTest {
     void oddRecordsOfOthersAreRead() throws Exception {
         Bytes name = latin("u\u00fe");
         backend.put(Bucket.AUTH_USERS, name, message(Map.of(1, "u\u00fe", 3, "r\u00ff")));
-        // a type and a field of another release
+        // a type and a field from another release
         backend.put(Bucket.ALARM, Bytes.of(new byte[] {8, 5, 16, 77, 32, 1}), Bytes.EMPTY);
         backend.put(Bucket.MEMBERS, Bytes.utf8("5"), Bytes.utf8("{\"id\":5,\"peerURLs\":[\"::\",\"\"],\"x\":{}}"));
         backend.put(Bucket.CLUSTER, Bytes.utf8("clusterVersion"), Bytes.utf8("three"));

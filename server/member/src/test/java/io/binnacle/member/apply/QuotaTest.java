@@ -10,7 +10,7 @@ import io.binnacle.base.Bytes;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a transaction costs is what its dearest path costs, however deeply its puts are nested. */
+/** A transaction is charged for its most expensive branch, however deeply its puts are nested. */
 class QuotaTest {
 
     private static final long LONG = 256 + 1 + 5000;

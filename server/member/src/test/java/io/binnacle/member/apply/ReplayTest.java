@@ -29,10 +29,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The logs that real etcd wrote, applied from the first entry on, lead to the databases that real etcd wrote. */
+/** Replaying real etcd's logs from the first entry produces the same databases that etcd wrote. */
 class ReplayTest {
 
-    /** Written beside the log or decided by the file. */
+    /** Keys that are written outside of log entries or determined by the file. */
     private static final Set<String> NOT_FROM_ENTRIES = Set.of("consistent_index", "term", "storageVersion");
 
     @TempDir
@@ -78,7 +78,9 @@ class ReplayTest {
         replayed++;
     }
 
-    /** Whether the log holds its entries from 1 on: not that of a member which was sent a snapshot, or that was cut. */
+    /**
+     * Whether the log holds every entry from index 1. False if the member received a snapshot or the log was truncated.
+     */
     private static boolean hasEveryEntry(Path directory) throws IOException {
         long reached = 0;
         for (JsonNode segment : SharedFolder.json(directory.resolve("wal.json"))) {
@@ -102,7 +104,8 @@ class ReplayTest {
         MvccView view = state.store.view();
         for (JsonNode hash : manifest.get("hashKV")) {
             long revision = hash.get("rev").asLong();
-            // That of the compaction itself was taken by the compaction; the recorded one by reading afterwards.
+            // The hash at the compact revision was computed by the compaction itself, whereas the recorded one came
+            // from a later read.
             if (revision == state.store.compactRevision()) continue;
             assertThat(state.store.hash(view, revision))
                     .as("%s at %d", name, revision)
@@ -139,7 +142,7 @@ class ReplayTest {
             theirs.put(pair.get(0).asText(), pair.get(1).asText("long"));
         }
         theirs.forEach((key, value) -> {
-            if (value.isEmpty()) ours.computeIfPresent(key, (same, _) -> ""); // a long value is recorded by its hash
+            if (value.isEmpty()) ours.computeIfPresent(key, (same, _) -> ""); // long values are recorded as hashes
         });
         if (bucket == Bucket.META) {
             for (String key : NOT_FROM_ENTRIES) {
@@ -186,7 +189,7 @@ class ReplayTest {
         return pairs;
     }
 
-    /** The same with printable bytes as they are, so that a difference can be read. */
+    /** The same pairs with printable bytes shown literally, to make diffs readable. */
     private static Map<String, String> readable(Map<String, String> pairs) {
         Map<String, String> readable = new TreeMap<>();
         pairs.forEach((key, value) -> readable.put(

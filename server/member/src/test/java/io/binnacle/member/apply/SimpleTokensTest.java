@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** A drawn token lives as long as it is used, on every member. */
+/** A random token stays valid on every member as long as it is in use. */
 class SimpleTokensTest {
 
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
@@ -38,7 +38,7 @@ class SimpleTokensTest {
         tokens.ttlNanos(10 * SECOND);
         String old = tokens.assign("p", 1, "alice", 0);
 
-        tokens.assign("p", 2, "bob", 11 * SECOND); // sweeps
+        tokens.assign("p", 2, "bob", 11 * SECOND); // triggers a sweep
 
         assertThat(tokens.userOf(old, 0)).isNull();
         assertThat(tokens.userOf("p.2", 12 * SECOND)).isEqualTo("bob");

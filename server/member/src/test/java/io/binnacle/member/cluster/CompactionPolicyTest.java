@@ -7,7 +7,7 @@ import io.binnacle.base.command.GoNumbers.Malformed;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Retentions mean what they mean to etcd. */
+/** Retention settings are interpreted as in etcd. */
 class CompactionPolicyTest {
 
     @Test

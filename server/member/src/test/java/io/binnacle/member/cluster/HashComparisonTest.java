@@ -10,7 +10,7 @@ import io.binnacle.member.cluster.OtherMembers.KeysHash;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A damaged member is found, and none is suspected where hashes say nothing. */
+/** A corrupted member is detected, and no member is suspected when the hashes are inconclusive. */
 class HashComparisonTest {
 
     private static final KeysHash OWN = new KeysHash(10, 77, 5, 10);

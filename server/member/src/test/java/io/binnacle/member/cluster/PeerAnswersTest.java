@@ -37,13 +37,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** A peer port answers as etcd's does, and what it answers is understood by the other side. */
+/** The peer port responds as etcd's does, and the calling side understands the responses. */
 class PeerAnswersTest {
 
-    /** Whose bodies are facts of the recorded cluster. */
+    /** Cases whose response bodies are specific to the recorded cluster. */
     private static final Set<String> OTHER_FACTS = Set.of("members", "hashkv", "hashkv-0", "hashkv-no-cluster");
 
-    private static final Pattern TTL_LEFT = Pattern.compile("\u0018.\u0004"); // of 600 s, some seconds later
+    private static final Pattern TTL_LEFT = Pattern.compile("\u0018.\u0004"); // a 600 s TTL, a few seconds later
     private static final int REVISION_ASKED = 20;
     private static final long LEASE = 119;
     private static final Bytes LEASED = Bytes.utf8("leased");
@@ -84,7 +84,7 @@ class PeerAnswersTest {
         sim.run(() -> done[0]);
     }
 
-    /** The way to this member's own port. */
+    /** Routes a call to this member's own peer port. */
     private void call(
             List<String> urls,
             String method,
@@ -127,7 +127,8 @@ class PeerAnswersTest {
     }
 
     /**
-     * What the room of raft's messages answers is its own affair; a voter's promotion is asked of another member there.
+     * Excludes the Raft paths, which the Raft transport handles, and voter promotion, which the recording requests from
+     * another member.
      */
     private static boolean isHere(JsonNode row) {
         String target = row.get("request").asText().split(" ", 3)[1];
@@ -161,7 +162,7 @@ class PeerAnswersTest {
         if (!text.equals(expected)) differing.add(name + "\n ours " + text + "\n etcd " + expected);
     }
 
-    /** A message of HTTP/1.1 as recorded, each byte a character. */
+    /** A recorded HTTP/1.1 message, one character per byte. */
     private record Http(String first, List<String> fields, Bytes body) {
         static Http parse(String text) {
             int head = text.indexOf("\r\n\r\n");
@@ -176,7 +177,7 @@ class PeerAnswersTest {
             return first.split(" ", 3)[at];
         }
 
-        /** The fields; the recorded cluster's id becomes this one's, and any other stays wrong. */
+        /** The headers, with the recorded cluster id replaced by this cluster's. Any other id stays wrong. */
         Metadata headers(long clusterId) {
             Metadata.Builder headers = Metadata.builder();
             for (String field : fields) {
@@ -245,7 +246,7 @@ class PeerAnswersTest {
 
     @Test
     void whoeverTheLeaderDoesNotKnowIsSentToIt() {
-        denied = Refusal.USER_EMPTY; // known by a certificate at the member that was asked
+        denied = Refusal.USER_EMPTY; // identified by certificate at the receiving member
         assertThat(this.<List<Member>>told(then -> others.promote(self, 1234, null, 1, then)))
                 .isEqualTo(new Reply.Refused<>(Refusal.NOT_LEADER));
         denied = Refusal.INVALID_AUTH_TOKEN;

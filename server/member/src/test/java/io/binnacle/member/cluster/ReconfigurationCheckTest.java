@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Members come and go only where a quorum is kept. */
+/** Members can be added or removed only if quorum is preserved. */
 class ReconfigurationCheckTest {
 
     private static final long SELF = 1;
@@ -30,7 +30,7 @@ class ReconfigurationCheckTest {
         active.put(id, since);
     }
 
-    /** So many voters, all started and connected for long. */
+    /** Adds the given number of voters, all started and connected for a long time. */
     private void voters(int count) {
         for (long id = SELF; id < SELF + count; id++) member(id, false, true, LONG_AGO);
     }

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The cluster version follows the oldest member upwards, and goes down only when asked. */
+/** The cluster version rises with the lowest member version, and drops only on request. */
 class VersionRulesTest {
 
     private static final Downgrade NONE = new Downgrade(false, "");

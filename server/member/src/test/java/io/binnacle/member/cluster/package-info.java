@@ -1,4 +1,4 @@
-/** Tests of a member's duties toward its cluster. */
+/** Tests for a member's cluster duties. */
 @NullMarked
 package io.binnacle.member.cluster;
 

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Entries that change nothing, as the question for the alarms is one, count like all others. */
+/** Entries that change nothing, such as alarm queries, count like any other entry. */
 class AlarmListTest {
 
     private static final int QUESTIONS = 60;

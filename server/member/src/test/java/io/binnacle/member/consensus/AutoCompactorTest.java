@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** Members compact by themselves at etcd's times, on virtual time. */
+/** Members auto-compact on etcd's schedule. Runs on virtual time. */
 class AutoCompactorTest {
 
     private static final long SEED = Long.getLong("test.seed", 20_261_121L);
@@ -56,7 +56,7 @@ class AutoCompactorTest {
         for (long left = millis; left > 0; left -= 100_000) group.pass(Math.min(left, 100_000));
     }
 
-    /** Puts a key, and what the store's revision is then. */
+    /** Puts a key and returns the resulting store revision. */
     private long put() {
         SimGroup.Put put = group.awaitLeader().put("k", "v");
         group.until("a put", put::succeeded);

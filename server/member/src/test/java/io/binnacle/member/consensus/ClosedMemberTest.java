@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Who still reads while a member ends must not hold up its end. */
+/** Reads during shutdown must not keep a member from stopping. */
 class ClosedMemberTest {
 
     @Test
@@ -20,7 +20,7 @@ class ClosedMemberTest {
         SimMember life = new SimMember(new Random(1), new SimTime());
         LocalMember member = life.start(disk, SimMember.setup(10_000));
 
-        life.endAgents(); // whose last turns may take long
+        life.endAgents(); // their final turns may take a long time
         assertRefused(member);
         member.close();
         assertRefused(member);

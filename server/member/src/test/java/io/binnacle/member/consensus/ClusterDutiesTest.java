@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** Three members agree on a version and find the one among them whose keys are damaged. */
+/** Three members agree on a version and detect which of them has corrupted keys. */
 class ClusterDutiesTest {
 
     private static final long SEED = Long.getLong("test.seed", 20_261_121L);
@@ -43,7 +43,7 @@ class ClusterDutiesTest {
     private final SimGroup group = new SimGroup(SEED);
     private final Direct others = new Direct();
 
-    /** The members ask each other in the process; what they say can be bent. */
+    /** In-process calls between members, with responses that the test can alter. */
     private final class Direct implements OtherMembers {
         final Map<Long, String> versions = new HashMap<>();
         final Set<Long> silent = new HashSet<>();
@@ -186,7 +186,7 @@ class ClusterDutiesTest {
 
     @Test
     void oldMembersHoldTheVersionDownUntilTheyAreNew() throws Exception {
-        for (String name : List.of("m1", "m2", "m3")) { // whoever leads knows better of itself
+        for (String name : List.of("m1", "m2", "m3")) { // the leader still knows its own real version
             others.versions.put(MemberIds.member(List.of(SimGroup.url(name)), "etcd-cluster"), "3.6.16");
         }
         found(0, 0);

@@ -9,9 +9,9 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * A commit index alone is not synced, so after a loss of power the database may hold an entry that the log does not
- * know to be committed. A leader of two that is in this state could neither commit without the other member nor send it
- * a snapshot.
+ * A commit index change alone is not synced, so after a power loss the database may contain an entry that the log does
+ * not record as committed. In that state, the leader of a two-member cluster could neither commit without the other
+ * member nor send it a snapshot.
  */
 class CommitOfTheDatabaseTest {
 

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * A member whose log was damaged after it had been synced: it says so, and whoever mends the damage finds everything as
- * it was.
+ * A member whose log was corrupted after being synced reports the corruption, and everything is intact once it is
+ * repaired.
  */
 class DamagedLogTest {
 

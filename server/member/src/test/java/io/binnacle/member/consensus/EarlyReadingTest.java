@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is read of databases that may or may not be taken over. The work runs when it is told to. */
+/**
+ * Tests reading databases ahead of time, before it is known whether they will be installed. Background work runs only
+ * when the test triggers it.
+ */
 class EarlyReadingTest {
 
     private final Path folder;
@@ -52,7 +55,7 @@ class EarlyReadingTest {
         return BoltBackend.open(world.disk(), file, world.backend(), world.clock(), () -> {});
     }
 
-    /** A database as of an entry. */
+    /** Creates a database as of the given entry. */
     private Path database(String name, long index) throws Exception {
         Path file = folder.resolve(name);
         try (BoltBackend made = open(file)) {
@@ -112,7 +115,7 @@ class EarlyReadingTest {
         Path second = database("tmp2", 8);
         early.begin(8, second); // a newer one
         assertThat(free(first)).isTrue();
-        early.reached(8); // while it is still to be read
+        early.reached(8); // before it has been read
         work();
         assertThat(free(second)).isTrue();
         early.begin(8, second);
@@ -146,7 +149,7 @@ class EarlyReadingTest {
         Path renamed = folder.resolve("tmp2");
         work();
         early.take(7, taken::add);
-        early.begin(9, renamed); // it has its name already
+        early.begin(9, renamed); // already renamed
         work();
         early.take(9, taken::add);
         assertThat(taken).containsExactly(null, null);

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Each call is answered once, however it ends, and then nothing is kept of it. */
+/** Each call gets exactly one response, whatever its outcome, and leaves no state behind. */
 class EveryCallTest {
 
     private static final int ROUNDS = Integer.getInteger("test.count", 40);
@@ -68,7 +68,7 @@ class EveryCallTest {
         heal();
 
         group.until("all are answered", () -> calls.stream().allMatch(call -> call.answers > 0));
-        group.pass(TimeUnit.SECONDS.toMillis(8)); // what was answered is kept for its deadline at most
+        group.pass(TimeUnit.SECONDS.toMillis(8)); // completed calls are retained until their deadline at most
 
         assertThat(calls)
                 .as("seed %d", seed)

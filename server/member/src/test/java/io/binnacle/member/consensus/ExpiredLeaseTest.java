@@ -28,14 +28,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** A lease that has expired can't be revoked while a damaged database forbids writes. */
+/** An expired lease cannot be revoked while database corruption blocks writes. */
 class ExpiredLeaseTest {
 
     private final SimTime time = new SimTime();
     private final SimMember life = new SimMember(new Random(1), time);
     private final TurnLoop loop = new TurnLoop();
 
-    /** A loop whose tasks and timers run in its turns. */
+    /** A loop that runs its tasks and timers when given a turn. */
     private final class TurnLoop implements Loop {
         private record Due(Runnable task, long nanos) {}
 
@@ -82,7 +82,7 @@ class ExpiredLeaseTest {
         }
     }
 
-    /** The other members of a cluster of one. */
+    /** A stub for the nonexistent peers of a single-member cluster. */
     private static final class Nobody implements OtherMembers {
 
         @Override

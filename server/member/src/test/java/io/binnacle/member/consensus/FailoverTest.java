@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** How long a cluster is without a leader after it died. */
+/** Tests how long a cluster stays leaderless after its leader dies. */
 class FailoverTest {
 
     private static final long SEED = Long.getLong("test.seed", 20_261_220L);
     private static final int KILLS = Integer.getInteger("test.count", 500);
-    /** One and a half election timeouts of a second. */
+    /** 1.5 times the one-second election timeout. */
     private static final long MOST_NANOS = TimeUnit.MILLISECONDS.toNanos(1500);
 
     @Test

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Members of a group, whole but for sockets, agree on everything whatever befalls them. */
+/** A group's members, complete except for sockets, stay in agreement under any fault. */
 class GroupTest {
 
     private final long seed = Long.getLong("test.seed", System.nanoTime() & 0xFFFFFF);
@@ -93,7 +93,7 @@ class GroupTest {
                 .isEqualTo("v3");
         held.kv().release();
 
-        putEach(10); // and it goes on from there
+        putEach(10); // and it continues from there
         group.settle();
         away.crash(true);
         away.start();
@@ -101,7 +101,7 @@ class GroupTest {
         assertEqual();
     }
 
-    /** What it says of itself to the others may come back to it only as a part of the database that it receives. */
+    /** The attributes that the member publishes may come back to it only as part of the database it receives. */
     @Test
     void aMemberThatWasAwayForLongServesAsSoonAsItHasTheDatabase() throws Exception {
         group.found("m1", "m2", "m3");
@@ -110,7 +110,7 @@ class GroupTest {
             SimGroup.Node away = follower();
             away.crash(false);
             for (int at = 0; at < 20; at++) putAll(group.awaitLeader(), 10, "r" + round);
-            group.pass(31_000); // the last round's log is kept for so long
+            group.pass(31_000); // outlasts retention of the previous round's log
             putAll(group.awaitLeader(), 10, "last");
             long beganNanos = group.time.nanos();
             away.start();
@@ -124,7 +124,7 @@ class GroupTest {
         assertThat(group.network.snapshots()).isGreaterThan(10);
     }
 
-    /** Such a leader is still heard, so what the others forward to it is lost until its time is over. */
+    /** Such a leader's messages still arrive, so anything the others forward to it is lost until it times out. */
     @Test
     void aMemberThatStartsUnderALeaderThatHearsNobodyServesAsSoonAsThereIsAnother() throws Exception {
         group.found("m1", "m2", "m3");
@@ -172,7 +172,7 @@ class GroupTest {
             writeSome(written, round);
             group.pass(group.random.nextInt(400));
             victim.crash(group.random.nextBoolean());
-            if (group.random.nextInt(4) == 0) { // the whole room
+            if (group.random.nextInt(4) == 0) { // all members lose power
                 for (SimGroup.Node other : group.running()) other.crash(true);
             }
             writeSome(written, 100 + round);
@@ -427,7 +427,7 @@ class GroupTest {
         assertThat(puts).allMatch(SimGroup.Put::succeeded);
     }
 
-    /** Puts through all members in turn; a forwarded one may be lost on the way, and is then put again. */
+    /** Puts through each member in turn. A forwarded put may be lost in transit and is then retried. */
     private void putEach(int count) {
         List<SimGroup.Node> nodes = group.running();
         for (int at = 0; at < count; at++) {
@@ -437,7 +437,7 @@ class GroupTest {
                 put = node.put("k" + at, "v" + at);
                 group.until("put answered", put::done);
                 if (put.succeeded()) break;
-                group.pass(20); // an old leader that hands over refuses at once, until it hears of the new one
+                group.pass(20); // an outgoing leader rejects at once until it learns of the new one
             }
         }
     }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** A member that is sent a snapshot finds what came after it in the leader's log. */
+/** The leader's log retains the entries that follow a snapshot sent to a member. */
 class KeptLogTest {
 
     private final long seed = Long.getLong("test.seed", System.nanoTime() & 0xFFFFFF);

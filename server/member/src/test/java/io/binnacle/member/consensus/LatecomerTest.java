@@ -24,7 +24,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** A leader keeps its log for a member that goes on from a snapshot, as long as that makes sense. */
+/** A leader retains its log for a member catching up from a snapshot, for as long as that is worthwhile. */
 class LatecomerTest {
 
     private static final long LATE = 2;
@@ -89,7 +89,7 @@ class LatecomerTest {
     void norBeyondWhatAnotherSnapshotWouldTake() {
         kept.wanted(LATE);
         KeptLog.Latecomer latecomer = kept.sending(LATE, 10_000);
-        write(600); // of 100 bytes and more
+        write(600); // at least 100 bytes each
         kept.trim();
         assertThat(latecomer.outgrown()).isFalse();
         assertThat(kept.firstIndex()).isEqualTo(2);

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A learner gets a vote by its promotion and by nothing else, and keeps it. */
+/** A learner becomes a voter only through promotion, and then stays one. */
 class LearnersTest {
 
     private static final long ID = 0x4444;
@@ -47,12 +47,12 @@ class LearnersTest {
         return joined;
     }
 
-    /** etcd 21736. */
+    /** Updating a learner's peer URLs must not promote it, a problem reported against etcd. */
     @Test
     void oneThatMovesStaysALearner() throws Exception {
         SimGroup.Node joined = join("m1", "m2", "m3");
 
-        // as a request to move it is written
+        // as encoded by a member update request
         Member moved = new Member(ID, List.of("http://127.0.0.1:9999"), false, "", List.of());
         assertThat(group.change(group.awaitLeader(), ConfChangeType.UPDATE_NODE, ID, moved.toJson()))
                 .isInstanceOf(Outcome.Done.class);
@@ -68,7 +68,7 @@ class LearnersTest {
         assertThat(group.describe(joined).name()).isEqualTo("m9");
     }
 
-    /** etcd 20896 and 12288. */
+    /** Forcing a new cluster must also remove learners, a problem reported against etcd. */
     @Test
     void aMemberThatIsForcedToBeAloneDropsThemToo() throws Exception {
         join("m1", "m2", "m3");
@@ -89,7 +89,7 @@ class LearnersTest {
         assertThat(put.succeeded()).isTrue();
     }
 
-    /** Releases of etcd 3.5 did not always store a promotion in the database. */
+    /** etcd 3.5 releases did not always persist a promotion in the database. */
     @Test
     void whoseDatabaseNeverLearntOfThePromotionCountsItsVoteByTheLog() throws Exception {
         for (long snapshotCount : new long[] {1, 10_000}) {

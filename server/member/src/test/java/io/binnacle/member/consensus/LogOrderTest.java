@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** A new member writes the log that a new member of etcd writes. */
+/** A new member writes the same log as a new etcd member. */
 class LogOrderTest {
 
     private record Raw(int type, long crc, Bytes data) {}
@@ -34,7 +34,7 @@ class LogOrderTest {
         List<String> order = new ArrayList<>();
         for (Raw record : records(disk)) order.add(describe(record));
 
-        // Two commits may be noted at once; the rest is fixed.
+        // Two commits may be recorded together; everything else is deterministic.
         assertThat(order.subList(0, 8))
                 .containsExactly(
                         "crc",
@@ -58,7 +58,7 @@ class LogOrderTest {
                         SharedFolder.file("golden/etcd/data/empty-3.7.1-clean").resolve("wal.json"))
                 .get(0)
                 .get("records");
-        for (int at = 0; at < 7; at++) { // up to the empty entry of the first term; what follows carries request ids
+        for (int at = 0; at < 7; at++) { // up to the first term's empty entry; later ones carry request ids
             JsonNode record = theirs.get(at);
             assertThat(ours.get(at).crc())
                     .as("crc of %s", record)
@@ -78,7 +78,7 @@ class LogOrderTest {
         // as the process would
         member.proposals().propose(Kind.CLUSTER_VERSION_SET, version, Identity.NONE, outcome -> {});
         life.run(() -> member.published().appliedIndex() == 4);
-        for (int turn = 0; turn < 200; turn++) life.turn(); // the commit index is noted by another agent
+        for (int turn = 0; turn < 200; turn++) life.turn(); // another agent records the commit index
         life.stop();
         return disk;
     }
@@ -102,7 +102,7 @@ class LogOrderTest {
         };
     }
 
-    /** Frames: length, the record's fields, padding. */
+    /** Parses the log's frames: length, record fields, padding. */
     private static List<Raw> records(SimDisk disk) throws Exception {
         byte[] bytes = new byte[1 << 16];
         Path segment = SimMember.DATA.resolve("member/wal/0000000000000000-0000000000000000.wal");

@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** A change of the membership is answered whatever becomes of it, and holds up nothing else. */
+/** A membership change gets a response whatever its outcome, and blocks nothing else. */
 class MemberChangesTest {
 
     private static final long REQUEST_NANOS = TimeUnit.SECONDS.toNanos(7);
-    /** What a caller waits that names no deadline. */
+    /** How long a caller without a deadline waits. */
     private static final long HOUR_NANOS = TimeUnit.HOURS.toNanos(1);
 
     private final long seed = Long.getLong("test.seed", System.nanoTime() & 0xFFFFFF);
@@ -154,7 +154,7 @@ class MemberChangesTest {
         return leader;
     }
 
-    /** Gives the member the peer URL that it has. */
+    /** Updates the member with its existing peer URL. */
     private void update(SimGroup.Node node, long patienceNanos) {
         Member self = group.describe(node);
         node.member()

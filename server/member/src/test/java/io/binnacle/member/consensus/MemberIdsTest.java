@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Ids are those that etcd makes, and request ids never come twice. */
+/** Ids match those etcd generates, and request ids never repeat. */
 class MemberIdsTest {
 
     @Test

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Each waiting call is answered once, by whoever takes it out first. */
+/** Each pending call is completed exactly once, by whichever caller removes it first. */
 class PendingCallsTest {
 
     private final PendingCalls pending = new PendingCalls();
@@ -53,7 +53,7 @@ class PendingCallsTest {
 
     @Test
     void expiryGoesByTheMonotonicClockAlsoWhereItWraps() {
-        add(1, Long.MIN_VALUE + 5); // later than the largest number
+        add(1, Long.MIN_VALUE + 5); // wrapped around, so later than the maximum value
         pending.expire(Long.MAX_VALUE, _ -> Refusal.TIMEOUT);
         assertThat(answered).isEmpty();
         pending.expire(Long.MIN_VALUE + 5, _ -> Refusal.TIMEOUT);

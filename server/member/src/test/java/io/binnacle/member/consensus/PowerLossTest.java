@@ -26,22 +26,19 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/**
- * A member that loses its power, or the last free block of its disk, at any moment still has all that it has
- * acknowledged.
- */
+/** A member that loses power or runs out of disk space at any moment retains everything it acknowledged. */
 class PowerLossTest {
 
     private static final int WORLDS = Integer.getInteger("test.count", 12);
     private static final int LIVES = 12;
 
-    /** An acknowledged change of a key; no value is a deletion. */
+    /** An acknowledged change to a key; a null value means a deletion. */
     private record Acknowledged(String key, @Nullable String value) {}
 
-    /** One disk with all the lives of its member. */
+    /** One disk and all runs of the member on it. */
     private static final class World {
         final long seed;
-        /** What befalls the member: its disk is full from some operation on, or its power goes. */
+        /** The fault to inject: true if the disk is full from some operation on, false for a power loss. */
         final boolean fills;
 
         final Random random;
@@ -107,7 +104,7 @@ class PowerLossTest {
             };
         }
 
-        /** Whether the member says what happened to it. */
+        /** Whether the member's failure reports the injected fault. */
         private boolean isFault(@Nullable Throwable failed) {
             return fills ? says(failed, "No space left on device") : isPowerLoss(failed);
         }
@@ -183,7 +180,7 @@ class PowerLossTest {
                     assertThat(view.revision()).as("seed %d", seed).isGreaterThanOrEqualTo(byRevision.lastKey());
                 }
                 byRevision.tailMap(from, true).forEach((revision, change) -> check(view, revision, change));
-                byRevision.headMap(from, false).clear(); // nobody can read them any more
+                byRevision.headMap(from, false).clear(); // no longer readable
             } finally {
                 now.kv().release();
             }

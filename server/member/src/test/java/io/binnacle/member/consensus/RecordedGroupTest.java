@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Directories of real etcd's members, without their peers. */
+/** Tests data directories of real etcd members, without their peers. */
 class RecordedGroupTest {
 
     @TempDir

@@ -45,7 +45,9 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Whole members on simulated disks, clocks and network, in one thread; the same seed leads the same lives. */
+/**
+ * Runs complete members in one thread on simulated disks, clocks and network. The same seed reproduces the same run.
+ */
 final class SimGroup {
 
     private static final long STEPS_MAX = 3_000_000;
@@ -56,9 +58,9 @@ final class SimGroup {
     final SimScheduler scheduler;
     final SimNetwork network;
     final Map<String, Node> nodes = new LinkedHashMap<>();
-    /** Makes further agents of the core of each member that starts. */
+    /** Creates additional core agents for each member that starts. */
     Function<LocalMember, List<Agent>> duties = made -> List.of();
-    /** How the logs of members are written that start from now on. */
+    /** The log configuration for subsequently started members. */
     WalConfig log = WalConfig.DEFAULT;
 
     private final long seed;
@@ -77,7 +79,7 @@ final class SimGroup {
         return text.toString();
     }
 
-    /** A waker whose target comes later. */
+    /** A waker whose target is set later. */
     private static final class Late implements Waker {
         @Nullable
         Waker target;
@@ -88,7 +90,7 @@ final class SimGroup {
         }
     }
 
-    /** One member's disk and what lives on it. */
+    /** One member's disk and the process running on it. */
     final class Node {
         final String name;
         final SimDisk disk = new SimDisk(new Random(random.nextLong()));
@@ -100,7 +102,7 @@ final class SimGroup {
 
         boolean removed;
         List<Agent> agents = List.of();
-        /** How often its state was replaced by a received one. */
+        /** How many times its state was replaced by a received snapshot. */
         int replaced;
 
         Node(String name, MemberSetup setup) throws IOException {
@@ -193,7 +195,7 @@ final class SimGroup {
             };
         }
 
-        /** Ends as a process that is killed, or whose machine loses its power. */
+        /** Simulates a killed process or a power loss. */
         void crash(boolean powerLoss) {
             network.down(member().id());
             for (SimScheduler.Handle handle : handles) handle.remove();
@@ -206,7 +208,7 @@ final class SimGroup {
             member = null;
         }
 
-        /** Ends as a process that was asked to. */
+        /** Shuts down gracefully. */
         void stop() throws Exception {
             LocalMember ends = member();
             network.down(ends.id());
@@ -217,7 +219,7 @@ final class SimGroup {
             member = null;
         }
 
-        /** Lets the database be written or not. */
+        /** Stalls or resumes database commits. */
         void stallCommits(boolean stall) {
             handles.get(1).stall(stall);
         }
@@ -305,7 +307,7 @@ final class SimGroup {
         Refusal refusal;
     }
 
-    /** A member to be: it has an empty disk. */
+    /** Creates a prospective member with an empty disk. */
     Node newcomer(String name, List<String> cluster) throws IOException {
         Node node = new Node(name, setup(name, cluster, true));
         nodes.put(name, node);
@@ -320,7 +322,7 @@ final class SimGroup {
         return outcomes.getFirst();
     }
 
-    /** The cluster as a member answers for it. */
+    /** The cluster as reported by the given member. */
     static RemoteCluster remote(Node node) {
         return new RemoteCluster() {
             @Override
@@ -374,7 +376,7 @@ final class SimGroup {
                 256L << 20);
     }
 
-    /** Makes founders of these names and starts them. */
+    /** Creates and starts founding members with these names. */
     void found(String... names) throws Exception {
         found(UnaryOperator.identity(), names);
     }
@@ -397,7 +399,7 @@ final class SimGroup {
         return nodes.values().stream().filter(node -> node.member != null).toList();
     }
 
-    /** The node that leads in the highest term, null if there is none. */
+    /** The leader with the highest term, or null if there is no leader. */
     @Nullable
     Node leader() {
         Node leader = null;
@@ -442,8 +444,8 @@ final class SimGroup {
     }
 
     /**
-     * Waits until everybody has applied all that anybody has committed, what was acknowledged before all members lost
-     * their power included: a leader knows that it is committed once an entry of its own term is.
+     * Waits until every member has applied everything that any member committed. This includes writes acknowledged
+     * before a cluster-wide power loss, which a leader knows to be committed once it commits an entry in its own term.
      */
     void settle() {
         until("all settled", () -> {

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** One life of a whole member on simulated disk and time; this thread gives turns to its agents, as chance has it. */
+/** One run of a complete member on a simulated disk and clock. The calling thread runs its agents in random order. */
 public final class SimMember {
 
     static final Path DATA = Path.of("/d/data");
@@ -33,7 +33,7 @@ public final class SimMember {
     private @Nullable Agent stalled;
     private long turns;
 
-    /** On these; nothing is started yet. */
+    /** Uses the given randomness and time source. Starts nothing yet. */
     public SimMember(Random random, SimTime time) {
         this.random = random;
         this.time = time;
@@ -43,7 +43,7 @@ public final class SimMember {
         return setup(snapshotCount, -1);
     }
 
-    /** With a limit of the database in bytes. */
+    /** A setup with a database quota in bytes. */
     public static MemberSetup setup(long snapshotCount, long quotaBytes) {
         List<String> peers = List.of(PEER_URL);
         return new MemberSetup(
@@ -80,7 +80,7 @@ public final class SimMember {
         return made;
     }
 
-    /** The member as its directory has it, before any agent's first turn. */
+    /** Opens the member from its directory without running any agent. */
     LocalMember open(SimDisk disk, MemberSetup setup) throws StartError, IOException {
         SimClock clock = new SimClock(time, 1_700_000_000_000L + time.nanos() / 1_000_000);
         BackendConfig backend = BackendConfig.defaults(() -> {}, () -> {}, fatal::add)
@@ -105,12 +105,12 @@ public final class SimMember {
         return made;
     }
 
-    /** Gives turns to another agent from now on. */
+    /** Adds another agent to be scheduled. */
     public void add(Agent agent) {
         agents.add(agent);
     }
 
-    /** An agent could not go on: what a process ends with. */
+    /** A fatal agent failure, which would terminate a real process. */
     public static final class Failed extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -119,7 +119,7 @@ public final class SimMember {
         }
     }
 
-    /** Gives turns until the condition holds. */
+    /** Runs the agents until the condition holds. */
     public void run(BooleanSupplier done) throws Failed {
         for (int idle = 0; !done.getAsBoolean(); idle++) {
             if (idle > 500_000) throw stuck();
@@ -138,13 +138,13 @@ public final class SimMember {
                 + stuck.consensus().leadership());
     }
 
-    /** Gives an agent no turns from now on, as if its thread hung in a system call; null lets all run again. */
+    /** Stops scheduling an agent, as if its thread hung in a system call. Pass null to let all agents run again. */
     void stall(@Nullable Agent agent) {
         stalled = agent;
     }
 
     /** One turn of one agent. */
-    @SuppressWarnings("ReferenceEquality") // agents are who they are
+    @SuppressWarnings("ReferenceEquality") // agents are compared by identity
     void turn() throws Failed {
         turns++;
         time.advance(random.nextInt(20) == 0 ? 10 * TURN_NANOS : random.nextLong(TURN_NANOS));
@@ -152,19 +152,19 @@ public final class SimMember {
         if (agent == stalled) return;
         try {
             agent.doWork();
-        } catch (Exception failed) { // whatever it is, a real member ends with it
+        } catch (Exception failed) { // any exception would crash a real member
             throw new Failed(failed);
         }
         if (!fatal.isEmpty()) throw new Failed(fatal.getFirst());
     }
 
-    /** Ends as a process that was asked to. */
+    /** Shuts down gracefully. */
     void stop() throws Exception {
         endAgents();
         if (member != null) member.close();
     }
 
-    /** The first part of that. */
+    /** Closes the agents, the first step of a graceful shutdown. */
     void endAgents() throws Exception {
         for (Agent agent : agents) agent.onClose();
     }

@@ -11,14 +11,14 @@ import java.util.function.BiPredicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Carries messages between the members of a simulated group: late, twice, in another order, or not at all. */
+/** Carries messages between the members of a simulated group, and may delay, duplicate, reorder or drop them. */
 final class SimNetwork {
 
-    /** Where a member's messages arrive; it may be gone. */
+    /** A member's receiving endpoint. The member may be down. */
     interface Port {
         TransportInbox inbox();
 
-        /** Puts a received database where the member looks for it; false if its disk refuses. */
+        /** Stores a received database where the member expects it; false on a disk error. */
         boolean store(long index, byte[] database);
     }
 
@@ -28,7 +28,7 @@ final class SimNetwork {
     private final RandomGenerator random;
     private final Map<Long, Port> ports = new HashMap<>();
     private final Map<Long, Map<Long, Long>> since = new HashMap<>();
-    /** Whether messages from the first to the second are lost. */
+    /** Whether messages from the first member to the second are dropped. */
     private BiPredicate<Long, Long> cut = (from, to) -> false;
 
     private boolean inOrder;
@@ -43,23 +43,23 @@ final class SimNetwork {
         this.random = random;
     }
 
-    /** How many of all messages are lost, and how many come twice. */
+    /** Sets the fractions of messages that are dropped and duplicated. */
     void faults(double lost, double doubled) {
         this.loss = lost;
         this.twice = doubled;
     }
 
-    /** From now on nothing overtakes anything, as on one connection. */
+    /** Delivers subsequent messages in order, as on a single connection. */
     void inOrder() {
         inOrder = true;
     }
 
-    /** So long a snapshot is on its way from now on. */
+    /** Sets the transfer time for subsequent snapshots. */
     void snapshotsTake(long nanos) {
         snapshotNanos = nanos;
     }
 
-    /** Loses what this says, until told otherwise. */
+    /** Drops messages that match the predicate until it is replaced. */
     void cut(BiPredicate<Long, Long> lost) {
         this.cut = lost;
         since.clear();
@@ -79,12 +79,12 @@ final class SimNetwork {
         since.clear();
     }
 
-    /** Snapshots that arrived. */
+    /** The number of snapshots delivered. */
     long snapshots() {
         return snapshots;
     }
 
-    /** Requests for votes that have left a member. */
+    /** The number of vote requests sent. */
     long voteRequests() {
         return voteRequests;
     }
@@ -159,7 +159,7 @@ final class SimNetwork {
 
             @Override
             public void updatePeer(long id, List<String> peerUrls) {
-                // members are reached by their ids
+                // members are addressed by id
             }
 
             @Override
@@ -182,7 +182,7 @@ final class SimNetwork {
         };
     }
 
-    /** Who is there, or null. */
+    /** The member's port, or null. */
     @Nullable
     Port port(long id) {
         return ports.get(id);

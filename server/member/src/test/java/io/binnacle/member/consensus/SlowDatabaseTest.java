@@ -17,7 +17,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** A database disk that hangs in a sync holds up writers, in bounded memory, and nobody else. */
+/** A hung sync on the database disk blocks only writers, and memory use stays bounded. */
 class SlowDatabaseTest {
 
     private static final long HANG_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -46,7 +46,7 @@ class SlowDatabaseTest {
         for (long end = time.nanos() + HANG_NANOS; time.nanos() < end; reads++) {
             offer(member);
             life.turn();
-            read(member); // answered on the spot, whatever writers wait for
+            read(member); // served immediately even while writers are blocked
             assertThat(member.consensus().readsLocally()).isTrue();
             assertThat(member.backend().uncommittedBytes()).isLessThan(2 * UNCOMMITTED_BYTES_MAX);
         }
@@ -83,7 +83,7 @@ class SlowDatabaseTest {
                 .setKey(ByteString.copyFromUtf8("k" + random.nextInt(20)))
                 .setValue(ByteString.copyFrom(new byte[VALUE_BYTES]))
                 .build();
-        // No deadline of a client's: what is proposed waits for apply.
+        // No client deadline, so proposals wait until they are applied.
         member.proposals().propose(Kind.PUT, Bytes.of(put.toByteArray()), Identity.NONE, outcome -> {
             waiting--;
             switch (outcome) {

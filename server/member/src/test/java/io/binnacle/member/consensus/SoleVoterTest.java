@@ -12,10 +12,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
-/**
- * A sole voter reads without asking anybody; where another member was or is there, that one may have answered for a
- * write before.
- */
+/** A sole voter serves reads locally, but another current or former member may already have acknowledged a write. */
 class SoleVoterTest {
 
     private final long seed = Long.getLong("test.seed", System.nanoTime() & 0xFFFFFF);
@@ -40,7 +37,8 @@ class SoleVoterTest {
 
         Consensus old = leaves.member().consensus();
         long last = old.raft().lastIndex();
-        // Its removal enters the log under its own lead, as where the other could not take the lead in time.
+        // The member appends its own removal while still leader, as happens when the other member cannot take over in
+        // time.
         old.execute(() -> old.raft().proposeConfChange(new ConfChange(77, true, ConfChangeType.REMOVE_NODE, id, null)));
         leaves.member().wakeCore();
         group.until("its removal is in the log", () -> old.raft().lastIndex() > last);
@@ -95,7 +93,7 @@ class SoleVoterTest {
         assertThat(read.value).isEqualTo("new");
     }
 
-    /** Lets all go on but the apply loop of one member, whose core is left stalled. */
+    /** Runs everything except one member's apply loop, and leaves that member's core stalled. */
     private void withoutApply(SimGroup.Node node, String what, BooleanSupplier done) {
         node.handles.getFirst().stall(true);
         List<Agent> agents = node.member().coreAgents();

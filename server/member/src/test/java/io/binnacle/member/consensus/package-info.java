@@ -1,4 +1,4 @@
-/** Tests of this package. */
+/** Tests for this package. */
 @NullMarked
 package io.binnacle.member.consensus;
 

@@ -10,7 +10,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Passes connections on, each until a random number of bytes has gone through it; then both ends are reset. */
+/** Forwards each connection until a random number of bytes has passed, then resets both ends. */
 final class CuttingProxy implements AutoCloseable {
 
     final AtomicInteger cuts = new AtomicInteger();
@@ -30,7 +30,7 @@ final class CuttingProxy implements AutoCloseable {
         return "http://127.0.0.1:" + listener.getLocalPort();
     }
 
-    /** From now on nothing is cut. */
+    /** Stops cutting connections. */
     void calm() {
         cutting = false;
     }
@@ -44,7 +44,7 @@ final class CuttingProxy implements AutoCloseable {
                 pass(near, far, budget);
                 pass(far, near, budget);
             } catch (IOException over) {
-                // The proxy is closed, or its target is for now: the next one is tried.
+                // The proxy is closed or its target is temporarily down; move on to the next connection.
             }
         }
     }
@@ -66,7 +66,7 @@ final class CuttingProxy implements AutoCloseable {
                     to.getOutputStream().write(buffer, 0, read);
                 }
             } catch (IOException ended) {
-                return; // by one of the ends
+                return; // closed by either end
             } finally {
                 open.remove(from);
             }

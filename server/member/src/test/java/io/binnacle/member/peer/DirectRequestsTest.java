@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Good and bad requests that were put to a real member, answered alike. */
+/** Valid and invalid requests recorded against a real member get the same responses. */
 class DirectRequestsTest {
 
     private static final long LOCAL = 0x2e3c07620383e22fL;
@@ -43,7 +43,7 @@ class DirectRequestsTest {
                     "X-Server-Version", (_, version) -> version.equals("3.7.1") ? SemVer.SERVER.toString() : version);
             String body = parts[1];
             if ("chunked".equals(headers.remove("Transfer-Encoding"))) {
-                // etcd breaks such an answer off; here it is whole.
+                // etcd cuts this response short; Binnacle completes it.
                 body = body.split("\r\n", -1)[1];
                 headers.put("Content-Length", Integer.toString(body.length()));
             }

@@ -89,7 +89,7 @@ class PeerRequestsTest {
 
     @Test
     void whatIsAskedIsAnswered() {
-        for (String method : List.of("GET", "POST")) { // members ask for hashes with a body in a GET
+        for (String method : List.of("GET", "POST")) { // members request hashes with a GET that has a body
             PeerAnswer.Answered answer =
                     (PeerAnswer.Answered) ask(List.of(here()), method, "/echo?a=b", Bytes.utf8("{}"), 5000);
             assertThat(answer.status()).isEqualTo(200);

@@ -27,8 +27,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members that talk over real sockets of loopback. */
-@SuppressWarnings("StringConcatToTextBlock") // the ends of lines matter here, and differ from a text block's
+/** Tests members that communicate over real loopback sockets. */
+@SuppressWarnings("StringConcatToTextBlock") // line endings matter here and differ from a text block's
 class RaftTransportTest {
 
     private final Path folder;
@@ -39,7 +39,7 @@ class RaftTransportTest {
 
     private final long seed = Long.getLong("test.seed", System.nanoTime());
 
-    /** A message that carries its number as commit index. */
+    /** A message that carries its sequence number in the commit index. */
     private static Message numbered(SplittableRandom random, TestMember from, TestMember to, long number) {
         if (random.nextInt(3) > 0) {
             return Message.heartbeat(MessageType.HEARTBEAT, to.self.id(), from.self.id(), 3, number, null);
@@ -158,7 +158,7 @@ class RaftTransportTest {
                 List<Message> batch = new ArrayList<>();
                 for (long next = number; next < number + 10; next++) batch.add(telling(random, next));
                 a.transport.send(batch);
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1)); // a pace, nothing waits for it
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1)); // pacing only, not synchronization
             }
             toA.calm();
             toB.calm();
@@ -189,7 +189,7 @@ class RaftTransportTest {
         }
     }
 
-    /** A message that can be checked by its number alone. */
+    /** A message that can be verified from its sequence number alone. */
     private static Message telling(SplittableRandom random, long number) {
         EntrySlice entries = EntrySlice.of(Entry.proposed(content(number)).at(3, number + 1));
         if (random.nextInt(3) > 0) return Message.append(2, 1, 3, 3, number, entries, number * 31);
@@ -227,11 +227,11 @@ class RaftTransportTest {
             List<Message> got = new ArrayList<>();
             TestMember.until("all posts", () -> b.received.drainTo(got) >= 0 && got.size() == 20);
             assertThat(got.stream().map(Message::commit)).doesNotHaveDuplicates();
-            assertThat(a.changes).contains("+2"); // though b refuses a's streams, since it does not know a
+            assertThat(a.changes).contains("+2"); // even though b rejects streams from the unknown peer a
 
-            // b has met a by its posts, and can answer it, though it is no member there.
+            // b learned of a from its POSTs and can respond, although a is not in b's membership.
             b.transport.send(List.of(Message.bare(MessageType.VOTE_RESP, 1, 2, 4)));
-            // port 1 of what a says about itself
+            // a advertises port 1
             TestMember.until("b's own URL is refused", () -> b.unreachable.contains(1L));
         }
     }
@@ -243,7 +243,7 @@ class RaftTransportTest {
                 Socket slow = new Socket();
                 ServerSocket dead = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             TestMember.acquaint(a, b);
-            a.transport.addPeer(3, List.of("http://127.0.0.1:" + dead.getLocalPort())); // accepts, answers never
+            a.transport.addPeer(3, List.of("http://127.0.0.1:" + dead.getLocalPort())); // accepts but never responds
             a.transport.addPeer(4, List.of("http://127.0.0.1:1"));
             slow.setReceiveBufferSize(16 * 1024);
             slow.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), a.port));
@@ -271,7 +271,7 @@ class RaftTransportTest {
             assertThat(a.unreachable).contains(3L, 4L).doesNotContain(2L);
             TestMember.until("the slow stream is given up", () -> !fourIsAttached(a));
             InputStream rest = slow.getInputStream();
-            assertThat(rest.read()).isGreaterThanOrEqualTo(0); // what was under way
+            assertThat(rest.read()).isGreaterThanOrEqualTo(0); // data already in flight
         }
     }
 
@@ -295,7 +295,7 @@ class RaftTransportTest {
             List<Message> batch = new ArrayList<>();
             for (int count = 0; count < 300; count++) batch.add(Message.append(4, 1, 1, 1, 0, large, 0));
             a.transport.send(batch);
-            assertThat(a.unreachable.size()).isBetween(200, 236); // at least 64 found room
+            assertThat(a.unreachable.size()).isBetween(200, 236); // at least 64 were queued
         }
     }
 

@@ -36,8 +36,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Half of a cluster of two is a real member, the other half is this transport with as little raft behind it as a test
- * needs. Runs only where {@code BINNACLE_INTEROP=1}.
+ * Tests a two-member cluster in which one member is real etcd and the other is this transport, with just enough Raft
+ * logic for each test. Runs only if {@code BINNACLE_INTEROP=1}.
  */
 class RealEtcdPeerTest {
 
@@ -51,7 +51,10 @@ class RealEtcdPeerTest {
 
     private final Map<MessageType, Integer> heard = new EnumMap<>(MessageType.class);
 
-    /** The programs of "37" or "36": those that a variable names, or what {@code proof/interop/build} made. */
+    /**
+     * The binaries for version "37" or "36": those named by an environment variable, or else those built by
+     * {@code proof/interop/build}.
+     */
     private static Path binaries(String version) {
         String variable = "BINNACLE_ETCD" + version;
         String named = System.getenv().getOrDefault(variable, "");
@@ -109,7 +112,7 @@ class RealEtcdPeerTest {
                     .start();
         }
 
-        /** The next message, which is counted. */
+        /** Receives and counts the next message. */
         Message next() throws InterruptedException {
             Message message = ours.received.poll(20, TimeUnit.SECONDS);
             assertThat(message).as("a message within 20 s").isNotNull();
@@ -118,7 +121,9 @@ class RealEtcdPeerTest {
             return message;
         }
 
-        /** Answers a message of a leader as a follower who has all that comes; false for any other. */
+        /**
+         * Responds to a leader's message as a follower that accepts everything; returns false for any other message.
+         */
         boolean follow(Message message) {
             long self = ours.self.id();
             switch (message.type()) {
@@ -151,7 +156,7 @@ class RealEtcdPeerTest {
             return new ProcessBuilder(command).redirectErrorStream(true).start();
         }
 
-        /** Puts values one after the other over the JSON gateway; how many succeeded. */
+        /** Puts values sequentially through the JSON gateway and returns how many succeeded. */
         int puts(int count) {
             URI uri = URI.create("http://127.0.0.1:" + clientPort + "/v3/kv/put");
             int succeeded = 0;
@@ -226,7 +231,7 @@ class RealEtcdPeerTest {
         takeDatabase("36");
     }
 
-    /** Follows a leader until its log is short, then claims to have lost everything. */
+    /** Follows a leader until it has compacted its log, then claims to have lost everything. */
     private void takeDatabase(String version) throws Exception {
         try (Pair pair = new Pair(binaries(version), "--snapshot-count=10", "--snapshot-catchup-entries=5")) {
             CompletableFuture<Integer> puts = new CompletableFuture<>();
@@ -239,7 +244,7 @@ class RealEtcdPeerTest {
                 Thread.ofVirtual().start(() -> puts.complete(pair.puts(250)));
             }
             assertThat(puts.join()).isEqualTo(250);
-            // A newer term ends what the leader knows of us: it is elected anew, and asks from the beginning.
+            // A higher term resets the leader's record of our progress: it is re-elected and probes from scratch.
             Message message = pair.next();
             pair.send(Message.indexed(MessageType.APP_RESP, pair.real, pair.ours.self.id(), message.term() + 1, 0));
             for (int count = 0; message.type() != MessageType.SNAP; count++) {
@@ -284,7 +289,7 @@ class RealEtcdPeerTest {
                     pair.send(request);
                     return false;
                 });
-                assertThat(pair.ours.sentBytes.get()).isPositive(); // counted when the post is answered with 204
+                assertThat(pair.ours.sentBytes.get()).isPositive(); // counted when the POST gets a 204
                 assertThat(pair.ours.transport.activeSince(pair.real)).isNotEqualTo(Transport.INACTIVE);
             }
             deleteTree(folder.resolve("real"));
@@ -355,7 +360,7 @@ class RealEtcdPeerTest {
                                 List.of()));
                     default -> throw new AssertionError("unexpected " + message);
                 }
-                if (message.type() == MessageType.PROP && !putSent) { // k1 = v1, asked by request 77
+                if (message.type() == MessageType.PROP && !putSent) { // put k1 = v1, request id 77
                     putSent = true;
                     added.add(Entry.proposed(Bytes.of(HexFormat.of().parseHex("22080a026b3112027631a20602084d"))));
                 }

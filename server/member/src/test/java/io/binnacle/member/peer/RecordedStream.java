@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
-/** One stream between real members as it was recorded. */
+/** A recorded stream between real members. */
 record RecordedStream(String name, StreamKind kind, long reader, long writer, boolean writtenBy37, List<Bytes> frames) {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -33,7 +33,7 @@ record RecordedStream(String name, StreamKind kind, long reader, long writer, bo
         }
     }
 
-    /** All streams of all recordings, but for the three that hold a frame too long to be recorded whole. */
+    /** Every stream of every recording, except the three with a frame too large to be recorded in full. */
     static List<RecordedStream> all() throws IOException {
         List<RecordedStream> streams = new ArrayList<>();
         for (Path recording : recordings()) {

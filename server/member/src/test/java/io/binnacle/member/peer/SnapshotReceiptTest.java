@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A database that comes in, with a disk that writes when it is told to. */
+/** Tests receiving a database, with disk writes that run only when the test triggers them. */
 class SnapshotReceiptTest implements SnapshotReceipt.Watcher {
 
     private final Path folder;

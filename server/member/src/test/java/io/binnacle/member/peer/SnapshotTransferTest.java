@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Databases sent from one member to another. */
-@SuppressWarnings("StringConcatToTextBlock") // the ends of lines matter here, and differ from a text block's
+@SuppressWarnings("StringConcatToTextBlock") // line endings matter here and differ from a text block's
 class SnapshotTransferTest {
 
     private final Path folder;
@@ -50,7 +50,7 @@ class SnapshotTransferTest {
                 new Snapshot(new SnapshotMeta(ConfState.of(List.of(from, to), List.of()), index, 5), Bytes.utf8("{}")));
     }
 
-    /** A made-up database: each block of a MiB is the same noise with another beginning. */
+    /** A synthetic database: every 1 MiB block holds the same noise with a different prefix. */
     private static final class MadeUp implements SnapshotSource {
         static final byte[] NOISE = new byte[1 << 20];
         final AtomicLong read = new AtomicLong();
@@ -93,7 +93,7 @@ class SnapshotTransferTest {
         }
     }
 
-    /** What lies in the folder. */
+    /** The names of the files in the directory. */
     private List<String> names() {
         try (Stream<Path> files = Files.list(folder)) {
             return files.map(file -> file.getFileName().toString()).sorted().toList();
@@ -105,7 +105,7 @@ class SnapshotTransferTest {
     @Test
     void aLongDatabaseArrivesWholeAndNeverLiesInMemory() throws Exception {
         long length = 64 << 20;
-        CountDownLatch disk = new CountDownLatch(1); // the receiver's disk stands still at first
+        CountDownLatch disk = new CountDownLatch(1); // the receiver's disk is initially stalled
         ConcurrentLinkedQueue<Throwable> failures = new ConcurrentLinkedQueue<>();
         VirtualThreadOffload threads = new VirtualThreadOffload("disk", failures::add);
         LocalPeer self = new LocalPeer(2, TestMember.CLUSTER, List.of("http://127.0.0.1:1"), SemVer.SERVER);
@@ -163,13 +163,13 @@ class SnapshotTransferTest {
             assertThat(a.snapshots.poll(10, TimeUnit.SECONDS)).isFalse();
             TestMember.until("the source is closed", () -> bad.closed.get() == 1);
 
-            a.transport.addPeer(3, b.urls()); // where another one answers
+            a.transport.addPeer(3, b.urls()); // a different member answers at these URLs
             MadeUp misled = new MadeUp(1 << 20, Long.MAX_VALUE);
             a.transport.sendSnapshot(snapshot(3, 1, 9), misled);
             assertThat(a.snapshots.poll(10, TimeUnit.SECONDS)).isFalse();
             TestMember.until("the source is closed", () -> misled.closed.get() == 1);
 
-            MadeUp lost = new MadeUp(Long.MAX_VALUE / 2, Long.MAX_VALUE); // never ends by itself
+            MadeUp lost = new MadeUp(Long.MAX_VALUE / 2, Long.MAX_VALUE); // effectively endless
             a.transport.sendSnapshot(snapshot(2, 1, 8), lost);
             TestMember.until("it is under way", () -> lost.read.get() > 1 << 20);
             b.deaf();
@@ -186,7 +186,7 @@ class SnapshotTransferTest {
         }
     }
 
-    /** The head of a transfer by hand. */
+    /** Writes the header of a transfer by hand. */
     private static void begin(Socket socket) throws IOException {
         socket.setSoTimeout(20_000);
         socket.getOutputStream()

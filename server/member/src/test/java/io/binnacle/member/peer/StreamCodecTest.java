@@ -23,7 +23,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The two streams and the snapshot's envelope: against recorded traffic, random messages and random bytes. */
+/** Tests both stream encodings and the snapshot envelope against recorded traffic, random messages and random bytes. */
 class StreamCodecTest {
 
     private final long seed = Long.getLong("test.seed", System.nanoTime());
@@ -82,19 +82,19 @@ class StreamCodecTest {
                 if (RaftMessages.isLinkHeartbeat(message)) continue;
                 types.merge(message.type(), 1, Integer::sum);
                 assertThat(message.to()).as("%s", stream.name()).isEqualTo(stream.reader());
-                // A transfer of leadership names the future leader, whoever passes it on.
+                // A leadership transfer names the transferee as its sender, whichever member forwards it.
                 if (message.type() != MessageType.TRANSFER_LEADER) {
                     assertThat(message.from()).isEqualTo(stream.writer());
                 }
             }
             Bytes again = encode(stream.kind(), messages);
-            // An answer to a read index repeats the entry of whoever asked, with the zeros that 3.6 wrote into it.
+            // A read index response echoes the requester's entry, including the explicit zeros that 3.6 wrote into it.
             boolean repeats = stream.name().matches("cluster-mixed.*|.*-to-.*")
                     && messages.stream().anyMatch(message -> message.type() == MessageType.READ_INDEX_RESP);
             if (stream.writtenBy37() && !repeats) {
                 assertThat(again).as("%s", stream.name()).isEqualTo(recorded);
                 written += messages.size();
-            } else { // those zeros mean the same
+            } else { // those zeros do not change the meaning
                 assertThat(decode(stream.kind(), stream.reader(), stream.writer(), List.of(again)))
                         .isEqualTo(messages);
             }

@@ -30,13 +30,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** A transport with its listener on loopback; what would be consensus is a few queues. */
+/** A transport with a loopback listener, and a few queues in place of consensus. */
 final class TestMember implements AutoCloseable {
 
     static final long CLUSTER = 0xc105;
     private static final long MILLI = TimeUnit.MILLISECONDS.toNanos(1);
 
-    /** Quick ones: streams are given up after 1.2 s of silence. */
+    /** Short timeouts: streams are dropped after 1.2 s of silence. */
     static final PeerLimits LIMITS = new PeerLimits(
             1000 * MILLI, 1200 * MILLI, 300 * MILLI, 50 * MILLI, 2000 * MILLI, 5000 * MILLI, 10_000 * MILLI, 1L << 30);
 
@@ -46,7 +46,7 @@ final class TestMember implements AutoCloseable {
     final BlockingQueue<Long> unreachable = new LinkedBlockingQueue<>();
     final BlockingQueue<Boolean> snapshots = new LinkedBlockingQueue<>();
     final BlockingQueue<Boolean> refusals = new LinkedBlockingQueue<>();
-    final ConcurrentLinkedQueue<String> changes = new ConcurrentLinkedQueue<>(); // of reachability
+    final ConcurrentLinkedQueue<String> changes = new ConcurrentLinkedQueue<>(); // reachability changes
     final AtomicLong sentBytes = new AtomicLong();
     final Set<Long> removed = ConcurrentHashMap.newKeySet();
     final LocalPeer self;
@@ -141,7 +141,7 @@ final class TestMember implements AutoCloseable {
         return bound;
     }
 
-    /** Ends the listener and all that was dialled to it. */
+    /** Closes the listener and all inbound connections. */
     void deaf() {
         server.close();
     }
@@ -150,7 +150,7 @@ final class TestMember implements AutoCloseable {
         return List.of("http://127.0.0.1:" + port);
     }
 
-    /** Makes two members know each other. */
+    /** Adds two members as each other's peers. */
     static void acquaint(TestMember one, TestMember other) {
         one.transport.addPeer(other.self.id(), other.urls());
         other.transport.addPeer(one.self.id(), one.urls());
@@ -160,13 +160,13 @@ final class TestMember implements AutoCloseable {
         return transport.activeSince(other.self.id()) != Transport.INACTIVE;
     }
 
-    /** Whether both streams towards the other stand. */
+    /** Whether both streams to the other member are established. */
     boolean streamsTo(TestMember other) {
         PeerLink link = transport.peer(other.self.id());
         return link != null && link.writer(StreamKind.APPEND) != null && link.writer(StreamKind.MESSAGE) != null;
     }
 
-    /** Waits until something holds, looking often; fails after 20 s. */
+    /** Polls until the condition holds; fails after 20 s. */
     static void until(String what, BooleanSupplier holds) {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
         while (!holds.getAsBoolean()) {

@@ -12,7 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Which URL of a member is used. */
+/** Tests which of a member's URLs is chosen. */
 class UrlChoiceTest {
 
     @Test
@@ -35,7 +35,7 @@ class UrlChoiceTest {
     void theNextUrlIsTakenWhenTheChosenOneFails() {
         UrlChoice urls = new UrlChoice(List.of("http://a:1", "ftp://x:1", "http://b:1"));
         HttpTarget first = urls.pick();
-        urls.failed(new HttpTarget(false, "c", 1)); // news of another one changes nothing
+        urls.failed(new HttpTarget(false, "c", 1)); // a failure of another URL changes nothing
         assertThat(urls.pick()).isEqualTo(first);
         urls.failed(first);
         assertThat(urls.pick().host()).isEqualTo("b");

@@ -1,4 +1,4 @@
-/** Tests of the transport, on real sockets of loopback and against recorded traffic. */
+/** Tests for the transport, over real loopback sockets and against recorded traffic. */
 @NullMarked
 package io.binnacle.member.peer;
 

@@ -33,7 +33,7 @@ class CandidacyTest {
             .build();
 
     private final List<Call> watches = new ArrayList<>();
-    /** From where on each of them was asked for. */
+    /** The start revision requested by each watch. */
     private final List<Long> starts = new ArrayList<>();
 
     private final List<String> heard = new ArrayList<>();

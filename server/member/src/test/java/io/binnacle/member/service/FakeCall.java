@@ -9,7 +9,7 @@ import io.binnacle.rpc.RpcMethod;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
 
-/** A call that keeps its answer. */
+/** A call that records its response. */
 final class FakeCall extends TestCall {
 
     private static final int PIECE_BYTES = 1 << 16;

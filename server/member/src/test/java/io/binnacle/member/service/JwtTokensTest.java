@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.Test;
 
-/** Signed tokens are accepted for what they say, from whom they should come, as long as they should. */
+/** Signed tokens yield their claims, and are accepted only from the expected signer and while valid. */
 class JwtTokensTest {
 
     private static final Identity ALICE = new Identity("alice", 7);
@@ -92,7 +92,7 @@ class JwtTokensTest {
         }
     }
 
-    /** Made by another implementation: the claims of a user, signed by HMAC with SHA-256 and the key "secret". */
+    /** The token is built by another implementation: a user's claims, signed with HMAC-SHA256 and the key "secret". */
     @Test
     void aTokenOfAnotherImplementationIsUnderstood() throws Exception {
         JwtTokens tokens = new JwtTokens(secret("secret"), TTL);

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** A range of very many keys is worked out beside the event loop, which goes on with others meanwhile. */
+/** A range over very many keys is computed off the event loop, which keeps serving other requests. */
 class LargeRangeTest {
 
     private static final int KEYS = 10_001;

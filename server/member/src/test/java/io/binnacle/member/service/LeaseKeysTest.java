@@ -39,7 +39,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Which keys hang on a lease is shown to those who may read them. */
+/** The keys attached to a lease are shown only to callers with permission to read them. */
 class LeaseKeysTest {
 
     private final SimMember sim = new SimMember(new Random(1), new SimTime());
@@ -116,7 +116,7 @@ class LeaseKeysTest {
                         .setLease(7)
                         .build(),
                 new Identity("root", member.published().auth().revision()));
-        sim.run(() -> !member.isCaughtUp()); // it is committed and not applied
+        sim.run(() -> !member.isCaughtUp()); // committed but not yet applied
 
         FakeExchange exchange = new FakeExchange(
                 "POST",

@@ -34,7 +34,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Reads that take long, or whose clients do, hold up nobody else. */
+/** Slow reads and slow clients do not block other requests. */
 class LongReadsTest {
 
     private static final int LARGE_KEYS = 17;

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Requests nested as deeply as etcd takes them are answered as etcd does, also where a line in the log is due. */
+/** Requests nested as deeply as etcd allows get the same responses as in etcd, even when they must be logged. */
 class OddRequestsTest {
 
     private static final Range RANGE =

@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Who asks much waits for himself, and others hardly for him. */
+/** A caller that sends many requests delays itself but barely affects others. */
 class PasswordQueueTest {
 
     private static final int JOBS_MAX = 100;

@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** Passwords are hashed elsewhere, a few at a time, as etcd hashes them. */
+/** Passwords are hashed as in etcd, on other threads and a few at a time. */
 class PasswordsTest {
 
-    /** Of the recorded API scenarios: bcrypt as Go writes it. */
+    /** A bcrypt hash as written by Go, taken from the recorded API scenarios. */
     private static final String RECORDED =
             "JDJhJDA0JDl3VWVORGtZRXZUYm5BTGZYQlVPSi5qNjhwUVlDR2FRR0lpSHQ4VFZFM1JvWEdZU1NZNDJP";
 

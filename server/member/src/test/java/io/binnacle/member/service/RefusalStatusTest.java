@@ -16,10 +16,10 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Clients compare codes and texts of errors, so they are those of the table. */
+/** Error codes and messages must match the table, because clients compare them. */
 class RefusalStatusTest {
 
-    /** Refusals where etcd's process, or the library below it, runs out of memory or says the length besides. */
+    /** Rejections for cases in which etcd, or its underlying library, runs out of memory or also reports the length. */
     private static final Set<Refusal> OURS = EnumSet.of(Refusal.ANSWER_TOO_LONG, Refusal.NO_SORT_MEMORY);
 
     @Test

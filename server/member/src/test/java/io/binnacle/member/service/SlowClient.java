@@ -10,7 +10,7 @@ import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
-/** A call whose client takes a long answer as the test says, on a loop whose time the test moves. */
+/** A call whose client consumes a large response at the test's pace, on a loop whose clock the test controls. */
 final class SlowClient extends TestCall {
 
     private final CallReceiver receiver;
@@ -20,20 +20,20 @@ final class SlowClient extends TestCall {
     private long left;
     final ByteArrayOutputStream taken = new ByteArrayOutputStream();
 
-    /** Begins a call. */
+    /** Starts a call. */
     SlowClient(RpcMethod method, Bytes request) {
         receiver = method.handler().start(this);
         receiver.message(request);
     }
 
-    /** The client leaves. */
+    /** Simulates a client disconnect. */
     void leave() {
         status = Status.OK;
         receiver.cancelled(Status.OK);
         if (body != null) body.close();
     }
 
-    /** Takes so many more bytes, or all that are left. */
+    /** Consumes the given number of bytes, or all that remain if fewer. */
     void take(long bytes) {
         for (long wanted = Math.min(bytes, left); wanted > 0; ) {
             Bytes piece = java.util.Objects.requireNonNull(body).next((int) Math.min(wanted, 1 << 16));
@@ -43,18 +43,18 @@ final class SlowClient extends TestCall {
         }
     }
 
-    /** Whether an answer has begun. */
+    /** Whether the response has started. */
     boolean answered() {
         return body != null || taken.size() > 0;
     }
 
-    /** Lets time pass and runs what was to run meanwhile, once. */
+    /** Advances the clock and runs each pending timer once. */
     void pass(long moreNanos) {
         nanos += moreNanos;
         for (int due = timers.size(); due > 0; due--) timers.remove().run();
     }
 
-    /** What waits for its time. */
+    /** The number of pending timers. */
     int timers() {
         return timers.size();
     }

@@ -30,7 +30,10 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** With users on, whoever shows no login gets nothing into the log and raises no alarm, and is told what etcd tells. */
+/**
+ * With auth enabled, an unauthenticated caller can neither append to the log nor raise an alarm, and gets the same
+ * error as from etcd.
+ */
 class StrangersTest {
 
     private static final int REQUEST_BYTES_MAX = 1 << 20;

@@ -7,10 +7,10 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What is the same in all calls that tests make. */
+/** Base class for calls made by tests. */
 abstract class TestCall implements Call {
 
-    /** How the call ended; null before. */
+    /** The final status; null until the call ends. */
     @Nullable
     Status status;
 

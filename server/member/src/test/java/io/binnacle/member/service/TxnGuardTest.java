@@ -23,8 +23,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Transactions with a guard do and answer the same, and are refused by members that leave out what nobody there asked
- * for.
+ * A guard changes neither a transaction's effect nor its response, and makes a rejection hold even on members that skip
+ * reads for which no local client is waiting.
  */
 class TxnGuardTest {
 
@@ -94,7 +94,7 @@ class TxnGuardTest {
         return new Outcome.Done(done.headerRevision(), ((ResponseBody.Whole) done.body()).bytes());
     }
 
-    /** Without the inner headers, which name revisions. */
+    /** Strips the nested headers, which contain revisions. */
     private static TxnResponse headless(Outcome outcome) throws InvalidProtocolBufferException {
         TxnResponse.Builder response =
                 TxnResponse.parseFrom(((Outcome.Done) outcome).body().asByteBuffer()).toBuilder();
@@ -109,7 +109,7 @@ class TxnGuardTest {
     void membersThatLeaveOutItsReadsRefuseItToo() {
         Txn request = new Txn(List.of(), List.of(read(99), put("3")), List.of());
         Txn guarded = guarded(request);
-        // as etcd before 3.7
+        // as in etcd before 3.7
         List<Op> withoutReads =
                 guarded.success().stream().filter(op -> !(op instanceof Range)).toList();
 

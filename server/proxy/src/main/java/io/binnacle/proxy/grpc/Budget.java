@@ -2,15 +2,17 @@ package io.binnacle.proxy.grpc;
 
 import java.util.concurrent.Semaphore;
 
-/** Bounds calls and the memory of their messages, all clients' together. Any thread; does not block. */
+/**
+ * Limits the number of calls and the memory used by their messages, across all clients. Thread-safe and non-blocking.
+ */
 final class Budget {
 
-    /** What a call costs besides its messages. */
+    /** The fixed cost of a call, on top of its messages. */
     private static final int UNIT_BYTES = 16 << 10;
 
     private final Semaphore units;
 
-    /** With the bytes that all calls together may hold at once. */
+    /** Takes the total bytes that all calls may hold at once. */
     Budget(long bytes) {
         this.units = new Semaphore(Math.clamp(bytes / UNIT_BYTES, 1, Integer.MAX_VALUE));
     }
@@ -19,12 +21,12 @@ final class Budget {
         return 1 + bytes / UNIT_BYTES;
     }
 
-    /** Takes what a message of a call needs; false if there is not as much left. */
+    /** Reserves budget for a call's message. Returns false if too little is left. */
     boolean take(int bytes) {
         return units.tryAcquire(cost(bytes));
     }
 
-    /** Gives back what was taken for a message of this length. */
+    /** Releases the budget reserved for a message of this length. */
     void release(int bytes) {
         units.release(cost(bytes));
     }

@@ -6,15 +6,12 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Who waits for something from the cluster: what is sent along, until when, and whether anybody still waits. Any
- * thread.
- */
+/** The context of an upstream call: the metadata to forward, the deadline and the cancellation state. Thread-safe. */
 final class Caller {
 
     /** No deadline. */
     static final long FOREVER = Long.MAX_VALUE;
-    /** The fields that members read. */
+    /** The metadata keys that members read. */
     private static final String[] FIELDS = {"token", "authorization", "hasleader", "client-api-version"};
 
     private static final String LEADER = "hasleader";
@@ -24,23 +21,23 @@ final class Caller {
     private @Nullable Onward onward; // guarded by this
     private boolean gone; // guarded by this
 
-    /** Waits for a call on {@link System#nanoTime}'s clock. */
+    /** The deadline is on the {@link System#nanoTime} clock. */
     Caller(Map<String, String> metadata, long deadline) {
         this.metadata = metadata;
         this.deadline = deadline;
     }
 
-    /** The proxy itself, which is not a user, for one question. */
+    /** An unauthenticated context for one of the proxy's own requests. */
     static Caller self(long secondsMax) {
         return new Caller(Map.of(), System.nanoTime() + TimeUnit.SECONDS.toNanos(secondsMax));
     }
 
-    /** The client of a call. */
+    /** The context of a client's call. */
     static Caller of(Call call) {
         return new Caller(metadataOf(call), call.deadlineNanos());
     }
 
-    /** What of a call's metadata is for members. */
+    /** Selects the call metadata to forward to members. */
     static Map<String, String> metadataOf(Call call) {
         Map<String, String> fields = LinkedHashMap.newLinkedHashMap(FIELDS.length);
         for (String name : FIELDS) {
@@ -58,12 +55,12 @@ final class Caller {
         return deadline;
     }
 
-    /** Whether no user is named, so that the answer is the same for everybody. */
+    /** Whether the call has no credentials, so that the response is not user-specific. */
     boolean anonymous() {
         return !metadata.containsKey("token") && !metadata.containsKey("authorization");
     }
 
-    /** Whether a member without a leader will not do. */
+    /** Whether the caller requires a member that has a leader. */
     boolean needsLeader() {
         return metadata.containsKey(LEADER);
     }
@@ -72,13 +69,13 @@ final class Caller {
         return gone;
     }
 
-    /** Waits for this call from now on; it is given up with the caller. */
+    /** Sets the current upstream call, which is cancelled if the caller leaves. */
     synchronized void waitsFor(Onward call) {
         onward = call;
         if (gone) call.cancel();
     }
 
-    /** Nobody waits any more. The member is told by another thread, since that may block. */
+    /** Marks the caller as gone. The upstream call is cancelled on another thread, since that may block. */
     synchronized void leave() {
         gone = true;
         if (onward != null) Thread.ofVirtual().name("cancel").start(onward::cancel);

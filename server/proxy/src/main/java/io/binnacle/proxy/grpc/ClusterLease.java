@@ -9,18 +9,18 @@ import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
 import io.binnacle.base.Bytes;
 
 /**
- * A lease that the proxy itself has in the cluster. Any thread; blocks.
+ * A lease held by the proxy itself. Thread-safe; methods block.
  *
  * @param id never 0
- * @param revision of the cluster when it was granted, or earlier
+ * @param revision the cluster revision at or before the grant
  */
 record ClusterLease(Upstream upstream, long id, long revision) {
 
     private static final long ASK_SECONDS_MAX = 5;
-    private static final long REVOKE_SECONDS_MAX = 1; // who ends does not wait for a cluster that is away
+    private static final long REVOKE_SECONDS_MAX = 1; // short, so an unreachable cluster does not delay shutdown
     private static final String SERVICE = "/etcdserverpb.Lease/";
 
-    /** Asks for one with this time to live. */
+    /** Requests a lease with this TTL. */
     static ClusterLease grant(Upstream upstream, long ttlSeconds) throws Refused, InterruptedException {
         LeaseGrantRequest request =
                 LeaseGrantRequest.newBuilder().setTTL(ttlSeconds).build();
@@ -35,7 +35,7 @@ record ClusterLease(Upstream upstream, long id, long revision) {
         }
     }
 
-    /** Lets it live for its whole time again; how many seconds that is, none if it is over. */
+    /** Renews the lease and returns its TTL in seconds, or 0 if it has expired. */
     long renew() throws Refused, InterruptedException {
         Onward call = upstream.open(SERVICE + "LeaseKeepAlive", Caller.self(ASK_SECONDS_MAX));
         try {
@@ -53,7 +53,7 @@ record ClusterLease(Upstream upstream, long id, long revision) {
         }
     }
 
-    /** Ends it, and with it the keys that it is attached to. */
+    /** Revokes the lease, deleting the attached keys. */
     void revoke() throws Refused, InterruptedException {
         LeaseRevokeRequest request = LeaseRevokeRequest.newBuilder().setID(id).build();
         var _ = upstream.ask(

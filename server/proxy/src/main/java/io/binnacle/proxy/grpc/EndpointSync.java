@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks the cluster from time to time who its members are, and goes to those. Its thread blocks. */
+/** Periodically fetches the member list and updates the upstream endpoints. Blocks its thread. */
 final class EndpointSync implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(EndpointSync.class);

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One watcher at a member, for one or many watchers of clients. Its thread reads what the member says and begins anew
- * at another one when the connection is lost. What others see of it is guarded by the group.
+ * One upstream watcher serving one or more client watchers. Its thread reads the member's responses and resumes on
+ * another member if the connection is lost. Shared state is guarded by the group.
  */
 final class Feed implements Runnable {
 
@@ -26,7 +26,7 @@ final class Feed implements Runnable {
             .build()
             .toByteArray());
     private static final Logger LOG = LoggerFactory.getLogger(Feed.class);
-    /** Clients begin anew, from what they have heard. */
+    /** Makes clients reconnect and resume from the last event they received. */
     private static final Status BROKEN = new Status(Code.UNAVAILABLE, "the proxy can't go on with this stream");
 
     private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(50);
@@ -34,25 +34,25 @@ final class Feed implements Runnable {
 
     private final WatchGroup group;
     private final Caller caller;
-    private boolean heard; // from the present member; of the feed's own thread
+    private boolean heard; // the current member has responded; feed thread only
     private volatile @Nullable Onward present;
     final Set<Watcher> watchers = new LinkedHashSet<>();
-    /** The first revision that was not looked at; 0 while that is the member's choice. */
+    /** The first revision not yet processed; 0 until the member has chosen a start revision. */
     long next;
-    /** No event of a revision above this one has been passed on. */
+    /** No event above this revision has been forwarded. */
     long delivered;
-    /** Whether a member has taken the watcher on. */
+    /** Whether a member has confirmed the watcher. */
     boolean confirmed;
-    /** Whether clients wait for the rest of a response. */
+    /** Whether clients are waiting for the rest of a fragmented response. */
     boolean midway;
-    /** Events of revision {@link #next} that came before the rest of their response. */
+    /** The number of events of revision {@link #next} received so far in an incomplete fragmented response. */
     private int part;
-    /** How many of those the present member has yet to repeat. */
+    /** How many of those events the current member has yet to resend. */
     private int repeats;
-    /** Whether the only client takes less than it is sent, so that nothing is read for it. */
+    /** Whether reading is paused because the feed's only client cannot keep up. */
     boolean stalled;
 
-    /** Begins with one watcher, where that wants to begin. */
+    /** Starts with one watcher, at that watcher's start revision. */
     Feed(WatchGroup group, Watcher first) {
         this.group = group;
         this.caller = new Caller(group.metadata(), Caller.FOREVER);
@@ -61,17 +61,19 @@ final class Feed implements Runnable {
         watchers.add(first);
     }
 
-    /** Whether a watcher that has seen everything below a revision misses nothing here. */
+    /** Whether a watcher that has seen everything before this revision can join without missing events. */
     boolean serves(long from) {
         return confirmed && !midway && !stalled && from > delivered;
     }
 
-    /** Another member begins to tell of everything from {@link #next} on. */
+    /** Called when another member starts sending all events from {@link #next}. */
     void beginsAnew() {
         repeats = part;
     }
 
-    /** Notes how far a response with events leads; how many of its first events an earlier member has told already. */
+    /**
+     * Advances past a response with events. Returns how many of its leading events a previous member already delivered.
+     */
     int advance(WatchResponse response) {
         int count = response.getEventsCount();
         int repeated = Math.min(repeats, count);
@@ -93,8 +95,8 @@ final class Feed implements Runnable {
     }
 
     /**
-     * Has the member say how far it is, once it has said everything up to there. Another thread asks, since that may
-     * block.
+     * Requests a progress notification, which the member sends after all preceding events. Uses another thread, since
+     * sending may block.
      */
     void ask() {
         Onward call = present;
@@ -105,13 +107,13 @@ final class Feed implements Runnable {
         try {
             call.send(PROGRESS, false);
         } catch (Refused refused) {
-            call.cancel(); // a limit that no request can keep, so no watcher either
+            call.cancel(); // the size limit is too small for any request, including a watch
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Nobody needs it any more. */
+    /** Stops the feed when it is no longer needed. */
     void end() {
         caller.leave();
     }
@@ -133,7 +135,7 @@ final class Feed implements Runnable {
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-        } catch (RuntimeException | Error unexpected) { // the clients would wait for ever
+        } catch (RuntimeException | Error unexpected) { // otherwise the clients would wait forever
             LOG.atError().setCause(unexpected).log("a watcher at a member has failed; its clients begin anew");
             group.fail(this, BROKEN);
         } finally {
@@ -141,7 +143,7 @@ final class Feed implements Runnable {
         }
     }
 
-    /** Whether no other member would do better. */
+    /** Whether retrying on another member would not help. */
     private boolean isFinal(Status end) {
         boolean away = end.ok()
                 || end.code() == Code.INTERNAL
@@ -153,7 +155,7 @@ final class Feed implements Runnable {
                         && end.message().equals("etcdserver: no leader"));
     }
 
-    /** Reads from one member; how that ended, or null if nobody is left to read for. */
+    /** Reads from one member. Returns the stream's final status, or null if no watchers remain. */
     private @Nullable Status follow() throws InterruptedException {
         Onward call;
         try {

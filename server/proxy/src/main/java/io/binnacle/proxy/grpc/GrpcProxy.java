@@ -19,16 +19,16 @@ import java.util.Map;
 import java.util.concurrent.Semaphore;
 
 /**
- * The gRPC methods of the proxy: all of a member's. What is not said to be otherwise goes on as it came, to any member.
- * Made by one thread; the methods are safe for all loops.
+ * The proxy's gRPC methods, the same set a member offers. Calls with no special handling are forwarded unchanged to any
+ * member. Constructed by one thread; the methods are safe to use from any event loop.
  */
 public final class GrpcProxy implements AutoCloseable {
 
     private static final List<FileDescriptor> SERVICES =
             List.of(RpcProto.getDescriptor(), V3lockpbProto.getDescriptor(), V3electionpbProto.getDescriptor());
-    /** Streams that are open at once besides those of watchers. */
+    /** Maximum concurrent streams, excluding watch streams. */
     private static final int STREAMS_MAX = 1 << 14;
-    /** The part of the heap that messages of single calls may take. */
+    /** Messages of unary calls may use the heap size divided by this. */
     private static final int HEAP_PART = 2;
 
     private static final long HEALTH_SECONDS_MAX = 1;
@@ -43,7 +43,7 @@ public final class GrpcProxy implements AutoCloseable {
     private final Budget budget = new Budget(Runtime.getRuntime().maxMemory() / HEAP_PART);
     private final Semaphore slots = new Semaphore(STREAMS_MAX);
 
-    /** Passes calls on to {@code upstream}, which is closed with the proxy. */
+    /** Forwards calls to {@code upstream}, which is closed with the proxy. */
     public GrpcProxy(Upstream upstream, ProxySettings settings) {
         this.upstream = upstream;
         this.settings = settings;
@@ -59,14 +59,14 @@ public final class GrpcProxy implements AutoCloseable {
         this.leasing = new LeasingKv(upstream, keys, Bytes.utf8(settings.leasingPrefix()));
     }
 
-    /** Begins with what the proxy does of itself. */
+    /** Starts the proxy's background tasks. */
     public void start() {
         if (!settings.resolverPrefix().isEmpty()) LastingTask.start("registration", registration);
         if (!settings.leasingPrefix().isEmpty()) LastingTask.start("leasing", leasing);
         if (settings.syncNanos() > 0) LastingTask.start("sync", new EndpointSync(upstream, settings.syncNanos()));
     }
 
-    /** What is offered to clients. */
+    /** The methods served to clients. */
     public List<RpcMethod> methods() {
         Map<String, CallHandler> special = special();
         List<RpcMethod> methods = new ArrayList<>();
@@ -86,7 +86,7 @@ public final class GrpcProxy implements AutoCloseable {
         return methods;
     }
 
-    /** The types of a method's messages. */
+    /** The descriptor that gives a method's message types. */
     public static MethodDescriptor described(RpcMethod method) {
         for (FileDescriptor file : SERVICES) {
             for (ServiceDescriptor service : file.getServices()) {
@@ -129,7 +129,7 @@ public final class GrpcProxy implements AutoCloseable {
             try {
                 return upstream.ask("/etcdserverpb.Auth/AuthEnable", false, request, caller);
             } finally {
-                cache.clear(); // those without a user may read nothing now
+                cache.clear(); // anonymous clients may no longer read anything
                 leasing.forget();
             }
         }));
@@ -140,9 +140,9 @@ public final class GrpcProxy implements AutoCloseable {
     }
 
     /**
-     * Asks the cluster for a key, which needs a quorum, and says what is wrong; empty if nothing is.
+     * Checks health with a quorum read of one key. Returns the error, or an empty string if healthy.
      *
-     * @param through what the question goes through: the way to the cluster, or one to the proxy itself
+     * @param through the connection to test: to the cluster or to the proxy itself
      */
     public static String trouble(Upstream through) throws InterruptedException {
         Caller self = Caller.self(HEALTH_SECONDS_MAX);
@@ -156,27 +156,27 @@ public final class GrpcProxy implements AutoCloseable {
         }
     }
 
-    /** Reads that were answered from what was kept. */
+    /** The number of reads served from the cache. */
     public long cacheHits() {
         return cache.hits();
     }
 
-    /** Reads that were not. */
+    /** The number of reads that missed the cache. */
     public long cacheMisses() {
         return cache.misses();
     }
 
-    /** Linearizable reads that were answered without the cluster. */
+    /** The number of linearizable reads served without contacting the cluster. */
     long heldReads() {
         return leasing.answered();
     }
 
-    /** Replies that are kept. */
+    /** The number of cached responses. */
     public int cacheSize() {
         return cache.size();
     }
 
-    /** Watchers of clients that need none of their own at a member. */
+    /** The number of client watchers that need no upstream watcher of their own. */
     public int sharedWatchers() {
         return watches.shared();
     }

@@ -8,25 +8,25 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys that nobody but this proxy may write as long as it holds them, and what they are. Whoever asks the cluster
- * takes note of an entry before and hands it back with the answer; every change makes another entry, so an answer that
- * something has overtaken is not kept. Any thread.
+ * The keys this proxy holds exclusive write access to, with their cached values. A caller obtains an entry before
+ * querying the cluster and passes it back with the response. Every change replaces the entry, so a stale response is
+ * never cached. Thread-safe.
  */
 final class HeldKeys {
 
     static final int KEYS_MAX = 1 << 14;
     static final long BYTES_MAX = 64L << 20;
-    /** How long a key that others want is left to them. */
+    /** How long to wait before reacquiring a contended key. */
     static final long REST_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private static final int REPLY_BYTES_MAX = 1 << 20;
 
-    /** Equal to itself alone. */
+    /** Compared by identity. */
     static final class Entry {
-        private final long created; // revision since which the key is held, 0 if it is not
-        private final int writes; // that are under way here
-        private final @Nullable Bytes reply; // to a plain read, if that is known
-        private final long restsUntil; // where it is neither held nor asked for
+        private final long created; // revision at which the key was acquired, 0 if not held
+        private final int writes; // local writes in flight
+        private final @Nullable Bytes reply; // cached response to a plain read, if any
+        private final long restsUntil; // end of the backoff, if neither held nor being acquired
 
         private Entry(long created, int writes, @Nullable Bytes reply, long restsUntil) {
             this.created = created;
@@ -35,7 +35,7 @@ final class HeldKeys {
             this.restsUntil = restsUntil;
         }
 
-        /** Whether the right to hold the key is still to be asked for. */
+        /** Whether the key has yet to be acquired. */
         boolean isNew() {
             return created == 0;
         }
@@ -57,7 +57,7 @@ final class HeldKeys {
     private final Map<Bytes, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
     private long bytes;
 
-    /** Of the nanoseconds of {@code clock}, from 0 on. */
+    /** {@code clock} supplies nanoseconds, counting from 0. */
     HeldKeys(LongSupplier clock) {
         this.clock = clock;
     }
@@ -67,13 +67,13 @@ final class HeldKeys {
         bytes += entry.bytes() - (before == null ? 0 : before.bytes());
     }
 
-    /** The reply to a plain read; null if the cluster has to be asked. */
+    /** The cached response to a plain read; null if the cluster must be queried. */
     synchronized @Nullable Bytes reply(Bytes key) {
         Entry entry = entries.get(key);
         return entry == null ? null : entry.reply;
     }
 
-    /** Takes note before the cluster is asked for a key; null if its answer will not be kept. */
+    /** Call before reading a key from the cluster. Returns its entry, or null if the response will not be cached. */
     synchronized @Nullable Entry ask(Bytes key) {
         Entry entry = entries.get(key);
         if (entry == null || (entry.isNew() && entry.restsUntil != ASKED_FOR && clock.getAsLong() > entry.restsUntil)) {
@@ -85,8 +85,8 @@ final class HeldKeys {
     }
 
     /**
-     * Keeps the answer, unless anything has happened since; {@code created} is the revision since which the key is
-     * held.
+     * Caches the response unless the entry has changed since. {@code created} is the revision at which the key was
+     * acquired.
      */
     synchronized void keep(Bytes key, Entry asked, long created, Bytes reply) {
         if (entries.get(key) == asked) {
@@ -94,7 +94,7 @@ final class HeldKeys {
         }
     }
 
-    /** Begins with a write of one key; the revision since which it is held, 0 if it is not. */
+    /** Starts a single-key write. Returns the revision at which the key was acquired, or 0 if it is not held. */
     synchronized long beginWrite(Bytes key) {
         Entry entry = entries.get(key);
         if (entry == null || entry.isNew()) return 0;
@@ -102,7 +102,7 @@ final class HeldKeys {
         return entry.created;
     }
 
-    /** Ends a write that began with this revision. It must be certain that it will not be carried out any more. */
+    /** Ends a write started with this revision. Call only when the write is certain not to be applied later. */
     synchronized void endWrite(Bytes key, long created) {
         Entry entry = entries.get(key);
         if (entry != null && !entry.isNew() && entry.created == created) {
@@ -110,15 +110,13 @@ final class HeldKeys {
         }
     }
 
-    /**
-     * Holds a key no more, unless it is held since this revision or a later one, and does not ask for it for a while.
-     */
+    /** Stops holding a key and backs off from reacquiring it, unless it was acquired at this revision or later. */
     synchronized void rest(Bytes key, long revision) {
         Entry entry = entries.get(key);
         if (entry != null && entry.created < revision) put(key, new Entry(0, 0, null, clock.getAsLong() + REST_NANOS));
     }
 
-    /** Takes the key out that was read longest ago, as long as there are too many; null if there are not. */
+    /** Evicts and returns the least recently used key if a limit is exceeded; otherwise returns null. */
     synchronized Map.@Nullable Entry<Bytes, Entry> surplus() {
         if (entries.size() <= KEYS_MAX && bytes <= BYTES_MAX) return null;
         Map.Entry<Bytes, Entry> eldest = entries.entrySet().iterator().next();

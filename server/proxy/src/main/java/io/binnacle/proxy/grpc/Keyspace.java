@@ -23,27 +23,24 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The part of the cluster's keys that clients see as all there are: those with a prefix, which is put on and taken off.
- * Pure functions.
+ * The key namespace visible to clients. Its prefix is added to requests and stripped from responses. Pure functions.
  */
 final class Keyspace {
 
-    /**
-     * The answer is parsed with 100 levels at most, two for each transaction and two for what is read in the innermost.
-     */
+    /** Responses are parsed to at most 100 levels: two per transaction and two for the innermost read. */
     private static final int TXN_NESTING_MAX = 48;
 
     private final Bytes prefix;
-    /** The first key behind all that begin with the prefix. */
+    /** The first key after all keys with the prefix. */
     private final Bytes end;
 
-    /** Of the keys with this prefix; with an empty one nothing is changed. */
+    /** Creates the namespace for a prefix. An empty prefix leaves keys unchanged. */
     Keyspace(Bytes prefix) {
         this.prefix = prefix;
         this.end = Range.prefixEnd(prefix);
     }
 
-    /** Whether clients see the keys as they are. */
+    /** Whether clients see keys unchanged. */
     boolean isWhole() {
         return prefix.isEmpty();
     }
@@ -55,13 +52,13 @@ final class Keyspace {
         return Bytes.of(joined);
     }
 
-    /** The end of a range as members know it, exclusive. */
+    /** Translates an exclusive range end to the cluster's keyspace. */
     Bytes outerEnd(Bytes rangeEnd) {
         if (rangeEnd.isEmpty()) return rangeEnd;
         return rangeEnd.equals(Range.OPEN_END) ? end : outer(rangeEnd);
     }
 
-    /** A request, or an operation of one, as members are sent it. */
+    /** Translates a request or one of its operations to the cluster's keyspace. */
     Op outer(Op op) {
         return switch (op) {
             case Range(
@@ -104,7 +101,7 @@ final class Keyspace {
         };
     }
 
-    /** Whether transactions are nested too deeply to be changed. */
+    /** Whether a transaction is nested too deeply to translate. */
     static boolean isDeep(Txn txn) {
         List<Txn> level = List.of(txn);
         for (int depth = 0; !level.isEmpty(); depth++) {
@@ -194,7 +191,7 @@ final class Keyspace {
         return inner.build();
     }
 
-    /** The keys of a lease; those of others are not to be seen. */
+    /** Translates a lease's keys, hiding those outside the namespace. */
     LeaseTimeToLiveResponse inner(LeaseTimeToLiveResponse response) {
         LeaseTimeToLiveResponse.Builder inner = response.toBuilder().clearKeys();
         for (ByteString key : response.getKeysList()) {

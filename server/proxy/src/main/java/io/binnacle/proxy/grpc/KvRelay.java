@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Reads and writes of keys: with the cache in front of the cluster, and in a part of its keys if only that is to be
- * seen. A request goes on as the bytes that came unless its keys are others there. Any thread; blocks.
+ * Relays KV requests through the cache and the namespace, if there is one. A request is forwarded byte for byte unless
+ * its keys need translating. Thread-safe; methods block.
  */
 final class KvRelay {
 
@@ -34,10 +34,10 @@ final class KvRelay {
     private final LeasingKv leasing;
 
     /**
-     * Passes requests on.
+     * Creates the relay.
      *
-     * @param newest sees to it that reads do not go back in time, where that is asked for
-     * @param leasing answers reads without the cluster, where that is asked for
+     * @param newest enforces monotonic reads, if enabled
+     * @param leasing serves reads without contacting the cluster, if enabled
      */
     KvRelay(Upstream upstream, Keyspace keys, RangeCache cache, NewestRevision newest, LeasingKv leasing) {
         this.upstream = upstream;
@@ -47,14 +47,14 @@ final class KvRelay {
         this.leasing = leasing;
     }
 
-    /** A reply of a member, as clients see it. */
+    /** Translates a member's response to the client's namespace. */
     private interface Inner {
         MessageLite of(byte[] reply) throws InvalidProtocolBufferException;
     }
 
     Bytes range(Bytes request, Caller caller) throws Refused, InterruptedException {
         Range read = decoded(request, Range::decode);
-        boolean shared = caller.anonymous(); // what one user may read is not for others
+        boolean shared = caller.anonymous(); // one user's results must not leak to others
         Bytes kept = shared && read.serializable() ? cache.get(read) : null;
         if (kept != null) return kept;
         long writes = cache.writes();
@@ -102,7 +102,7 @@ final class KvRelay {
             return leasing.write(
                     op, written, caller, () -> inner(upstream.ask(SERVICE + method, false, outer, caller), inner));
         } finally {
-            // a read that overtook it may have been kept, and one that failed may have been carried out
+            // a racing read may have been cached, and a failed write may have been applied
             forget(written);
         }
     }
@@ -111,7 +111,7 @@ final class KvRelay {
         try {
             return upstream.ask(SERVICE + "Compact", false, request, caller);
         } finally {
-            cache.clear(); // reads of old revisions are to be refused
+            cache.clear(); // reads of compacted revisions must fail
         }
     }
 
@@ -127,7 +127,7 @@ final class KvRelay {
 
     private Bytes outer(Bytes request, Op op, Bytes key) throws Refused {
         if (keys.isWhole()) return request;
-        // with the prefix it would be one
+        // the prefix would make it valid
         if (key.isEmpty()) throw new Refused(Code.INVALID_ARGUMENT, "etcdserver: key is not provided");
         return keys.outer(op).encoded();
     }

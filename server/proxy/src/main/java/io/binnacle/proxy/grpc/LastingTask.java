@@ -5,18 +5,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a thread of the proxy does for as long as the proxy serves. After a failure that nobody expected it begins anew,
- * and the log has the reason: nobody else would notice that it is missing.
+ * A background task that runs for the proxy's lifetime. An unexpected failure is logged and the task restarted, since
+ * nothing else would notice that it had died.
  *
- * @param name what the log calls it
- * @param pauseNanos the time before it begins anew
+ * @param name the task's name in the log
+ * @param pauseNanos delay before a restart
  */
 record LastingTask(String name, Runnable task, long pauseNanos) implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LastingTask.class);
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Starts one on a thread of its own. */
+    /** Starts a task on its own thread. */
     static void start(String name, Runnable task) {
         Thread.ofVirtual().name(name).start(new LastingTask(name, task, PAUSE_NANOS));
     }

@@ -19,17 +19,17 @@ import io.binnacle.rpc.Code;
 import java.util.List;
 
 /**
- * What proxies say to each other through the cluster. Who holds a key has written a <em>mark</em>, which is a key of
- * its own: a prefix and the key, with a lease of the holder's. Who wants to write the key writes {@code REVOKE} into
- * the mark and waits until it is gone. Marks are those of etcd's client package {@code leasing}, so proxies of both
- * kinds respect each other. Any thread; blocks.
+ * The protocol that proxies use to coordinate through the cluster. A key's holder writes a <em>mark</em>: a separate
+ * key, made of a prefix plus the key, attached to the holder's lease. A writer puts {@code REVOKE} into the mark and
+ * waits until it is deleted. Marks match those of etcd's {@code leasing} client package, so both kinds of proxy
+ * interoperate. Thread-safe; methods block.
  */
 final class LeasingCalls {
 
     private static final String TXN = "/etcdserverpb.KV/Txn";
     private static final String WATCH = "/etcdserverpb.Watch/Watch";
     private static final ByteString REVOKE = ByteString.copyFromUtf8("REVOKE");
-    // Of comparisons.
+    // Constants for transaction comparisons.
     static final int EQUAL = 0;
     static final int LESS = 2;
     private static final int CREATE_REVISION = 1;
@@ -40,7 +40,7 @@ final class LeasingCalls {
     private final Keyspace marks;
     private final Bytes prefix;
 
-    /** {@code prefix} is that of marks, within the keys that clients see. */
+    /** {@code prefix} is the mark prefix, within the clients' namespace. */
     LeasingCalls(Upstream upstream, Keyspace keys, Bytes prefix) {
         this.upstream = upstream;
         this.keys = keys;
@@ -52,7 +52,7 @@ final class LeasingCalls {
         return marks.outer(key);
     }
 
-    /** The end of the marks of a range's keys. */
+    /** The range end for the marks of a key range. */
     Bytes markEnd(Bytes rangeEnd) {
         return marks.outerEnd(rangeEnd);
     }
@@ -66,7 +66,7 @@ final class LeasingCalls {
         return mark.getValue().equals(REVOKE);
     }
 
-    /** What a mark, or all of a range, must be: created at such a revision. One that is not there was created at 0. */
+    /** Compares the create revision of a mark, or of all marks in a range. A missing mark has create revision 0. */
     static Compare created(Bytes mark, Bytes markEnd, int result, long revision) {
         return new Compare(result, CREATE_REVISION, mark, CREATE_REVISION_OPERAND, revision, Bytes.EMPTY, markEnd);
     }
@@ -85,21 +85,21 @@ final class LeasingCalls {
         var _ = ask(new Txn(List.of(created(mark, Bytes.EMPTY, EQUAL, created)), List.of(change), List.of()), caller);
     }
 
-    /** Takes a mark away that was created at this revision. */
+    /** Deletes a mark if it was created at this revision. */
     void remove(Bytes mark, long created, Caller caller) throws Refused, InterruptedException {
         change(mark, created, new DeleteRange(mark, Bytes.EMPTY, false), caller);
     }
 
-    /** Asks the holder of a mark, which was created at this revision, to take it away. */
+    /** Asks the holder to delete the mark created at this revision. */
     void revoke(Bytes mark, long created, Caller caller) throws Refused, InterruptedException {
         change(mark, created, new Put(mark, Bytes.of(REVOKE.toByteArray()), 0, false, false, true), caller);
     }
 
     /**
-     * Waits until a mark has been taken away at this revision or a later one; ends early where only another look can
-     * tell.
+     * Waits until a mark is deleted at or after this revision. Returns early if the caller must check again to find
+     * out.
      *
-     * @throws Refused also if nobody waits any more
+     * @throws Refused on failure, including cancellation by the caller
      */
     void awaitRemoval(Bytes mark, long revision, Caller caller) throws Refused, InterruptedException {
         Onward call = watch(
@@ -120,7 +120,7 @@ final class LeasingCalls {
         }
     }
 
-    /** Watches all marks from a revision on. */
+    /** Watches all marks, starting at a revision. */
     Onward watchMarks(long revision, Caller caller) throws Refused, InterruptedException {
         return watch(
                 WatchCreateRequest.newBuilder()
@@ -141,7 +141,7 @@ final class LeasingCalls {
         return call;
     }
 
-    /** What a member says to a watcher. */
+    /** Parses a member's watch response. */
     WatchResponse heard(Bytes message) throws Refused {
         try {
             return keys.inner(WatchResponse.parseFrom(message.asByteBuffer()));

@@ -24,9 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Linearizable reads of single keys without the cluster. The proxy holds keys that are read through it: whoever writes
- * through a proxy has the holder give the key back before. All that write must do so through proxies with the same
- * prefix. Any thread; blocks.
+ * Serves linearizable single-key reads without contacting the cluster. The proxy holds the keys read through it, and a
+ * write through any proxy first makes the holder release the key. All writers must use proxies with the same prefix.
+ * Thread-safe; methods block.
  */
 final class LeasingKv implements Runnable {
 
@@ -34,7 +34,7 @@ final class LeasingKv implements Runnable {
     private static final long TTL_SECONDS = 60;
     private static final long RENEWAL_SECONDS = TTL_SECONDS / 3;
     private static final long PAUSE_SECONDS = 1;
-    /** Marks that one answer names; more are seen to in another round. */
+    /** Maximum marks per response; the rest are handled in later rounds. */
     private static final long MARKS_MAX = 1_000;
 
     private static final int LEASE = 4;
@@ -47,14 +47,14 @@ final class LeasingKv implements Runnable {
     private volatile boolean closed;
     private final LongAdder answered = new LongAdder();
 
-    /** With an empty {@code prefix} all goes to the cluster as it is. */
+    /** An empty {@code prefix} disables leasing, so requests are forwarded unchanged. */
     LeasingKv(Upstream upstream, Keyspace keys, Bytes prefix) {
         this.upstream = upstream;
         this.calls = new LeasingCalls(upstream, keys, prefix);
         this.wanted = !prefix.isEmpty();
     }
 
-    /** Sees to it that keys can be held, until closed. */
+    /** Maintains a leasing session until closed. */
     @Override
     public void run() {
         try {
@@ -80,7 +80,7 @@ final class LeasingKv implements Runnable {
         begun.revoke();
     }
 
-    /** Answers a read, from what is held if it can be; else {@code plain} asks the cluster. */
+    /** Serves a read from the held keys if possible; otherwise {@code plain} queries the cluster. */
     Bytes read(Range read, Caller caller, NewestRevision.Read plain) throws Refused, InterruptedException {
         LeasingSession now = session;
         if (now == null || !now.isValid() || !caller.anonymous() || !isOfOneValue(read)) return plain.reply();
@@ -103,7 +103,7 @@ final class LeasingKv implements Runnable {
         }
     }
 
-    /** Whether a read is of a key as it is now, whole. */
+    /** Whether this is a full read of a single key at the current revision. */
     private static boolean isOfOneValue(Range read) {
         return read.equals(new Range(
                 read.key(),
@@ -121,7 +121,7 @@ final class LeasingKv implements Runnable {
                 0));
     }
 
-    /** Reads a key and holds it from then on, if nobody else does and it goes with no lease. */
+    /** Reads a key and acquires it, unless it is held elsewhere or attached to a lease. */
     private Bytes acquire(LeasingSession now, Range read, HeldKeys.Entry asked, Caller caller)
             throws Refused, InterruptedException {
         Bytes key = read.key();
@@ -143,7 +143,7 @@ final class LeasingKv implements Runnable {
                 now.held().keep(key, asked, response.getHeader().getRevision(), reply);
                 done = true;
             } else {
-                // A mark of our own that we do not know of is left from a call whose answer was lost, or came too late.
+                // An untracked mark of our own is left over from a call whose response was lost or arrived too late.
                 for (KeyValue own : response.getResponses(1).getResponseRange().getKvsList()) {
                     if (own.getLease() == now.leaseId()) now.release(key, own.getCreateRevision(), caller);
                 }
@@ -158,7 +158,7 @@ final class LeasingKv implements Runnable {
         return new Range(mark, markEnd, MARKS_MAX, 0, 0, 0, false, false, false, 0, 0, 0, 0);
     }
 
-    /** Gives back what is over the bounds. */
+    /** Releases keys in excess of the limits. */
     private void trim(LeasingSession now, Caller caller) throws Refused, InterruptedException {
         for (var eldest = now.held().surplus();
                 eldest != null;
@@ -169,7 +169,7 @@ final class LeasingKv implements Runnable {
         }
     }
 
-    /** Carries out a request once nobody else holds what it writes; {@code plain} asks the cluster without that. */
+    /** Executes a request once no other proxy holds the keys it writes. {@code plain} sends it without that check. */
     Bytes write(Op request, Set<WrittenSpan> written, Caller caller, NewestRevision.Read plain)
             throws Refused, InterruptedException {
         if (!wanted || written.isEmpty()) return plain.reply();
@@ -200,7 +200,8 @@ final class LeasingKv implements Runnable {
     }
 
     /**
-     * Tries a request on condition that its keys are held by nobody, or by this proxy; else the answer names the marks.
+     * Attempts a request on condition that no other proxy holds its keys. If the condition fails, the response lists
+     * the marks.
      */
     private TxnResponse attempt(Op request, Set<WrittenSpan> written, HeldKeys held, Caller caller)
             throws Refused, InterruptedException {
@@ -210,7 +211,7 @@ final class LeasingKv implements Runnable {
         boolean answered = false;
         try {
             for (WrittenSpan span : written) {
-                // What goes with a lease goes without a word, so it must not be held.
+                // A key attached to a lease can expire without notice, so it must not be held.
                 boolean holdable = span.isOneKey() && !span.leased();
                 long created = holdable ? begun.computeIfAbsent(span.key(), held::beginWrite) : 0;
                 Bytes mark = calls.mark(span.key());
@@ -226,13 +227,13 @@ final class LeasingKv implements Runnable {
                 if (answered) {
                     held.endWrite(each.getKey(), each.getValue());
                 } else {
-                    held.rest(each.getKey(), Long.MAX_VALUE); // it may still be carried out
+                    held.rest(each.getKey(), Long.MAX_VALUE); // the write may still be applied
                 }
             }
         }
     }
 
-    /** The reply to the request itself. */
+    /** Unwraps the response to the original request. */
     private static Bytes replyOf(TxnResponse response) {
         ResponseHeader header = response.getHeader();
         ResponseOp op = response.getResponses(0);
@@ -249,18 +250,18 @@ final class LeasingKv implements Runnable {
         return Bytes.of(reply.toByteArray());
     }
 
-    /** Reads that did not go to the cluster. */
+    /** The number of reads served without contacting the cluster. */
     long answered() {
         return answered.sum();
     }
 
-    /** Who may read what is not known any more. */
+    /** Drops all held keys because read permissions may have changed. */
     void forget() {
         LeasingSession now = session;
         if (now != null) now.end();
     }
 
-    /** Holds nothing any more. */
+    /** Stops leasing and releases all keys. */
     void close() {
         closed = true;
         LeasingSession now = session;

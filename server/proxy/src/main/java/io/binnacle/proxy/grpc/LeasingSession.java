@@ -11,13 +11,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The time in which the proxy may hold keys: as long as a lease surely lives, whether the cluster can be reached or
- * not. Its thread gives back what others want.
+ * The period during which the proxy may hold keys: as long as its lease is certain to be alive, whether or not the
+ * cluster is reachable. The session's thread releases keys that other proxies request.
  */
 final class LeasingSession implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeasingSession.class);
-    /** Clocks differ, so the last tenth of a lease's time does not count. */
+    /** The last tenth of the TTL is left unused to allow for clock drift. */
     private static final long USABLE_MILLIS_A_SECOND = 900;
 
     private static final long ASK_SECONDS_MAX = 5;
@@ -27,12 +27,12 @@ final class LeasingSession implements Runnable {
     private final ClusterLease lease;
     private final HeldKeys held = new HeldKeys(System::nanoTime);
     private final Caller watching = new Caller(Map.of(), Caller.FOREVER);
-    private volatile long until; // on the clock of System.nanoTime
+    private volatile long until; // on the System.nanoTime clock
 
     /**
-     * Begins one.
+     * Starts a session.
      *
-     * @param askedAt when the lease was asked for, on {@link System#nanoTime}'s clock
+     * @param askedAt when the lease was requested, on the {@link System#nanoTime} clock
      */
     LeasingSession(LeasingCalls calls, ClusterLease lease, long askedAt, long ttlSeconds) {
         this.calls = calls;
@@ -48,12 +48,12 @@ final class LeasingSession implements Runnable {
         return lease.id();
     }
 
-    /** Whether what is held can be relied on. */
+    /** Whether the held keys can still be trusted. */
     boolean isValid() {
         return !watching.gone() && System.nanoTime() - until < 0;
     }
 
-    /** Lives longer; whether the cluster has said so. */
+    /** Renews the lease. Returns whether the cluster responded. */
     boolean renew() throws InterruptedException {
         long askedAt = System.nanoTime();
         try {
@@ -70,12 +70,12 @@ final class LeasingSession implements Runnable {
         }
     }
 
-    /** Nothing is held any more. */
+    /** Ends the session, invalidating all held keys. */
     void end() {
         watching.leave();
     }
 
-    /** Lets the cluster know that it is over, so that others need not wait for the lease. */
+    /** Revokes the lease so that other proxies need not wait for it to expire. */
     void revoke() throws InterruptedException {
         try {
             lease.revoke();
@@ -86,7 +86,7 @@ final class LeasingSession implements Runnable {
         }
     }
 
-    /** Does what others ask for, until the end; what cannot be heard is asked for again from where it was. */
+    /** Handles release requests until the session ends. An interrupted watch resumes where it left off. */
     @Override
     public void run() {
         long next = lease.revision() + 1;
@@ -113,7 +113,7 @@ final class LeasingSession implements Runnable {
         }
     }
 
-    /** Listens to one member; the revision to go on from. */
+    /** Watches through one member. Returns the revision to resume from. */
     private long follow(long from) throws Refused, InterruptedException {
         long next = from;
         Onward call = calls.watchMarks(from, watching);
@@ -122,7 +122,7 @@ final class LeasingSession implements Runnable {
                 WatchResponse response = calls.heard(message);
                 if (response.getCanceled()) throw new Refused(Code.ABORTED, response.getCancelReason());
                 for (Event event : response.getEventsList()) {
-                    // not the one after it: others of the same revision may follow
+                    // not +1: more events of this revision may follow
                     next = event.getKv().getModRevision();
                     heard(event);
                 }
@@ -143,7 +143,7 @@ final class LeasingSession implements Runnable {
         }
     }
 
-    /** Others wait for this, so it is tried until it works. */
+    /** Retries until the key is released, since other proxies are waiting for it. */
     private void giveBack(KeyValue mark) throws InterruptedException {
         while (isValid()) {
             try {
@@ -158,7 +158,7 @@ final class LeasingSession implements Runnable {
         }
     }
 
-    /** Holds a key no more, and takes the mark away that was created at this revision. */
+    /** Releases a key and deletes the mark created at this revision. */
     void release(Bytes key, long created, Caller caller) throws Refused, InterruptedException {
         held.rest(key, created + 1);
         calls.remove(calls.mark(key), created, caller);

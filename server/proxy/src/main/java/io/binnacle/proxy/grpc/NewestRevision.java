@@ -7,23 +7,23 @@ import io.binnacle.rpc.Code;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Remembers the highest revision that a reply named, and asks other members where one answers from further back, so
- * that reads never go back in time. Any thread; blocks.
+ * Enforces monotonic reads: tracks the highest revision seen in a response and retries on other members if a response
+ * is older. Thread-safe; methods block.
  */
 final class NewestRevision {
 
-    /** Members are asked in turn, so this reaches each of the largest cluster that makes sense. */
+    /** Members are tried round-robin, so this covers the largest practical cluster. */
     private static final int ATTEMPTS_MAX = 10;
 
     private final boolean wanted;
     private final AtomicLong newest = new AtomicLong();
 
-    /** {@code wanted}: else replies go through as they are. */
+    /** If {@code wanted} is false, responses pass through unchecked. */
     NewestRevision(boolean wanted) {
         this.wanted = wanted;
     }
 
-    /** Asks a member. */
+    /** Sends the request to a member. */
     @FunctionalInterface
     interface Read {
         Bytes reply() throws Refused, InterruptedException;

@@ -6,7 +6,7 @@ import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Status;
 import org.jspecify.annotations.Nullable;
 
-/** A call to a member. One thread takes the replies; any may send or cancel. */
+/** An upstream call to a member. One thread reads the responses; any thread may send or cancel. */
 final class Onward {
 
     private final Call call;
@@ -18,10 +18,10 @@ final class Onward {
     }
 
     /**
-     * Sends a message; nothing happens where the call is over.
+     * Sends a message. Does nothing if the call has ended.
      *
-     * @param last whether no other follows
-     * @throws Refused if it is too long
+     * @param last whether this is the final message
+     * @throws Refused if the message is too large
      */
     void send(Bytes message, boolean last) throws Refused, InterruptedException {
         if (message.length() > sendBytesMax) {
@@ -31,12 +31,12 @@ final class Onward {
         }
         boolean whole = message.offset() == 0 && message.length() == message.array().length;
         byte[] bytes = whole ? message.array() : message.toByteArray();
-        synchronized (this) { // one message after the other
+        synchronized (this) { // serializes sends
             call.send(bytes, last);
         }
     }
 
-    /** Nothing more will be sent. */
+    /** Signals that no more messages will be sent. */
     void halfClose() {
         call.halfClose();
     }
@@ -48,14 +48,14 @@ final class Onward {
         return message == null ? null : Bytes.of(message);
     }
 
-    /** How it ended, once there is no longer a message. */
+    /** The final status, available after the last message. */
     Status end() {
         io.binnacle.client.Status status = call.status();
         if (status == null) return new Status(Code.INTERNAL, "the call goes on");
         return new Status(Code.valueOf(status.code().name()), status.description());
     }
 
-    /** Whether no member has begun with it. */
+    /** Whether the call ended before any member started processing it. */
     boolean untouched() {
         io.binnacle.client.Status status = call.status();
         return status != null && status.untouched();

@@ -5,8 +5,8 @@ import io.binnacle.rpc.Call;
 import io.binnacle.rpc.Status;
 
 /**
- * What is on its way to one client. Any thread hands messages over; a caller that sends many checks first whether there
- * is room, so that what gathers here stays close to its bound.
+ * Outgoing messages for one client. Any thread may send; a caller that sends many must check for space first so that
+ * the backlog stays near its limit.
  */
 final class Outbox {
 
@@ -14,7 +14,7 @@ final class Outbox {
 
     private final Call call;
     // Guarded by this.
-    private long handedBytes; // on their way to the loop
+    private long handedBytes; // queued for the event loop
     private boolean writable = true;
     private boolean ended;
 
@@ -22,7 +22,7 @@ final class Outbox {
         this.call = call;
     }
 
-    /** Sends a message; without effect once the call has ended. */
+    /** Sends a message. Does nothing once the call has ended. */
     void send(Bytes message) {
         synchronized (this) {
             if (ended) return;
@@ -40,27 +40,27 @@ final class Outbox {
         notifyAll();
     }
 
-    /** The client takes more again. On the loop. */
+    /** Called on the event loop when the call becomes writable again. */
     void drained() {
         sent(0, true);
     }
 
-    /** Whether the client takes less than it is sent. */
+    /** Whether the client is failing to keep up. */
     synchronized boolean full() {
         return !ended && (!writable || handedBytes > HANDED_BYTES_MAX);
     }
 
-    /** Waits until there is room, or the call is over. */
+    /** Blocks until there is space or the call ends. */
     synchronized void awaitRoom() throws InterruptedException {
         while (full()) wait();
     }
 
-    /** Ends the call after all that was sent. */
+    /** Finishes the call after all queued messages. */
     void finish(Status status) {
         if (end()) call.loop().execute(() -> call.finish(status));
     }
 
-    /** The client is gone, or the call is ended otherwise; whether that is news. */
+    /** Marks the call as ended, by a disconnect or otherwise. Returns true the first time. */
     synchronized boolean end() {
         boolean first = !ended;
         ended = true;

@@ -1,16 +1,17 @@
 package io.binnacle.proxy.grpc;
 
 /**
- * What the proxy is to do besides passing calls on.
+ * Settings for the proxy's features beyond plain forwarding.
  *
- * @param namespace what is put before all keys; empty for nothing
- * @param hostName name of this machine
- * @param advertised where clients reach the proxy; empty if they are to be told of the members themselves
- * @param resolverPrefix of the keys under which proxies are listed; empty for no list
- * @param resolverSeconds how long such an entry outlives its proxy
- * @param syncNanos how often to ask who the members are; 0 for never
- * @param ordered whether reads must not go back in time
- * @param leasingPrefix of the keys by which proxies agree on who answers reads without the cluster; empty for nobody
+ * @param namespace prefix for all keys; empty for none
+ * @param hostName this machine's name
+ * @param advertised the proxy's client address; empty to give clients the real member list
+ * @param resolverPrefix key prefix under which proxies register; empty to disable registration
+ * @param resolverSeconds how long a registration outlives its proxy
+ * @param syncNanos member list refresh interval; 0 to disable
+ * @param ordered whether to enforce monotonic reads
+ * @param leasingPrefix key prefix through which proxies agree on which of them may serve reads locally; empty to
+ *     disable
  */
 public record ProxySettings(
         String namespace,

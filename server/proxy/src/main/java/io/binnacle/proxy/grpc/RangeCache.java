@@ -16,8 +16,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replies to reads, kept for those who are content with an old one. What is written through the same proxy makes them
- * void; what others write is seen after {@link #AGE_NANOS_MAX} at the latest. Any thread.
+ * Caches read responses for clients that accept stale data. Writes through this proxy invalidate entries; other writes
+ * become visible within {@link #AGE_NANOS_MAX}. Thread-safe.
  */
 final class RangeCache {
 
@@ -34,8 +34,8 @@ final class RangeCache {
     // Guarded by this.
     // the one that was asked for longest ago first
     private final Map<Range, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
-    private final Map<Bytes, Set<Range>> points = new HashMap<>(); // reads of one key, by it
-    private final Set<Range> spans = new HashSet<>(); // the others
+    private final Map<Bytes, Set<Range>> points = new HashMap<>(); // single-key reads, by key
+    private final Set<Range> spans = new HashSet<>(); // range reads
     private long bytes;
     private long writes;
 
@@ -43,7 +43,7 @@ final class RangeCache {
         this.clock = clock;
     }
 
-    /** The read with which others are compared: whether it may be answered by any member is not told apart. */
+    /** The cache key for a read, which ignores the serializable flag. */
     private static Range named(Range read) {
         return new Range(
                 read.key(),
@@ -61,7 +61,7 @@ final class RangeCache {
                 read.maxCreateRevision());
     }
 
-    /** A reply to a read, if there is one. */
+    /** The cached response to a read, if any. */
     synchronized @Nullable Bytes get(Range read) {
         Range name = named(read);
         Entry entry = entries.get(name);
@@ -73,12 +73,12 @@ final class RangeCache {
         return entry == null ? null : entry.reply;
     }
 
-    /** How many writes there were so far; to be asked before a read is made whose reply will be {@link #put}. */
+    /** The number of writes so far. Call before making a read whose response will be passed to {@link #put}. */
     synchronized long writes() {
         return writes;
     }
 
-    /** Keeps a reply, unless something was written since, which it may not show. */
+    /** Caches a response, unless there has since been a write that it may not reflect. */
     synchronized void put(Range read, Bytes reply, long writesBefore) {
         if (writes != writesBefore || reply.length() > REPLY_BYTES_MAX) return;
         Range name = named(read);
@@ -111,8 +111,8 @@ final class RangeCache {
     }
 
     /**
-     * These keys may have been written. {@code rangeEnd} is as in requests: empty for one key, a zero byte for all from
-     * the first on.
+     * Invalidates reads of keys that may have been written. {@code rangeEnd} is as in requests: empty for a single key,
+     * a zero byte for no upper bound.
      */
     synchronized void written(Bytes key, Bytes rangeEnd) {
         writes++;
@@ -136,7 +136,7 @@ final class RangeCache {
         return key.compareTo(from) >= 0 && (end.equals(Range.OPEN_END) || key.compareTo(end) < 0);
     }
 
-    /** Nothing that is kept can be relied on. */
+    /** Invalidates all entries. */
     synchronized void clear() {
         writes++;
         entries.clear();

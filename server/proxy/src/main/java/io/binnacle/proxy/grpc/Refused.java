@@ -4,23 +4,23 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Status;
 
-/** A call that came to nothing, with what its caller is told. */
+/** A failed call, with the status to return to its caller. */
 final class Refused extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /** For whom there is no room. */
+    /** The proxy is at capacity. */
     static final Status TOO_MANY = new Status(Code.RESOURCE_EXHAUSTED, "etcdserver: too many requests");
 
-    /** For whom a member has nothing to say. */
+    /** The member ended the call without a response. */
     static final Status UNANSWERED = new Status(Code.INTERNAL, "a member has answered nothing");
 
-    /** For whom something went wrong that nobody expected. */
+    /** An unexpected error occurred. */
     static final Status FAILED = new Status(Code.INTERNAL, "the proxy has failed on this request");
 
     private final transient Status status;
 
     Refused(Status status) {
-        super(status.message(), null, false, false); // no stack: it is an answer
+        super(status.message(), null, false, false); // no stack trace: this is a response
         this.status = status;
     }
 
@@ -28,7 +28,7 @@ final class Refused extends Exception {
         this(new Status(code, message));
     }
 
-    /** What a member sent is no message. */
+    /** The member's response could not be parsed. */
     static Refused malformed(InvalidProtocolBufferException why) {
         return new Refused(Code.INTERNAL, "grpc: failed to unmarshal the received message: " + why.getMessage());
     }

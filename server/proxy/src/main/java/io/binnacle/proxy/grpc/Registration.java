@@ -18,15 +18,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps this proxy in a list of proxies in the cluster, under a lease, and answers for the list of members with it. The
- * entries are those of etcd's own resolver, so proxies of both kinds see each other. Its thread blocks.
+ * Registers this proxy in the cluster under a lease and serves the registered proxies as the member list. Entries use
+ * the format of etcd's resolver, so both kinds of proxy see each other. Blocks its thread.
  */
 final class Registration implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Registration.class);
     private static final long ASK_SECONDS_MAX = 5;
     private static final long PAUSE_MILLIS = 1_000;
-    /** How many renewals fit into the time that a lease lives. */
+    /** Renewals per lease TTL. */
     private static final int RENEWALS = 3;
 
     private final Upstream upstream;
@@ -39,11 +39,11 @@ final class Registration implements Runnable {
     private volatile boolean closed;
 
     /**
-     * A proxy that is not registered yet.
+     * Prepares a registration without registering yet.
      *
-     * @param name of this machine
-     * @param address where clients reach the proxy
-     * @param prefix of the list's keys; empty if there is none, so that the proxy is all there is
+     * @param name this machine's name
+     * @param address the proxy's client address
+     * @param prefix key prefix for registrations; if empty, only this proxy is listed
      * @param ttlSeconds how long the entry outlives the proxy
      */
     Registration(Upstream upstream, Keyspace keys, String name, String address, String prefix, long ttlSeconds) {
@@ -60,7 +60,7 @@ final class Registration implements Runnable {
                 "/etcdserverpb.KV/" + method, false, keys.outer(request).encoded(), Caller.self(ASK_SECONDS_MAX));
     }
 
-    /** Registers, renews the lease, and registers anew when it is lost, until closed. */
+    /** Registers and keeps the lease alive until closed, registering again if the lease is lost. */
     @Override
     public void run() {
         try {
@@ -102,7 +102,7 @@ final class Registration implements Runnable {
         return granted;
     }
 
-    /** Takes the entry out of the list, as far as the cluster can be reached. */
+    /** Deregisters the proxy if the cluster is reachable. */
     void close() {
         closed = true;
         ClusterLease held = lease;
@@ -118,12 +118,12 @@ final class Registration implements Runnable {
         }
     }
 
-    /** What clients are told of the cluster: the proxies, or this one as long as none is registered. */
+    /** The member list for clients: the registered proxies, or just this one if there are none. */
     Bytes members() throws Refused, InterruptedException {
         MemberListResponse.Builder members = MemberListResponse.newBuilder();
         if (!prefix.isEmpty()) {
             Bytes from = Bytes.utf8(prefix + "/");
-            Bytes end = Bytes.utf8(prefix + "0"); // what follows the slash
+            Bytes end = Bytes.utf8(prefix + "0"); // '0' is the character after '/'
             Range list = new Range(from, end, 0, 0, 0, 0, true, false, false, 0, 0, 0, 0);
             try {
                 RangeResponse found = RangeResponse.parseFrom(ask("Range", list).asByteBuffer());
@@ -140,7 +140,7 @@ final class Registration implements Runnable {
         return Bytes.of(members.build().toByteArray());
     }
 
-    /** What is no entry of a proxy does not count. */
+    /** Ignores values that are not proxy registrations. */
     private static void add(MemberListResponse.Builder members, String value) {
         try {
             Json entry = Json.parse(Bytes.utf8(value));

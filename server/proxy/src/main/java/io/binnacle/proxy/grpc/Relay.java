@@ -7,23 +7,23 @@ import io.binnacle.rpc.CallReceiver;
 import io.binnacle.rpc.MessageBody;
 import io.binnacle.rpc.Status;
 
-/** Answers calls of one request and one reply, each on a virtual thread that may wait for the cluster. */
+/** Handles unary calls, each on a virtual thread that may block on the cluster. */
 final class Relay implements CallHandler {
 
-    /** Finds the reply to a request. */
+    /** Produces the response to a request. */
     @FunctionalInterface
     interface Answering {
-        /** May block; ends early with {@link Refused} where nobody waits any more. */
+        /** May block. Aborts with {@link Refused} if the caller stops waiting. */
         Bytes answer(Bytes request, Caller caller) throws Refused, InterruptedException;
     }
 
-    /** Shorter replies are not followed until the client has taken them. */
+    /** Smaller responses do not count against the budget while the client reads them. */
     private static final int LONG_BYTES = 64 << 10;
 
     private final Budget budget;
     private final Answering answering;
 
-    /** {@code budget} bounds what is under way at once. */
+    /** {@code budget} limits the calls in flight. */
     Relay(Budget budget, Answering answering) {
         this.budget = budget;
         this.answering = answering;
@@ -50,7 +50,7 @@ final class Relay implements CallHandler {
     }
 
     private void answer(Call call, Caller caller, Bytes request) {
-        Runnable outcome = () -> call.finish(Refused.FAILED); // stays where something is thrown that nobody expects
+        Runnable outcome = () -> call.finish(Refused.FAILED); // fallback for an unexpected exception
         try {
             Bytes reply = answering.answer(request, caller);
             if (reply.length() < LONG_BYTES) {
@@ -70,7 +70,7 @@ final class Relay implements CallHandler {
         }
     }
 
-    /** Sends a reply that counts until the client has taken it. */
+    /** Sends a response that counts against the budget until the client has read it. */
     private void send(Call call, Bytes reply) {
         call.send(reply.length(), new MessageBody() {
             private int sent;

@@ -10,8 +10,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 
 /**
- * Passes a stream on as it is, message by message. The loop brings the client's messages, a virtual thread sends them
- * to the member, another brings back what the member says, as fast as the client takes it.
+ * Forwards a stream unchanged, message by message. The event loop receives the client's messages, one virtual thread
+ * sends them to the member, and another relays the responses as fast as the client reads them.
  */
 final class StreamRelay implements CallReceiver {
 
@@ -21,7 +21,7 @@ final class StreamRelay implements CallReceiver {
     private final Caller caller;
     private final Outbox outbox;
     private final boolean clientStreams;
-    /** At most the one message that was asked for, and ends, which are empty. */
+    /** Holds at most the one requested message, plus empty end-of-stream markers. */
     private final LinkedBlockingQueue<Optional<Bytes>> requests = new LinkedBlockingQueue<>();
 
     private StreamRelay(Upstream upstream, Semaphore slots, Call call, boolean clientStreams) {
@@ -34,10 +34,10 @@ final class StreamRelay implements CallReceiver {
     }
 
     /**
-     * Passes on all calls of a method.
+     * Creates a handler that forwards all calls of a method.
      *
-     * @param slots bound the streams that are open at once
-     * @param clientStreams whether the client may send other than one message
+     * @param slots limits concurrent streams
+     * @param clientStreams whether the method is client-streaming
      */
     static CallHandler of(Upstream upstream, Semaphore slots, boolean clientStreams) {
         return call -> {
@@ -92,12 +92,12 @@ final class StreamRelay implements CallReceiver {
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException unexpected) {
-            caller.leave(); // the member's answer is then the end
+            caller.leave(); // the upstream call's status then ends the stream
             throw unexpected;
         } finally {
             if (!begun) {
                 slots.release();
-                outbox.finish(Refused.FAILED); // without effect unless something was thrown that nobody expects
+                outbox.finish(Refused.FAILED); // no effect except after an unexpected exception
             }
         }
     }

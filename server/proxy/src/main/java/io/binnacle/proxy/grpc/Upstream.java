@@ -10,12 +10,12 @@ import io.binnacle.rpc.Status;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The way to the cluster: any of its members, as good as each other. Any thread; blocks. */
+/** The connection to the cluster, treating all members as interchangeable. Thread-safe; methods block. */
 public final class Upstream implements AutoCloseable {
 
-    /** How long a call without a deadline waits for a connection. */
+    /** Maximum wait for a connection, even for a call without a deadline. */
     private static final long CONNECT_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
-    /** How often it is looked whether the caller is still there while there is no connection. */
+    /** Interval between checks for cancellation while waiting for a connection. */
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private static final int ATTEMPTS_MAX = 5;
@@ -24,31 +24,29 @@ public final class Upstream implements AutoCloseable {
     private final int sendBytesMax;
 
     /**
-     * Connects when first needed.
+     * Connects lazily.
      *
-     * @param sendBytesMax longest message that members are sent
+     * @param sendBytesMax maximum size of a message sent to members
      */
     public Upstream(ChannelSettings settings, int sendBytesMax) {
         this.channel = new Channel(settings);
         this.sendBytesMax = sendBytesMax;
     }
 
-    /**
-     * Connects ahead of the first call; whether there is a connection before all members have failed or the time is up.
-     */
+    /** Connects ahead of the first call. Returns false if all members fail or the timeout expires. */
     public boolean connect(long nanosMax) throws InterruptedException {
         return channel.connect(System.nanoTime() + nanosMax);
     }
 
-    /** Goes to these members from now on; whether that is anything new. */
+    /** Replaces the endpoints. Returns whether they changed. */
     boolean move(List<String> endpoints) {
         return channel.move(endpoints.stream().map(Endpoint::of).toList());
     }
 
     /**
-     * Begins a call.
+     * Starts a call.
      *
-     * @throws Refused if there is no connection in time, or nobody waits for one any more
+     * @throws Refused if connecting times out or the caller stops waiting
      */
     Onward open(String path, Caller caller) throws Refused, InterruptedException {
         long patience = System.nanoTime() + CONNECT_NANOS_MAX;
@@ -72,10 +70,10 @@ public final class Upstream implements AutoCloseable {
     }
 
     /**
-     * Asks once, and again where that changes nothing: if no member has begun with the call, or one went away that was
-     * only to read.
+     * Makes a unary call, retrying when that is safe: if no member started processing it, or if the connection failed
+     * during a read-only call.
      *
-     * @param readOnly whether carrying it out twice does no harm
+     * @param readOnly whether the request is safe to execute twice
      */
     Bytes ask(String path, boolean readOnly, Bytes request, Caller caller) throws Refused, InterruptedException {
         for (int attempt = 1; ; attempt++) {
@@ -94,7 +92,7 @@ public final class Upstream implements AutoCloseable {
         }
     }
 
-    /** Whether it is the connection that failed, and not the member that refuses. */
+    /** Whether the status is a connection failure rather than a rejection by the member. */
     static boolean isAway(Status status) {
         return status.code() == Code.UNAVAILABLE && !status.message().startsWith("etcdserver: ");
     }

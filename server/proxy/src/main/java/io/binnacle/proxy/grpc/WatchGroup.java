@@ -14,9 +14,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The watchers of one range, which share one {@link Feed} as far as they can. Who comes from further back than that one
- * is, or takes less than is sent, has a feed of its own until it has caught up; then it joins the others. Guarded by
- * itself; nothing waits in here.
+ * The watchers of one range, which share one {@link Feed} where possible. A watcher that starts behind that feed or
+ * cannot keep up gets its own feed until it catches up, then joins the others. Guarded by its own monitor, which is
+ * never held while blocking.
  */
 final class WatchGroup {
 
@@ -30,10 +30,10 @@ final class WatchGroup {
     private ResponseHeader header = ResponseHeader.getDefaultInstance();
 
     /**
-     * A group without watchers.
+     * Creates an empty group.
      *
-     * @param range what members are asked for, but for the first revision
-     * @param changed told when a feed has ended, without the group's monitor
+     * @param range the upstream watch request, without the start revision
+     * @param changed called when a feed ends, without holding the group's monitor
      */
     WatchGroup(
             Upstream upstream,
@@ -68,14 +68,12 @@ final class WatchGroup {
         return feeds.isEmpty();
     }
 
-    /** Watchers and feeds that there are. */
+    /** The number of watchers and the number of feeds. */
     synchronized int[] counts() {
         return new int[] {feeds.stream().mapToInt(feed -> feed.watchers.size()).sum(), feeds.size()};
     }
 
-    /**
-     * Serves another one. Who begins with what comes gets its place from a member, so that it sees nothing from before.
-     */
+    /** Adds a watcher. One with no start revision gets it from a member, so that it sees no earlier events. */
     synchronized void add(Watcher watcher) {
         if (watcher.from() > 0 && main != null && main.serves(watcher.from())) {
             main.watchers.add(watcher);
@@ -89,7 +87,10 @@ final class WatchGroup {
         }
     }
 
-    /** Has a watcher say how far it is, as soon as that is known; if it takes too long its client asks again. */
+    /**
+     * Requests a watcher's progress, which is reported as soon as it is known. The client retries if that takes too
+     * long.
+     */
     synchronized void ask(Watcher watcher) {
         watcher.ask();
         for (Feed feed : feeds) {
@@ -102,7 +103,7 @@ final class WatchGroup {
         Thread.ofVirtual().name("feed").start(feed);
     }
 
-    /** Serves one no more; the header of the answer to its client. */
+    /** Removes a watcher and returns the header for the response to its client. */
     synchronized ResponseHeader remove(Watcher watcher) {
         for (Feed feed : List.copyOf(feeds)) {
             if (feed.watchers.remove(watcher) && feed.watchers.isEmpty()) drop(feed);
@@ -116,12 +117,12 @@ final class WatchGroup {
         feed.end();
     }
 
-    /** Where a feed goes on at another member. */
+    /** The revision at which a feed resumes on another member. */
     synchronized long next(Feed feed) {
         return feed.next;
     }
 
-    /** Takes what a member says; false if the feed is not needed any more. */
+    /** Handles a member's response. Returns false if the feed is no longer needed. */
     synchronized boolean take(Feed feed, WatchResponse response, Bytes encoded) {
         if (!feeds.contains(feed)) return false;
         header = response.getHeader();
@@ -146,7 +147,9 @@ final class WatchGroup {
         return settle(feed);
     }
 
-    /** Passes events on, without those that came from a member which was lost before the rest of their response. */
+    /**
+     * Forwards events, skipping those already delivered by a member that failed partway through a fragmented response.
+     */
     private static void pass(Feed feed, WatchResponse response, Bytes encoded) {
         int repeated = feed.advance(response);
         if (repeated == response.getEventsCount()) return;
@@ -163,7 +166,10 @@ final class WatchGroup {
         for (Watcher watcher : feed.watchers) watcher.events(news, bytes);
     }
 
-    /** Who wants only what is not compacted goes on with a feed of its own. */
+    /**
+     * Cancels the feed's watchers. After a compaction, those that need no compacted revisions continue on their own
+     * feeds.
+     */
     private void cancel(Feed feed, WatchResponse response, Bytes encoded) {
         List<Watcher> watchers = List.copyOf(feed.watchers);
         drop(feed);
@@ -178,8 +184,8 @@ final class WatchGroup {
     }
 
     /**
-     * Sees to it that there are as few feeds as can be and that no client waits for a slow one; false if this feed is
-     * not needed any more.
+     * Merges feeds where possible and splits off slow clients so that they delay no others. Returns false if this feed
+     * is no longer needed.
      */
     private boolean settle(Feed feed) {
         if (!feeds.contains(feed)) return false;
@@ -211,7 +217,7 @@ final class WatchGroup {
         return true;
     }
 
-    /** Waits while the only client of a feed takes nothing; false if the feed is not needed any more. */
+    /** Blocks while a feed's only client is not reading. Returns false if the feed is no longer needed. */
     boolean awaitClient(Feed feed) throws InterruptedException {
         while (true) {
             Watcher slow;
@@ -228,7 +234,7 @@ final class WatchGroup {
         }
     }
 
-    /** No member will do. */
+    /** Fails a feed's watchers when no member can serve them. */
     synchronized void fail(Feed feed, Status status) {
         if (!feeds.contains(feed)) return;
         List<Watcher> watchers = List.copyOf(feed.watchers);
@@ -236,7 +242,7 @@ final class WatchGroup {
         for (Watcher watcher : watchers) watcher.fail(status);
     }
 
-    /** A feed's thread ends. */
+    /** Called when a feed's thread exits. */
     void ended(Feed feed) {
         synchronized (this) {
             if (feeds.contains(feed)) drop(feed);

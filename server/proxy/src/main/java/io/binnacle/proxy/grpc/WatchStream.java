@@ -17,10 +17,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** One client's stream of watchers. On the call's loop, but for what is told of the watchers. */
+/** One client's watch stream. Runs on the call's event loop, except for the callbacks from its watchers. */
 final class WatchStream implements CallReceiver, Watcher.Owner {
 
-    /** A watcher and where it is kept. */
+    /** A watcher and the key of its group. */
     private record Entry(Watches.Kind kind, Watcher watcher) {}
 
     private final Watches watches;
@@ -29,10 +29,10 @@ final class WatchStream implements CallReceiver, Watcher.Owner {
     private final Outbox outbox;
     private final Map<Long, Entry> entries = new ConcurrentHashMap<>();
     private long lastId = -1;
-    /** Watchers that have not said yet how far they are, after a request for all of them. */
+    /** Watchers that have not yet responded to a stream-wide progress request. */
     private final Set<Watcher> unheard = new HashSet<>();
 
-    private @Nullable ResponseHeader slowest; // of those that have
+    private @Nullable ResponseHeader slowest; // among those that have responded
 
     WatchStream(Watches watches, Call call) {
         this.watches = watches;
@@ -50,7 +50,7 @@ final class WatchStream implements CallReceiver, Watcher.Owner {
                 case CREATE_REQUEST -> create(request.getCreateRequest());
                 case CANCEL_REQUEST -> cancel(request.getCancelRequest().getWatchId());
                 case PROGRESS_REQUEST -> progress();
-                case REQUESTUNION_NOT_SET -> {} // as by members
+                case REQUESTUNION_NOT_SET -> {} // ignored, as on a member
             }
             call.request(1);
         } catch (InvalidProtocolBufferException malformed) {
@@ -72,7 +72,7 @@ final class WatchStream implements CallReceiver, Watcher.Owner {
         }
     }
 
-    /** A member tells of all watchers of a stream at once, so the answer is that of the one that is least far. */
+    /** A progress response covers all of a stream's watchers, so report the one furthest behind. */
     private void progress() {
         slowest = null;
         unheard.clear();
@@ -115,7 +115,7 @@ final class WatchStream implements CallReceiver, Watcher.Owner {
         }
     }
 
-    /** The header for the answer; null if there is no such watcher any more. */
+    /** Removes a watcher and returns the response header, or null if the watcher no longer exists. */
     private @Nullable ResponseHeader remove(long id) {
         Entry entry = entries.remove(id);
         if (entry == null) return null;

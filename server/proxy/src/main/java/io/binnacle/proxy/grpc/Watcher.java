@@ -16,15 +16,15 @@ final class Watcher {
     private static final int HEADER_TAG = 1 << 3 | 2;
     private static final int ID_FIELD = 2;
 
-    /** The stream of a client that watchers belong to. Any thread; does not block. */
+    /** The client stream that owns the watchers. Thread-safe and non-blocking. */
     interface Owner {
-        /** The cluster has ended one of them, as the client knows already. */
+        /** The cluster cancelled a watcher. The client has already been notified. */
         void cancelled(Watcher watcher);
 
-        /** One that was {@link Watcher#ask asked} has seen everything up to a revision. */
+        /** A watcher that was {@link Watcher#ask asked} for its progress has seen all events up to a revision. */
         void reached(Watcher watcher, ResponseHeader header);
 
-        /** The cluster refuses the stream as a whole. */
+        /** The cluster rejected the whole stream. */
         void failed(Status status);
     }
 
@@ -37,12 +37,12 @@ final class Watcher {
     private boolean asked;
 
     /**
-     * A watcher that nobody serves yet.
+     * Creates a watcher that is not yet attached to a feed.
      *
-     * @param from the first revision that it is to see; 0 for what comes
-     * @param progress whether it is to hear how far the cluster is when nothing happens
-     * @param outbox of the stream that it belongs to
-     * @param owner that stream
+     * @param from the start revision; 0 for future events only
+     * @param progress whether to send progress notifications when idle
+     * @param outbox the owning stream's outbox
+     * @param owner the owning stream
      */
     Watcher(long id, long from, boolean progress, Outbox outbox, Owner owner) {
         this.id = id;
@@ -56,12 +56,12 @@ final class Watcher {
         return id;
     }
 
-    /** The first revision that it is to see; 0 for what comes. */
+    /** The first revision to deliver; 0 for future events only. */
     long from() {
         return from;
     }
 
-    /** Has seen everything before this revision, and is not to see it again. */
+    /** Marks everything before this revision as delivered, so that it is not sent again. */
     void from(long revision) {
         from = Math.max(from, revision);
     }
@@ -74,13 +74,13 @@ final class Watcher {
         outbox.awaitRoom();
     }
 
-    /** Says that the watcher is served, the first time. */
+    /** Sends the created response, at most once. */
     void confirm(Bytes created) {
         if (!confirmed) outbox.send(labelled(created));
         confirmed = true;
     }
 
-    /** Passes events on, without those that it has seen elsewhere. */
+    /** Forwards events, skipping those already received from another feed. */
     void events(WatchResponse response, Bytes encoded) {
         if (response.getEvents(0).getKv().getModRevision() >= from) {
             outbox.send(labelled(encoded));
@@ -95,17 +95,17 @@ final class Watcher {
         }
     }
 
-    /** Its stream wants to know how far it is. */
+    /** Records that the stream has requested this watcher's progress. */
     void ask() {
         asked = true;
     }
 
-    /** Whether its stream waits for an answer to that. */
+    /** Whether a progress request is pending. */
     boolean isAsked() {
         return asked;
     }
 
-    /** Hears how far it is, because it was asked or since nothing has happened for a while. */
+    /** Handles a progress notification, either requested or sent after an idle period. */
     void progress(WatchResponse response, Bytes encoded) {
         if (asked) {
             asked = false;
@@ -115,20 +115,20 @@ final class Watcher {
         }
     }
 
-    /** The cluster has ended it, and says why. One that never was has no number. */
+    /** Forwards the cluster's cancellation and its reason. A watcher that was never created gets no id. */
     void cancel(WatchResponse response, Bytes encoded) {
         outbox.send(response.getWatchId() == 0 ? labelled(encoded) : encoded);
         owner.cancelled(this);
     }
 
-    /** The stream that it belongs to cannot go on. */
+    /** Fails the owning stream. */
     void fail(Status status) {
         owner.failed(status);
     }
 
     /**
-     * The response with the watcher's number, which members leave out since it is 0 there. The header is the first
-     * field.
+     * Inserts this watcher's id into a response. Members omit the field because the upstream id is 0. The header is the
+     * first field.
      */
     private Bytes labelled(Bytes encoded) {
         if (id == 0) return encoded;

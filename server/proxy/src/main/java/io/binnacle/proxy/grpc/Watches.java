@@ -9,16 +9,16 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 
-/** All watchers of the proxy, by what they watch and for whom. Any thread; does not block. */
+/** All of the proxy's watchers, grouped by request and caller. Thread-safe and non-blocking. */
 final class Watches implements CallHandler {
 
     private static final int WATCHERS_MAX = 1 << 17;
 
     /**
-     * Watchers that a member would tell the same.
+     * Identifies watchers that would get the same responses from a member.
      *
-     * @param range what is asked for, but for what each watcher has of its own
-     * @param metadata who asks: what one user may see is not for others
+     * @param range the watch request, without per-watcher fields
+     * @param metadata identifies the caller, so that one user's events do not leak to others
      */
     record Kind(WatchCreateRequest range, Map<String, String> metadata) {}
 
@@ -37,12 +37,12 @@ final class Watches implements CallHandler {
         return new WatchStream(this, call);
     }
 
-    /** Bound the watchers of all clients. */
+    /** Limits the total number of watchers across all clients. */
     Semaphore slots() {
         return slots;
     }
 
-    /** Members always tell how far they are, so that another one can be asked to go on from there. */
+    /** Always enables progress notifications, so that the watch can resume from that point on another member. */
     Kind kind(WatchCreateRequest request, Map<String, String> metadata) {
         WatchCreateRequest range = request.toBuilder()
                 .clearWatchId()
@@ -65,19 +65,19 @@ final class Watches implements CallHandler {
         groups.computeIfPresent(kind, (same, group) -> group.isEmpty() ? null : group);
     }
 
-    /** Has the watcher's stream {@link Watcher.Owner#reached told} how far it is. */
+    /** Requests a watcher's progress, which is {@link Watcher.Owner#reached reported} to its stream. */
     void ask(Kind kind, Watcher watcher) {
         WatchGroup group = groups.get(kind);
         if (group != null) group.ask(watcher);
     }
 
-    /** The header of the answer to the watcher's client. */
+    /** Removes a watcher and returns the header for the response to its client. */
     ResponseHeader remove(Kind kind, Watcher watcher) {
         WatchGroup group = groups.get(kind);
         return group == null ? ResponseHeader.getDefaultInstance() : group.remove(watcher);
     }
 
-    /** Watchers that do without one of their own at a member. */
+    /** The number of watchers that need no upstream watcher of their own. */
     int shared() {
         int shared = 0;
         for (WatchGroup group : groups.values()) {

@@ -13,16 +13,16 @@ import java.util.Set;
 /**
  * Keys that a request may write.
  *
- * @param key the only one, or the first
- * @param rangeEnd as in requests: empty for one key, a zero byte for all from the first on
- * @param leased whether the key may go with a lease later on, without another request
+ * @param key the single key, or the start of the range
+ * @param rangeEnd as in requests: empty for a single key, a zero byte for no upper bound
+ * @param leased whether lease expiry may later delete the key without another request
  */
 record WrittenSpan(Bytes key, Bytes rangeEnd, boolean leased) {
 
-    /** What a request writes in one case or another, each once. */
+    /** The distinct spans that a request writes in any of its branches. */
     static Set<WrittenSpan> of(Op request) {
         Set<WrittenSpan> spans = new LinkedHashSet<>();
-        ArrayDeque<Op> left = new ArrayDeque<>(); // transactions nest deeper than a stack is
+        ArrayDeque<Op> left = new ArrayDeque<>(); // iterative: deep nesting would overflow the stack
         left.add(request);
         for (Op op = left.poll(); op != null; op = left.poll()) {
             switch (op) {

@@ -1,10 +1,10 @@
 /**
- * {@code etcd grpc-proxy}: answers clients as a member would, with what the members of a cluster say (ADR 0015).
+ * {@code etcd grpc-proxy}: serves clients as a member would, by relaying responses from a cluster's members (ADR 0015).
  *
- * <p>Entry point is {@code GrpcProxy}. Messages pass through as bytes unless a namespace, the cache or shared watching
- * need to look into them. Towards clients everything happens on the loops of {@code rpc}; towards the cluster each call
- * has a virtual thread, which may block. It knows no member's insides and no transport, only the ports of {@code rpc}
- * and the {@code client}.
+ * <p>The entry point is {@code GrpcProxy}. Messages pass through as bytes unless a namespace, the cache or watch
+ * coalescing needs to inspect them. Client-facing work runs on the {@code rpc} event loops; each upstream call has a
+ * virtual thread, which may block. The package depends only on the {@code rpc} interfaces and the {@code client}, not
+ * on member internals or a transport.
  */
 @NullMarked
 package io.binnacle.proxy.grpc;

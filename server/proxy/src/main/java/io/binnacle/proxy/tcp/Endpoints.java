@@ -8,12 +8,12 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses where a connection goes: among the active endpoints of the lowest priority, by weight, or one after the other
- * where there are no weights. Safe for all threads.
+ * Selects an endpoint for each connection from the active ones with the lowest priority value: by weight, or
+ * round-robin if there are no weights. Thread-safe.
  */
 final class Endpoints {
 
-    /** Of so many choices one goes to those without weight, where others have one. */
+    /** When other endpoints have weights, one in this many picks goes to an unweighted endpoint. */
     private static final int WEIGHTLESS_ONE_IN = 100;
 
     private final List<Endpoint> all;
@@ -21,7 +21,7 @@ final class Endpoints {
     private final Set<Endpoint> inactive = new HashSet<>();
     private int turn;
 
-    /** All of them active. */
+    /** All endpoints start out active. */
     Endpoints(List<Endpoint> all, RandomGenerator random) {
         this.all = List.copyOf(all);
         this.random = random;
@@ -31,7 +31,7 @@ final class Endpoints {
         return all;
     }
 
-    /** The next one, null if none is active. */
+    /** The next endpoint, or null if none is active. */
     synchronized @Nullable Endpoint next() {
         List<Endpoint> weighted = new ArrayList<>();
         List<Endpoint> weightless = new ArrayList<>();
@@ -60,17 +60,17 @@ final class Endpoints {
         return weighted.getLast();
     }
 
-    /** It could not be reached. */
+    /** Marks an endpoint as unreachable. */
     synchronized void deactivate(Endpoint endpoint) {
         inactive.add(endpoint);
     }
 
-    /** It could be reached again. */
+    /** Marks an endpoint as reachable again. */
     synchronized void activate(Endpoint endpoint) {
         inactive.remove(endpoint);
     }
 
-    /** Those that could not be reached. */
+    /** The unreachable endpoints. */
     synchronized List<Endpoint> inactive() {
         return List.copyOf(inactive);
     }

@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The commands {@code etcd gateway} and {@code etcd gateway start}: texts, flags and codes are etcd's. What is wrong
- * with the command line goes to standard error, what is wrong with addresses to standard output.
+ * The {@code etcd gateway} and {@code etcd gateway start} commands. Output, flags and exit codes match etcd.
+ * Command-line errors go to standard error and address errors to standard output.
  */
 public final class GatewayCommand {
 
@@ -44,7 +44,7 @@ public final class GatewayCommand {
         this.ready = ready;
     }
 
-    /** Runs a command line, whose first word is {@code gateway}, to its end; the exit code. */
+    /** Runs a command line starting with {@code gateway} to completion and returns the exit code. */
     public int run(List<String> line) {
         return SubCommands.run(
                 new Command("gateway <subcommand>", "gateway related command").children(start()), line, out, err);
@@ -142,7 +142,7 @@ public final class GatewayCommand {
         return endpoints;
     }
 
-    /** Where the port begins; -1 if there is none, or more than one part before it that is not in brackets. */
+    /** The index of the colon before the port; -1 if there is none or an unbracketed host contains a colon. */
     private static int portColon(String text) {
         int colon = text.lastIndexOf(':');
         if (colon < 0) return -1;
@@ -154,7 +154,7 @@ public final class GatewayCommand {
         return text.startsWith("[") ? text.substring(1, colon - 1) : text.substring(0, colon);
     }
 
-    /** The digits that a port begins with; 0 without any, or where they are too many. */
+    /** Parses the port's leading digits. Returns 0 if there are none or the value is too large. */
     private static int portOf(String text, int colon) {
         String digits = text.substring(colon + 1).replaceFirst("[^0-9].*", "");
         if (digits.isEmpty() || digits.length() > 5) return 0;
@@ -175,7 +175,7 @@ public final class GatewayCommand {
         }
     }
 
-    /** A gateway that is its own endpoint would be a circle. */
+    /** Rejects an endpoint that is the gateway itself, which would create a loop. */
     private static void refuseItself(Invocation call, List<Endpoint> endpoints, String listen, InetSocketAddress own)
             throws CommandFailure {
         for (Endpoint endpoint : endpoints) {

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Members that SRV records of a domain name, as far as a proxy takes them. */
+/** Discovers members from a domain's SRV records, keeping those acceptable to a proxy. */
 public final class NamedMembers {
 
     private static final Logger LOG = LoggerFactory.getLogger(NamedMembers.class);
@@ -20,11 +20,11 @@ public final class NamedMembers {
     private NamedMembers() {}
 
     /**
-     * Asks for them.
+     * Looks up the members.
      *
-     * @param suffix of the services' names; empty for none
-     * @param insecure whether those are taken that are not named as secure, or do not answer
-     * @throws LookupFailure if neither name is known
+     * @param suffix service name suffix; empty for none
+     * @param insecure whether to also accept members that are not listed as secure or are unreachable
+     * @throws LookupFailure if neither service name resolves
      */
     public static List<ClientRecord> find(SrvRecords records, String domain, String suffix, boolean insecure)
             throws LookupFailure {
@@ -65,7 +65,10 @@ public final class NamedMembers {
         return members.stream().map(ClientRecord::url).toList();
     }
 
-    /** Why it is not secure, as etcd judges it: it must be named so and take a connection. Empty where it is. */
+    /**
+     * Applies etcd's security check: the member must be listed as https and accept a connection. Returns the error, or
+     * an empty string if it passes.
+     */
     private static String flaw(ClientRecord member) {
         if (!member.scheme().equals("https")) return "\"" + member.url() + "\" is insecure";
         try {

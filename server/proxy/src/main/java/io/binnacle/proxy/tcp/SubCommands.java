@@ -14,15 +14,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** Command lines of {@code etcd} that begin with a word instead of a flag; texts and codes are etcd's. */
+/**
+ * Runs {@code etcd} command lines that start with a subcommand rather than a flag. Output and exit codes match etcd.
+ */
 public final class SubCommands {
 
     private SubCommands() {}
 
     /**
-     * Runs a command line to its end; the exit code.
+     * Runs a command line to completion and returns the exit code.
      *
-     * @param command which its first word names
+     * @param command the subcommand named by the first argument
      */
     public static int run(Command command, List<String> line, OutputStream out, PrintStream err) {
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
@@ -32,7 +34,7 @@ public final class SubCommands {
         int exit = new Program(root, new ProgramStyle(true, false, "", List.of(), false), "").run(line, console);
         String told = errors.toString(StandardCharsets.UTF_8);
         err.print(told);
-        // said twice
+        // the error is printed twice
         if (told.startsWith("Error: ")) {
             err.print(told.lines().findFirst().orElse("").substring("Error: ".length()));
         }

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Accepts connections and passes each on to an endpoint, byte by byte. Endpoints that refuse are left out until they
- * answer again.
+ * Accepts connections and forwards each to an endpoint, byte for byte. Endpoints that refuse connections are skipped
+ * until they respond again.
  */
 final class TcpProxy implements AutoCloseable {
 
@@ -26,7 +26,7 @@ final class TcpProxy implements AutoCloseable {
     private final Endpoints endpoints;
     private final long retryNanos;
 
-    /** On a bound socket; {@code retryNanos} lies between two looks at the endpoints that are left out. */
+    /** Takes a bound socket; {@code retryNanos} is the interval between probes of inactive endpoints. */
     TcpProxy(ServerSocket listener, Endpoints endpoints, long retryNanos) {
         this.listener = listener;
         this.endpoints = endpoints;
@@ -41,7 +41,7 @@ final class TcpProxy implements AutoCloseable {
                         endpoints.all().stream().map(Endpoint::address).toList())
                 .log("ready to proxy client requests");
         Thread.ofVirtual().name("retry").start(this::retry);
-        while (true) { // ends with the socket
+        while (true) { // until the socket closes
             Socket client = listener.accept();
             Thread.ofVirtual().name("client").start(() -> serve(client));
         }
@@ -74,9 +74,9 @@ final class TcpProxy implements AutoCloseable {
         }
     }
 
-    /** A connection to the first endpoint in its order that takes one; null if none does. */
+    /** Connects to the first endpoint, in selection order, that accepts. Returns null if none does. */
     private @Nullable Socket dial() {
-        // ends: whoever refuses is left out
+        // terminates: each failed endpoint is deactivated
         for (Endpoint next = endpoints.next(); next != null; next = endpoints.next()) {
             try {
                 return connected(next);
@@ -113,7 +113,7 @@ final class TcpProxy implements AutoCloseable {
         }
     }
 
-    /** Ends both directions, as etcd's gateway does it when one side has ended. */
+    /** Closes both directions when either side ends, as etcd's gateway does. */
     private static void shut(Socket socket) {
         try {
             socket.close();

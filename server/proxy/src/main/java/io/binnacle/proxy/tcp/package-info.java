@@ -1,9 +1,8 @@
 /**
- * {@code etcd gateway}: passes TCP connections on to the members of a cluster and knows nothing of what is said on
- * them.
+ * {@code etcd gateway}: forwards TCP connections to a cluster's members without inspecting the traffic.
  *
- * <p>Entry point is {@code GatewayCommand}. A process of its own, with a virtual thread for each direction of a
- * connection, so everything may block. It knows neither members nor their protocols.
+ * <p>The entry point is {@code GatewayCommand}. It runs as a separate process with one virtual thread per direction of
+ * each connection, so any code here may block. It does not depend on members or their protocols.
  */
 @NullMarked
 package io.binnacle.proxy.tcp;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** What is taken is missing until it is given back. */
+/** Acquired budget is unavailable until it is released. */
 class BudgetTest {
 
     @Test

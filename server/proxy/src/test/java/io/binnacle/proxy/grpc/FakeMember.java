@@ -28,7 +28,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member that answers reads with its revision and watchers from a {@link History}, in pieces and at a pace of chance.
+ * A member that answers reads with its revision and serves watchers from a {@link History}, in random batches and at a
+ * random pace.
  */
 final class FakeMember implements AutoCloseable {
 
@@ -66,24 +67,24 @@ final class FakeMember implements AutoCloseable {
         return "127.0.0.1:" + server.port();
     }
 
-    /** Watch streams that are open. */
+    /** The number of open watch streams. */
     int streams() {
         return streams.size();
     }
 
-    /** Reads that came here. */
+    /** The number of reads received. */
     int reads() {
         return reads.get();
     }
 
-    /** Ends one of the watch streams, as a member does that stops. */
+    /** Ends one watch stream, as a stopping member would. */
     void breakOne(int index) {
         if (streams.isEmpty()) return;
         Stream stream = streams.get(index % streams.size());
         stream.call.loop().execute(() -> stream.end(new Status(Code.UNAVAILABLE, "the member goes away")));
     }
 
-    /** Ends all of them with a status. */
+    /** Ends all watch streams with the given status. */
     void refuseAll(Status status) {
         for (Stream stream : streams) stream.call.loop().execute(() -> stream.end(status));
     }
@@ -114,7 +115,7 @@ final class FakeMember implements AutoCloseable {
                 Bytes.of(RangeResponse.newBuilder().setHeader(header()).build().toByteArray()));
     }
 
-    /** One watcher on a stream of its own, on the call's loop. */
+    /** One watcher on its own stream. Confined to the call's event loop. */
     private final class Stream implements CallReceiver {
         private final Call call;
         private final SplittableRandom random;
@@ -135,7 +136,7 @@ final class FakeMember implements AutoCloseable {
                 if (next > history.revision()) {
                     send(WatchResponse.newBuilder().setHeader(header()).setWatchId(-1));
                 }
-                return; // one that is behind says nothing, as with members
+                return; // a lagging watcher gets no response, as on a real member
             }
             long revision = history.revision();
             next = create.getStartRevision() == 0 ? revision + 1 : create.getStartRevision();
@@ -145,7 +146,7 @@ final class FakeMember implements AutoCloseable {
             pump();
         }
 
-        /** Null for the question how far the watcher is. */
+        /** Returns null for a progress request. */
         private static @Nullable WatchCreateRequest request(Bytes message) {
             try {
                 WatchRequest request = WatchRequest.parseFrom(message.toByteArray());
@@ -161,7 +162,7 @@ final class FakeMember implements AutoCloseable {
 
         void pump() {
             while (next >= 0 && !call.ended() && call.writable()) {
-                if (random.nextInt(4) == 0) { // a pause of chance
+                if (random.nextInt(4) == 0) { // random pause
                     var _ = call.loop().schedule(this::pump, 100_000);
                     return;
                 }
@@ -187,7 +188,7 @@ final class FakeMember implements AutoCloseable {
         }
     }
 
-    /** Goes away, without a word to those who are connected. */
+    /** Stops without notifying connected clients. */
     void stop() {
         server.close();
     }

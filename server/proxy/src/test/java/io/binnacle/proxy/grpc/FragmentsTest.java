@@ -28,7 +28,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A member that sends its responses in pieces, and goes away between any two of them. */
+/** Tests against a member that sends fragmented responses and disconnects between any two fragments. */
 @Timeout(60)
 class FragmentsTest {
 
@@ -36,7 +36,7 @@ class FragmentsTest {
 
     private final SplittableRandom random;
     private final long seed = Long.getLong("test.seed", System.nanoTime());
-    /** What has happened: up to four events a revision. */
+    /** The event history: up to four events per revision. */
     private final List<Event> history = new ArrayList<>();
 
     private int breaks;

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Single calls through the proxy. */
+/** Tests individual calls through the proxy. */
 @Timeout(60)
 class GrpcProxyTest {
 

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** What has happened in a cluster, one event a revision, from revision 2 on. Any thread. */
+/** A cluster's event history: one event per revision, starting at revision 2. Thread-safe. */
 final class History {
 
     static final long FIRST = 2;
@@ -15,7 +15,7 @@ final class History {
     private final List<Event> events = new ArrayList<>(); // guarded by this
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
-    /** Writes a value; its revision. */
+    /** Writes a value and returns its revision. */
     long put(String key, ByteString value) {
         long revision;
         synchronized (this) {
@@ -35,13 +35,13 @@ final class History {
         return FIRST + events.size() - 1;
     }
 
-    /** At most so many events from a revision on. */
+    /** Returns up to the given number of events, starting at a revision. */
     synchronized List<Event> from(long revision, int most) {
         int at = (int) Math.max(0, revision - FIRST);
         return at >= events.size() ? List.of() : List.copyOf(events.subList(at, Math.min(events.size(), at + most)));
     }
 
-    /** Is told, on some thread, that there is more. */
+    /** Adds a listener that is notified of new events on an arbitrary thread. */
     void listen(Runnable listener) {
         listeners.add(listener);
     }

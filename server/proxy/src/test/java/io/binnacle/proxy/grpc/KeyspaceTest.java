@@ -17,7 +17,7 @@ import io.binnacle.base.Bytes;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A prefix is put on all keys and taken off again. */
+/** A prefix is added to all keys and stripped again. */
 class KeyspaceTest {
 
     private static final Bytes ALL = Bytes.of(new byte[] {0});

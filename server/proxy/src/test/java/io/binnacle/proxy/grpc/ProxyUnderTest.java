@@ -11,7 +11,7 @@ import java.net.InetSocketAddress;
 import java.util.Arrays;
 import java.util.List;
 
-/** A proxy on a port that the system chose, and a client of it. */
+/** A proxy on an ephemeral port, and a client connected to it. */
 final class ProxyUnderTest implements AutoCloseable {
 
     private final RpcLoops loops = RpcLoops.start(2, "proxy", Throwable::printStackTrace);

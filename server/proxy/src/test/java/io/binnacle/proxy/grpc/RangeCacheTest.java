@@ -7,7 +7,7 @@ import io.binnacle.base.Bytes;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** What is kept is given until it may be wrong, or too old. */
+/** A cached response is served until it may be wrong or is too old. */
 class RangeCacheTest {
 
     private static final Bytes REPLY = Bytes.utf8("reply");

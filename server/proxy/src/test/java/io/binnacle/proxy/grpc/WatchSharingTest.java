@@ -21,7 +21,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Watchers share what members say, and each sees what it would have seen alone. */
+/** Watchers share members' responses, and each sees what it would have seen alone. */
 @Timeout(60)
 class WatchSharingTest {
 
@@ -53,7 +53,7 @@ class WatchSharingTest {
             return WatchResponse.parseFrom(message);
         }
 
-        /** The revisions that it sees up to one. */
+        /** The revisions it receives, up to the given one. */
         List<Long> upTo(long last) throws Exception {
             List<Long> seen = new ArrayList<>();
             while (seen.isEmpty() || seen.getLast() < last) {
@@ -196,7 +196,7 @@ class WatchSharingTest {
         }
     }
 
-    /** A member tells of a key outside the proxy's namespace, which is impossible. */
+    /** The member reports a key outside the proxy's namespace, which should be impossible. */
     @Test
     void aStreamEndsSoThatItsClientBeginsAnewWhenItsFeedFailsUnexpectedly() throws Exception {
         History history = new History();

@@ -1,3 +1,3 @@
-/** Tests of the gRPC proxy in front of members that are made for them. */
+/** Tests for the gRPC proxy against purpose-built members. */
 @org.jspecify.annotations.NullMarked
 package io.binnacle.proxy.grpc;

@@ -21,7 +21,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** The gateway's command line answers as etcd's, and its connections go where they can. */
+/** The gateway's command line behaves as in etcd, and connections are routed to reachable endpoints. */
 class GatewayCommandTest {
 
     private static final InetAddress LOCAL = InetAddress.getLoopbackAddress();
@@ -69,7 +69,7 @@ class GatewayCommandTest {
         }
     }
 
-    /** Answers each connection with a word of its own and what it reads. */
+    /** Starts a server that answers each connection with its name and an echo of the input. */
     private static ServerSocket echo(String name) throws IOException {
         ServerSocket server = new ServerSocket(0, 10, LOCAL);
         Thread.ofVirtual().start(() -> {
@@ -81,7 +81,7 @@ class GatewayCommandTest {
                             client.getOutputStream().write(name.getBytes(StandardCharsets.UTF_8));
                             client.getInputStream().transferTo(client.getOutputStream());
                         } catch (IOException gone) {
-                            assertThat(gone).isNotNull(); // the client may leave at any moment
+                            assertThat(gone).isNotNull(); // the client may disconnect at any time
                         }
                     });
                 }
@@ -135,7 +135,9 @@ class GatewayCommandTest {
         }
     }
 
-    /** The open ends of a port's connections that the kernel probes within 15 s of silence. */
+    /**
+     * Counts the established sockets, at either end of a port's connections, whose keepalive probe is due within 15 s.
+     */
     private static int probedEnds(int port) throws IOException {
         int probed = 0;
         for (String table : new String[] {"/proc/net/tcp", "/proc/net/tcp6"}) {
@@ -184,7 +186,7 @@ class GatewayCommandTest {
             try (ServerSocket again =
                     new ServerSocket(endpoints.all().getFirst().port(), 10, LOCAL)) {
                 again.setSoTimeout(20_000);
-                again.accept().close(); // the look whether it answers
+                again.accept().close(); // the reachability probe
                 long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
                 while (!endpoints.inactive().isEmpty() && System.nanoTime() < end) Thread.onSpinWait();
                 assertThat(endpoints.inactive()).isEmpty();

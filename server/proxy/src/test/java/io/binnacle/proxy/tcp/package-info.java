@@ -1,4 +1,4 @@
-/** Tests of the gateway. */
+/** Tests for the gateway. */
 @NullMarked
 package io.binnacle.proxy.tcp;
 
