@@ -233,8 +233,8 @@ final class TracingIT {
             server.stop();
         }
         try (Stream<String> classes = Files.lines(loaded)) {
-            List<String> ofInterest = classes.filter(
-                            name -> name.contains("io.opentelemetry") || name.contains("binnacle.etcd.TracingFlags"))
+            List<String> ofInterest = classes.filter(name ->
+                            name.contains("io.opentelemetry") || name.contains("binnacle.etcd.config.TracingFlags"))
                     .toList();
             assertThat(ofInterest).as("the flags' class alone").hasSize(1);
         }

@@ -1,6 +1,14 @@
 package io.binnacle.etcd;
 
 import io.binnacle.base.Check;
+import io.binnacle.etcd.config.ServerConfig;
+import io.binnacle.etcd.http.AccessControl;
+import io.binnacle.etcd.http.ClientHttp;
+import io.binnacle.etcd.http.DebugVars;
+import io.binnacle.etcd.http.Profiles;
+import io.binnacle.etcd.metrics.Metrics;
+import io.binnacle.etcd.net.ClientListeners;
+import io.binnacle.etcd.net.TlsSide;
 import io.binnacle.io.Offload;
 import io.binnacle.jsonapi.JsonApi;
 import io.binnacle.member.consensus.LocalMember;

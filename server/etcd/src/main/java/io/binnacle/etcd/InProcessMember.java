@@ -1,6 +1,11 @@
 package io.binnacle.etcd;
 
 import io.binnacle.base.command.ShownLine;
+import io.binnacle.etcd.flags.ConfigError;
+import io.binnacle.etcd.flags.EtcdFlags;
+import io.binnacle.etcd.flags.FlagError;
+import io.binnacle.etcd.flags.Flags;
+import io.binnacle.etcd.log.JournalSocket;
 import io.binnacle.etcd.log.LogError;
 import io.binnacle.etcd.log.LogSettings;
 import io.binnacle.etcd.log.Logs;

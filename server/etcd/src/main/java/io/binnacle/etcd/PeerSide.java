@@ -1,6 +1,10 @@
 package io.binnacle.etcd;
 
 import io.binnacle.base.Check;
+import io.binnacle.etcd.config.ServerConfig;
+import io.binnacle.etcd.http.PlainAnswers;
+import io.binnacle.etcd.metrics.PeerSeries;
+import io.binnacle.etcd.net.TlsSide;
 import io.binnacle.io.Clock;
 import io.binnacle.io.Disk;
 import io.binnacle.io.Offload;

@@ -2,6 +2,7 @@ package io.binnacle.etcd;
 
 import io.binnacle.base.command.GoDuration;
 import io.binnacle.base.command.HumanBytes;
+import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.member.service.TokenScheme;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;

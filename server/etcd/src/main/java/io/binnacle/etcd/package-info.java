@@ -1,5 +1,5 @@
 /**
- * Flags, configuration and {@code main}, plus the process's health, metrics and logs. Wires up one member's agents and
+ * The {@code etcd} program: {@code main}, startup and shutdown. Wires up one member's agents and listeners and
  * makes no other decisions.
  *
  * <p>The entry point is {@code Etcd}. This is the only package that depends on all the others.

@@ -3,6 +3,11 @@ package io.binnacle.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.etcd.config.ServerConfig;
+import io.binnacle.etcd.flags.ConfigError;
+import io.binnacle.etcd.flags.ConfigFile;
+import io.binnacle.etcd.flags.EtcdFlags;
+import io.binnacle.etcd.flags.Flags;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,0 +1,46 @@
+package io.binnacle.etcd.config;
+
+import io.binnacle.etcd.flags.FlagValue;
+import io.binnacle.member.consensus.StartError;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Parses a cluster's initial members from {@code name=url,name=url…}. A name may appear more than once. */
+public final class InitialCluster {
+
+    private InitialCluster() {}
+
+    /**
+     * Returns sorted peer URLs, keyed by member name.
+     *
+     * @throws StartError with etcd's message if a URL is invalid
+     */
+    public static Map<String, List<String>> of(String text) throws StartError {
+        Map<String, TreeSet<String>> members = new TreeMap<>();
+        if (text.isEmpty()) return Map.of();
+        for (String entry : text.split(",", -1)) {
+            if (entry.isEmpty()) continue;
+            int equals = entry.indexOf('=');
+            String name = equals < 0 ? entry : entry.substring(0, equals);
+            String url = equals < 0 ? "" : entry.substring(equals + 1);
+            try {
+                members.computeIfAbsent(name.strip(), each -> new TreeSet<>()).add(FlagValue.checkedUrl(url.strip()));
+            } catch (FlagValue.Invalid invalid) {
+                throw new StartError("error setting up initial cluster: " + invalid.getMessage(), invalid);
+            }
+        }
+        Map<String, List<String>> sorted = new LinkedHashMap<>();
+        members.forEach((name, urls) -> sorted.put(name, List.copyOf(urls)));
+        return sorted;
+    }
+
+    /** The initial cluster when only a name is given: this member with its advertised URLs. */
+    static String ofName(String name, List<String> advertisedUrls) {
+        String shown = name.isEmpty() ? "default" : name;
+        return String.join(
+                ",", advertisedUrls.stream().map(url -> shown + "=" + url).toList());
+    }
+}

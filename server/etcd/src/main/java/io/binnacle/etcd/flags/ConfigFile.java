@@ -1,0 +1,194 @@
+package io.binnacle.etcd.flags;
+
+import io.binnacle.base.FileFault;
+import io.binnacle.etcd.flags.FileKey.Group;
+import io.binnacle.etcd.flags.FileKey.Leaf;
+import io.binnacle.etcd.flags.FileKey.Mismatch;
+import io.binnacle.etcd.flags.Flags.Definition;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads {@code --config-file}, a YAML or JSON file that replaces all flags and environment variables. Errors use etcd's
+ * messages.
+ */
+public final class ConfigFile {
+
+    /** Settings with no command-line equivalent. */
+    public static final String DISCOVERY_SERVER_NAME = "discovery-config.client.secure.server-name";
+
+    static final String DISCOVERY_LOGIN_TOKEN = "discovery-config.client.auth.token";
+    static final String DISCOVERY_SEND_BYTES = "discovery-config.client.max-request-bytes";
+    static final String DISCOVERY_RECEIVE_BYTES = "discovery-config.client.max-recv-bytes";
+
+    private static final String UNMARSHAL = "error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ";
+    /** Listed in the order etcd reads them, each with the name etcd uses in error messages. */
+    private static final String[][] URL_LISTS = {
+        {"listen-peer-urls", "listen-peer-urls"},
+        {"listen-client-urls", "listen-client-urls"},
+        {"listen-client-http-urls", "listen-client-http-urls"},
+        {"initial-advertise-peer-urls", "initial-advertise-peer-urls"},
+        {"advertise-client-urls", "advertise-peer-urls"},
+        {"listen-metrics-urls", "listen-metrics-urls"}
+    };
+
+    private final Map<String, Object> values = new LinkedHashMap<>();
+    private final List<String> unknown = new ArrayList<>();
+    private @Nullable String firstMismatch;
+
+    private ConfigFile() {}
+
+    /**
+     * Reads the file's settings, keyed by flag name.
+     *
+     * @throws ConfigError if the file is unreadable or invalid
+     */
+    public static Flags read(Map<String, Definition> definitions, String path) throws ConfigError {
+        return parse(definitions, text(path));
+    }
+
+    /** Like {@link #read}, but takes the file's contents. */
+    public static Flags parse(Map<String, Definition> definitions, String text) throws ConfigError {
+        Object json = YamlText.read(text);
+        ConfigFile file = new ConfigFile();
+        if (json instanceof Map<?, ?> top) {
+            file.take(FileKeys.all(definitions), top, "configYAML", "");
+        } else if (json != null) {
+            throw new ConfigError(UNMARSHAL + FileKey.kindOf(json) + " into Go value of type embed.configYAML");
+        }
+        if (file.firstMismatch != null) throw new ConfigError(file.firstMismatch);
+        file.checkGates();
+        if (json instanceof Map<?, ?> top
+                && top.containsKey("peer-transport-security")
+                && !(top.get("peer-transport-security") instanceof Map<?, ?>)) {
+            throw new ConfigError("invalid peer-transport-security");
+        }
+        file.readLists();
+        if ("".equals(file.values.get("initial-cluster-state"))) file.values.remove("initial-cluster-state");
+        if (Long.valueOf(0).equals(file.values.get("self-signed-cert-validity"))) {
+            file.values.remove("self-signed-cert-validity");
+        }
+        return Flags.ofFile(definitions, file.values, file.unknown);
+    }
+
+    private static String text(String path) throws ConfigError {
+        try {
+            if (Files.isDirectory(Path.of(path))) throw new ConfigError("read " + path + ": is a directory");
+            return text(Files.readAllBytes(Path.of(path)));
+        } catch (NoSuchFileException | AccessDeniedException refused) {
+            throw new ConfigError("open " + path + ": " + FileFault.reason(refused));
+        } catch (CharacterCodingException _) {
+            throw new ConfigError("error converting YAML to JSON: yaml: invalid leading UTF-8 octet");
+        } catch (IOException failed) {
+            throw new ConfigError("read " + path + ": " + failed.getMessage());
+        }
+    }
+
+    /** Decodes per the YAML spec: UTF-8 unless a byte order mark, as written by Windows editors, says otherwise. */
+    private static String text(byte[] bytes) throws CharacterCodingException {
+        Charset charset = bytes.length < 2
+                ? StandardCharsets.UTF_8
+                : switch ((bytes[0] & 0xFF) << 8 | (bytes[1] & 0xFF)) {
+                    case 0xFFFE, 0xFEFF -> StandardCharsets.UTF_16; // this charset reads the BOM itself
+                    default -> StandardCharsets.UTF_8;
+                };
+        return charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+    }
+
+    /** Reads a map's values. Like Go's decoder, continues past invalid values and remembers the first error. */
+    private void take(Map<String, FileKey> keys, Map<?, ?> map, String goName, String place) {
+        map.forEach((name, json) -> {
+            String key = (String) name;
+            String known = keys.containsKey(key) ? key : ignoringCase(keys, key);
+            FileKey what = keys.get(known);
+            if (what == null) {
+                unknown.add(place.isEmpty() ? key : place.substring(place.indexOf('.') + 1) + key);
+                return;
+            }
+            String outer =
+                    place.isEmpty() ? (FileKeys.TEXTS_READ_LATER.contains(known) ? "configJSON." : "Config.") : place;
+            if (json == null) return; // treated as absent
+            switch (what) {
+                case Leaf leaf -> takeLeaf(leaf, json, goName + "." + outer + known);
+                case Group group
+                when json instanceof Map<?, ?> inner -> take(group.keys(), inner, group.goName(), outer + known + ".");
+                case Group group -> mismatch(FileKey.kindOf(json), goName + "." + outer + known, group.goType());
+            }
+        });
+    }
+
+    private static String ignoringCase(Map<String, FileKey> keys, String key) {
+        return keys.keySet().stream().filter(key::equalsIgnoreCase).findFirst().orElse(key);
+    }
+
+    private void takeLeaf(Leaf leaf, Object json, String field) {
+        try {
+            values.put(leaf.flag(), FileKey.read(leaf, json));
+        } catch (Mismatch mismatch) {
+            mismatch(String.valueOf(mismatch.getMessage()), field, mismatch.goType());
+        }
+    }
+
+    private void mismatch(String shown, String field, String goType) {
+        if (firstMismatch == null) {
+            firstMismatch = UNMARSHAL + shown + " into Go struct field " + field + " of type " + goType;
+        }
+    }
+
+    private void checkGates() throws ConfigError {
+        if (!(values.get("feature-gates") instanceof String gates)) return;
+        try {
+            FlagValue.GATES.read(gates);
+        } catch (FlagValue.Invalid invalid) {
+            throw new ConfigError(String.valueOf(invalid.getMessage()));
+        }
+    }
+
+    private void readLists() throws ConfigError {
+        for (String[] list : URL_LISTS) {
+            String text = taken(list[0]);
+            if (text.isEmpty()) continue;
+            try {
+                values.put(list[0], urls(text));
+            } catch (FlagValue.Invalid invalid) {
+                throw ConfigError.plain("unexpected error setting up " + list[1] + ": " + invalid.getMessage());
+            }
+        }
+        String cors = taken("cors");
+        try {
+            if (!cors.isEmpty()) values.put("cors", FlagValue.ORIGINS.read(cors));
+        } catch (FlagValue.Invalid invalid) {
+            throw ConfigError.panic("new UniqueURLs should never fail: " + invalid.getMessage());
+        }
+        String hosts = taken("host-whitelist");
+        if (!hosts.isEmpty()) {
+            values.put("host-whitelist", List.copyOf(new TreeSet<>(Arrays.asList(hosts.split(",", -1)))));
+        }
+    }
+
+    private String taken(String flag) {
+        return values.remove(flag) instanceof String text ? text : "";
+    }
+
+    /** Sorts the URLs but, unlike the command line, keeps duplicates. */
+    private static List<String> urls(String text) throws FlagValue.Invalid {
+        List<String> urls = new ArrayList<>();
+        for (String url : text.split(",", -1)) urls.add(FlagValue.checkedUrl(url.strip()));
+        urls.sort(null);
+        return urls;
+    }
+}

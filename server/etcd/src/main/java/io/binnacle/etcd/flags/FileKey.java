@@ -1,0 +1,129 @@
+package io.binnacle.etcd.flags;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Describes the value of a configuration file key. Values in the file have strict JSON types. */
+sealed interface FileKey {
+
+    /** The type name used in error messages. */
+    String goType();
+
+    /**
+     * A single value.
+     *
+     * @param flag the flag name under which the value is stored
+     */
+    record Leaf(String flag, Kind kind, String goType) implements FileKey {}
+
+    /**
+     * A group of nested keys.
+     *
+     * @param goName unqualified name of the Go struct, used in errors about nested keys
+     */
+    record Group(String goName, String goType, Map<String, FileKey> keys) implements FileKey {
+
+        /** Copies the keys. */
+        public Group {
+            keys = Map.copyOf(keys);
+        }
+    }
+
+    /** Value types. */
+    enum Kind {
+        /** A string. */
+        TEXT,
+        /** True or false. */
+        BOOL,
+        /** A signed 64-bit integer; also used for durations, in nanoseconds. */
+        SIGNED,
+        /** An unsigned 64-bit integer. */
+        UNSIGNED,
+        /** An unsigned 32-bit integer. */
+        UNSIGNED32,
+        /** A list of strings. */
+        TEXTS
+    }
+
+    /** The value has the wrong type. The message gives the actual type but not the location. */
+    final class Mismatch extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        private final String goType;
+
+        private Mismatch(String shown, String goType) {
+            super(shown);
+            this.goType = goType;
+        }
+
+        /** The expected type. */
+        String goType() {
+            return goType;
+        }
+    }
+
+    /** Converts the value to its flag representation: String, Boolean, Long or List of String. */
+    static Object read(Leaf leaf, Object json) throws Mismatch {
+        return switch (leaf.kind()) {
+            case TEXT -> text(json, leaf.goType());
+            case BOOL -> {
+                if (json instanceof Boolean bool) yield bool;
+                throw new Mismatch(kindOf(json), leaf.goType());
+            }
+            case SIGNED ->
+                number(json, leaf.goType(), BigInteger.ONE.shiftLeft(63).negate(), BigInteger.ONE.shiftLeft(63));
+            case UNSIGNED -> number(json, leaf.goType(), BigInteger.ZERO, BigInteger.ONE.shiftLeft(64));
+            case UNSIGNED32 -> number(json, leaf.goType(), BigInteger.ZERO, BigInteger.ONE.shiftLeft(32));
+            case TEXTS -> {
+                if (!(json instanceof List<?> list)) throw new Mismatch(kindOf(json), leaf.goType());
+                List<String> texts = new ArrayList<>();
+                for (Object each : list) texts.add(each == null ? "" : text(each, "string"));
+                yield texts;
+            }
+        };
+    }
+
+    private static String text(Object json, String goType) throws Mismatch {
+        if (json instanceof String text) return text;
+        throw new Mismatch(kindOf(json), goType);
+    }
+
+    private static Object number(Object json, String goType, BigInteger from, BigInteger below) throws Mismatch {
+        if (!(json instanceof BigDecimal decimal)) throw new Mismatch(kindOf(json), goType);
+        boolean whole = decimal.signum() == 0 || decimal.stripTrailingZeros().scale() <= 0;
+        BigInteger number = whole ? decimal.toBigInteger() : BigInteger.ZERO;
+        if (!whole || number.compareTo(from) < 0 || number.compareTo(below) >= 0) {
+            throw new Mismatch("number " + number(decimal), goType);
+        }
+        return number.bitLength() > 63 ? Long.MAX_VALUE : number.longValue();
+    }
+
+    /** Formats a number as Go's JSON encoder does. */
+    static String number(BigDecimal number) {
+        BigDecimal shortest = number.stripTrailingZeros();
+        int magnitude = shortest.precision() - shortest.scale() - 1; // the exponent in scientific notation
+        if (shortest.signum() == 0 || (magnitude >= -6 && magnitude < 21)) return shortest.toPlainString();
+        String digits = shortest.unscaledValue().abs().toString();
+        String mantissa = digits.length() == 1 ? digits : digits.charAt(0) + "." + digits.substring(1);
+        return (shortest.signum() < 0 ? "-" : "")
+                + mantissa
+                + (magnitude < 0 ? "e-" : "e+")
+                + String.format(Locale.ROOT, "%02d", Math.abs(magnitude));
+    }
+
+    /** The value's JSON type name. */
+    static String kindOf(@Nullable Object json) {
+        return switch (json) {
+            case String _ -> "string";
+            case Boolean _ -> "bool";
+            case BigDecimal _ -> "number";
+            case List<?> _ -> "array";
+            case null, default -> "object";
+        };
+    }
+}

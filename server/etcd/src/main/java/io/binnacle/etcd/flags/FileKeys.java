@@ -1,0 +1,185 @@
+package io.binnacle.etcd.flags;
+
+import io.binnacle.etcd.flags.FileKey.Group;
+import io.binnacle.etcd.flags.FileKey.Kind;
+import io.binnacle.etcd.flags.FileKey.Leaf;
+import io.binnacle.etcd.flags.Flags.Definition;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The keys of the configuration file: mostly the names of the flags, some in groups. */
+final class FileKeys {
+
+    /** Flags stored as a single string in the file and parsed later. Errors report a different field path for them. */
+    static final Set<String> TEXTS_READ_LATER = Set.of(
+            "listen-peer-urls",
+            "listen-client-urls",
+            "listen-client-http-urls",
+            "initial-advertise-peer-urls",
+            "advertise-client-urls",
+            "cors",
+            "host-whitelist",
+            "feature-gates",
+            "client-transport-security",
+            "peer-transport-security");
+
+    /** Flags with no top-level key in the file, in addition to those nested in groups. */
+    private static final Set<String> WITHOUT_KEY = Set.of(
+            "config-file",
+            "version",
+            "raft-read-timeout",
+            "raft-write-timeout",
+            "client-crl-file",
+            "peer-crl-file",
+            "discovery-fallback");
+
+    private static final Set<String> UINT64 =
+            Set.of("snapshot-count", "snapshot-catchup-entries", "experimental-snapshot-catchup-entries");
+    private static final String STRING = "string";
+    private static final String DURATION = "time.Duration";
+
+    private FileKeys() {}
+
+    /** All top-level keys. */
+    static Map<String, FileKey> all(Map<String, Definition> definitions) {
+        Map<String, FileKey> keys = new HashMap<>();
+        Map<String, FileKey> groups = Map.of(
+                "client-transport-security",
+                security("client"),
+                "peer-transport-security",
+                security("peer"),
+                "socket-options",
+                socket(),
+                "discovery-config",
+                discovery());
+        for (Definition definition : definitions.values()) {
+            String name = definition.name();
+            boolean grouped = groups.values().stream().anyMatch(group -> holds(group, name));
+            if (definition.type() != FlagValue.IGNORED && !grouped && !WITHOUT_KEY.contains(name)) {
+                keys.put(name, leaf(definition));
+            }
+        }
+        keys.putAll(groups);
+        FileKey catchUp = keys.get("experimental-snapshot-catchup-entries");
+        // spelling in etcd 3.5 and 3.6 config files
+        if (catchUp != null) keys.put("experimental-snapshot-catch-up-entries", catchUp);
+        return keys;
+    }
+
+    private static boolean holds(FileKey key, String flag) {
+        return switch (key) {
+            case Leaf leaf -> leaf.flag().equals(flag);
+            case Group group -> group.keys().values().stream().anyMatch(each -> holds(each, flag));
+        };
+    }
+
+    private static Leaf leaf(Definition definition) {
+        String name = definition.name();
+        return switch (definition.type()) {
+            case BOOL -> bool(name);
+            case INT -> new Leaf(name, Kind.SIGNED, name.equals("quota-backend-bytes") ? "int64" : "int");
+            case UINT -> new Leaf(name, Kind.UNSIGNED, UINT64.contains(name) ? "uint64" : "uint");
+            case UINT32 -> new Leaf(name, Kind.UNSIGNED32, "uint32");
+            case DURATION -> duration(name);
+            case WORDS -> texts(name);
+            case TEXTS -> name.equals("host-whitelist") ? text(name) : texts(name);
+            case V2_STAGES -> new Leaf(name, Kind.TEXT, "config.V2DeprecationEnum");
+            default -> text(name);
+        };
+    }
+
+    private static Leaf text(String flag) {
+        return new Leaf(flag, Kind.TEXT, STRING);
+    }
+
+    private static Leaf texts(String flag) {
+        return new Leaf(flag, Kind.TEXTS, "[]string");
+    }
+
+    private static Leaf bool(String flag) {
+        return new Leaf(flag, Kind.BOOL, "bool");
+    }
+
+    private static Leaf duration(String flag) {
+        return new Leaf(flag, Kind.SIGNED, DURATION);
+    }
+
+    private static Group security(String side) {
+        boolean peer = side.equals("peer");
+        String prefix = peer ? "peer-" : "";
+        Map<String, FileKey> keys = new HashMap<>();
+        for (String name : List.of("cert-file", "key-file", "client-cert-file", "client-key-file", "trusted-ca-file")) {
+            keys.put(name, text(prefix + name));
+        }
+        keys.put("client-cert-auth", bool(prefix + "client-cert-auth"));
+        keys.put("auto-tls", bool(prefix + "auto-tls"));
+        keys.put("allowed-cn", texts(side + "-cert-allowed-cn"));
+        keys.put("allowed-hostname", texts(side + "-cert-allowed-hostname"));
+        keys.put("skip-client-san-verification", bool(side + "-skip-client-san-verification"));
+        return new Group("securityConfig", "embed.securityConfig", keys);
+    }
+
+    private static Group socket() {
+        return new Group(
+                "SocketOpts",
+                "transport.SocketOpts",
+                Map.of("reuse-port", bool("socket-reuse-port"), "reuse-address", bool("socket-reuse-address")));
+    }
+
+    private static Group discovery() {
+        Group secure = new Group(
+                "SecureConfig",
+                "clientv3.SecureConfig",
+                Map.of(
+                        "cert",
+                        text("discovery-cert"),
+                        "key",
+                        text("discovery-key"),
+                        "cacert",
+                        text("discovery-cacert"),
+                        "server-name",
+                        text(ConfigFile.DISCOVERY_SERVER_NAME),
+                        "insecure-transport",
+                        bool("discovery-insecure-transport"),
+                        "insecure-skip-tls-verify",
+                        bool("discovery-insecure-skip-tls-verify")));
+        Group auth = new Group(
+                "AuthConfig",
+                "clientv3.AuthConfig",
+                Map.of(
+                        "username",
+                        text("discovery-user"),
+                        "password",
+                        text("discovery-password"),
+                        "token",
+                        text(ConfigFile.DISCOVERY_LOGIN_TOKEN)));
+        Group client = new Group(
+                "ConfigSpec",
+                "clientv3.ConfigSpec",
+                Map.of(
+                        "endpoints",
+                        texts("discovery-endpoints"),
+                        "request-timeout",
+                        duration("discovery-request-timeout"),
+                        "dial-timeout",
+                        duration("discovery-dial-timeout"),
+                        "keepalive-time",
+                        duration("discovery-keepalive-time"),
+                        "keepalive-timeout",
+                        duration("discovery-keepalive-timeout"),
+                        "max-request-bytes",
+                        new Leaf(ConfigFile.DISCOVERY_SEND_BYTES, Kind.SIGNED, "int"),
+                        "max-recv-bytes",
+                        new Leaf(ConfigFile.DISCOVERY_RECEIVE_BYTES, Kind.SIGNED, "int"),
+                        "secure",
+                        secure,
+                        "auth",
+                        auth));
+        return new Group(
+                "DiscoveryConfig",
+                "v3discovery.DiscoveryConfig",
+                Map.of("token", text("discovery-token"), "client", client));
+    }
+}

@@ -1,0 +1,302 @@
+package io.binnacle.etcd.metrics;
+
+import io.binnacle.etcd.config.ServerConfig;
+import io.binnacle.etcd.flags.FeatureGates;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.apply.Membership;
+import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.cluster.PeerHttp;
+import io.binnacle.member.cluster.Reconfiguration;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.service.ClientRequests;
+import io.binnacle.member.service.RefusalStatus;
+import io.binnacle.mvcc.watch.WatchHub;
+import io.binnacle.rpc.RpcObserver;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.LongAdder;
+
+/**
+ * The process's metrics: the applicable etcd metrics under etcd's names, the Prometheus process metrics, and a few JVM
+ * metrics.
+ */
+public final class Metrics {
+
+    private final Series series = new Series();
+    private final RpcSeries rpc;
+    private final LongAdder healthSuccess;
+    private final LongAdder healthFailures;
+    private final LongAdder scrapes = new LongAdder();
+    private final Map<HealthCheck, CheckCounts> healthChecks =
+            new ConcurrentSkipListMap<>(Comparator.comparing(HealthCheck::labels));
+
+    private record HealthCheck(String name, String type) {
+        String labels() {
+            return "name=\"" + name + "\",type=\"" + type + "\"";
+        }
+
+        String labels(String status) {
+            return "name=\"" + name + "\",status=\"" + status + "\",type=\"" + type + "\"";
+        }
+    }
+
+    private static final class CheckCounts {
+        final LongAdder passed = new LongAdder();
+        final LongAdder failed = new LongAdder();
+        volatile boolean good;
+    }
+
+    public Metrics(ServerConfig config, LocalMember member) {
+        rpc = new RpcSeries(config.extensiveMetrics());
+        series.read(
+                "etcd_server_has_leader",
+                "gauge",
+                "Whether or not a leader exists. 1 is existence, 0 is not.",
+                () -> member.consensus().leadership().leader() == 0 ? 0 : 1);
+        series.read(
+                "etcd_server_is_leader",
+                "gauge",
+                "Whether or not this member is a leader. 1 if is, 0 otherwise.",
+                () -> member.consensus().leadership().local() ? 1 : 0);
+        series.read(
+                "etcd_server_is_learner",
+                "gauge",
+                "Whether or not this member is a learner. 1 if is, 0 otherwise.",
+                () -> isLearner(member) ? 1 : 0);
+        series.read(
+                "etcd_server_leader_changes_seen_total",
+                "counter",
+                "The number of leader changes seen.",
+                () -> member.consensus().leaderChanges());
+        series.read(
+                "etcd_server_proposals_committed_total",
+                "gauge",
+                "The total number of consensus proposals committed.",
+                () -> member.consensus().committed());
+        series.read(
+                "etcd_server_proposals_applied_total",
+                "gauge",
+                "The total number of consensus proposals applied.",
+                () -> member.published().appliedIndex());
+        series.read(
+                "etcd_server_proposals_pending",
+                "gauge",
+                "The current number of pending proposals to commit.",
+                () -> member.consensus().pendingProposals());
+        series.read(
+                "etcd_server_quota_backend_bytes",
+                "gauge",
+                "Current backend storage quota size in bytes.",
+                config::quotaBytes);
+        series.constant(
+                "etcd_server_version",
+                "Which version is running. 1 for 'server_version' label with current version.",
+                "server_version=\"" + SemVer.SERVER + "\"",
+                1);
+        series.constant(
+                "etcd_server_id",
+                "Server or member ID in hexadecimal format. 1 for 'server_id' label with current ID.",
+                "server_id=\"" + Member.hex(member.id()) + "\"",
+                1);
+        series.family(out -> {
+            SemVer version = member.membership().clusterVersion();
+            if (version == null) return;
+            Series.head(
+                    out,
+                    "etcd_cluster_version",
+                    "gauge",
+                    "Which version is running. 1 for 'cluster_version' label with current cluster version");
+            Series.line(out, "etcd_cluster_version", "cluster_version=\"" + version.majorMinor() + "\"", 1);
+        });
+        series.family(out -> knownPeers(out, member));
+        series.read(
+                "etcd_debugging_auth_revision",
+                "gauge",
+                "The current revision of auth store.",
+                () -> member.published().auth().revision());
+        series.read(
+                "binnacle_wal_syncs_total",
+                "counter",
+                "Syncs of the log that entries, terms or votes asked for.",
+                member::logSyncs);
+        series.read(
+                "binnacle_leases",
+                "gauge",
+                "Leases that exist.",
+                () -> member.leases().all().size());
+        healthSuccess = series.counter("etcd_server_health_success", "The total number of successful health checks");
+        healthFailures = series.counter("etcd_server_health_failures", "The total number of failed health checks");
+        series.family(rpc);
+        series.constant(
+                "etcd_server_go_version",
+                "Which Go version server is running with. 1 for 'server_go_version' label with current version.",
+                "server_go_version=\"java" + Runtime.version().feature() + "\"",
+                1);
+        series.read(
+                "etcd_server_snapshot_apply_in_progress_total",
+                "gauge",
+                "1 if the server is applying the incoming snapshot. 0 if none.",
+                () -> member.installsSnapshot() ? 1 : 0);
+        RequestSeries.add(series, member.counts());
+        StoreSeries.add(series, member);
+        features(config.gates());
+        series.family(this::healthChecks);
+        never();
+        ProcessSeries.add(series);
+        scrapes();
+    }
+
+    /** Metrics that the etcd server exposes but never updates. Dashboards and etcd's tests expect the names. */
+    private void never() {
+        series.read("etcd_debugging_store_expires_total", "counter", "Total number of expired keys.", () -> 0);
+        series.read(
+                "etcd_debugging_store_watch_requests_total",
+                "counter",
+                "Total number of incoming watch requests (new or reestablished).",
+                () -> 0);
+        series.read("etcd_debugging_store_watchers", "gauge", "Count of currently active watchers.", () -> 0);
+        series.read("etcd_grpc_proxy_cache_hits_total", "gauge", "Total number of cache hits", () -> 0);
+        series.read("etcd_grpc_proxy_cache_keys_total", "gauge", "Total number of keys/ranges cached", () -> 0);
+        series.read("etcd_grpc_proxy_cache_misses_total", "gauge", "Total number of cache misses", () -> 0);
+        series.read("etcd_grpc_proxy_events_coalescing_total", "counter", "Total number of events coalescing", () -> 0);
+        series.read(
+                "etcd_grpc_proxy_watchers_coalescing_total",
+                "gauge",
+                "Total number of current watchers coalescing",
+                () -> 0);
+    }
+
+    private void features(FeatureGates gates) {
+        series.family(out -> {
+            Series.head(
+                    out,
+                    "etcd_server_feature_enabled",
+                    "gauge",
+                    "Whether or not a feature is enabled. 1 is enabled, 0 is not.");
+            gates.all()
+                    .forEach((gate, state) -> Series.line(
+                            out,
+                            "etcd_server_feature_enabled",
+                            "name=\"" + gate + "\",stage=\"" + state.stage() + "\"",
+                            state.on() ? 1 : 0));
+        });
+    }
+
+    private void healthChecks(StringBuilder out) {
+        if (healthChecks.isEmpty()) return;
+        String name = "etcd_server_healthcheck";
+        Series.head(out, name, "gauge", "The result of each kind of healthcheck.");
+        healthChecks.forEach((check, counts) -> Series.line(out, name, check.labels(), counts.good ? 1 : 0));
+        Series.head(out, name + "s_total", "counter", "The total number of each kind of healthcheck.");
+        healthChecks.forEach((check, counts) -> {
+            if (counts.failed.sum() > 0) {
+                Series.line(out, name + "s_total", check.labels("error"), (double) counts.failed.sum());
+            }
+            if (counts.passed.sum() > 0) {
+                Series.line(out, name + "s_total", check.labels("success"), (double) counts.passed.sum());
+            }
+        });
+    }
+
+    /** One scrape is always in flight when this series is read, and scrapes never fail. */
+    private void scrapes() {
+        String name = "promhttp_metric_handler_requests";
+        series.read(name + "_in_flight", "gauge", "Current number of scrapes being served.", () -> 1);
+        series.family(out -> {
+            Series.head(out, name + "_total", "counter", "Total number of scrapes by HTTP status code.");
+            Series.line(out, name + "_total", "code=\"200\"", (double) scrapes.sum());
+            for (String code : new String[] {"500", "503"}) {
+                Series.line(out, name + "_total", "code=\"" + code + "\"", 0);
+            }
+        });
+    }
+
+    /** One series per member, including this one. A removed member keeps its series, with value 0. */
+    private static void knownPeers(StringBuilder out, LocalMember member) {
+        Map<Long, Integer> known = new TreeMap<>(Long::compareUnsigned);
+        Membership.State cluster = member.membership();
+        cluster.removed().forEach(id -> known.put(id, 0));
+        cluster.members().forEach(each -> known.put(each.id(), 1));
+        Series.head(out, "etcd_network_known_peers", "gauge", "The current number of known peers.");
+        String local = "Local=\"" + Member.hex(member.id()) + "\",Remote=\"";
+        known.forEach((id, now) -> Series.line(out, "etcd_network_known_peers", local + Member.hex(id) + "\"", now));
+    }
+
+    private static boolean isLearner(LocalMember member) {
+        Member self = member.membership().member(member.id());
+        return self != null && self.learner();
+    }
+
+    /** Registers the promotion outcome counters. Call before the first scrape. */
+    public void promotions(Reconfiguration changes) {
+        series.read(
+                "etcd_server_learner_promote_successes",
+                "counter",
+                "The total number of successful learner promotions while this member is leader.",
+                changes::promotions);
+        series.family(out -> {
+            Map<Refusal, Long> refused = changes.refusedPromotions();
+            if (refused.isEmpty()) return;
+            Series.head(
+                    out,
+                    "etcd_server_learner_promote_failures",
+                    "counter",
+                    "The total number of failed learner promotions (likely learner not ready) while this member is"
+                            + " leader.");
+            refused.forEach((why, count) -> Series.line(
+                    out,
+                    "etcd_server_learner_promote_failures",
+                    "Reason=\""
+                            + PeerHttp.promotionText(
+                                    why, other -> RefusalStatus.of(other).message()) + "\"",
+                    count));
+        });
+    }
+
+    /** Registers a metric family. Call before the first scrape. */
+    public void add(Series.Family family) {
+        series.family(family);
+    }
+
+    /** The observer that the transport reports to. */
+    public RpcObserver rpc() {
+        return rpc;
+    }
+
+    /** Registers the watcher and client metrics. Call before the first scrape. */
+    public void serving(WatchHub watches, ClientRequests clients) {
+        StoreSeries.watchers(series, watches);
+        RequestSeries.clients(series, clients);
+    }
+
+    /** Registers the file metrics. Call before the first scrape. */
+    public void files(MeteredDisk disk, PeerSeries peers) {
+        disk.addTo(series);
+        series.histogram(
+                "etcd_snap_db_save_total_duration_seconds",
+                "The total latency distributions of v3 snapshot save",
+                peers.databaseSaves());
+    }
+
+    /** Records the result of one check within a probe. */
+    public void checked(String type, String name, boolean good) {
+        CheckCounts counts = healthChecks.computeIfAbsent(new HealthCheck(name, type), same -> new CheckCounts());
+        counts.good = good;
+        (good ? counts.passed : counts.failed).increment();
+    }
+
+    /** Records the result of a health check. */
+    public void health(boolean good) {
+        (good ? healthSuccess : healthFailures).increment();
+    }
+
+    /** Renders the full metrics page. */
+    public String text() {
+        String text = series.text();
+        scrapes.increment();
+        return text;
+    }
+}

@@ -1,0 +1,244 @@
+package io.binnacle.etcd.metrics;
+
+import java.io.IOException;
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryMXBean;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Process metrics, JVM metrics, and the Go runtime metrics that have a JVM equivalent; docs/compat.md explains why the
+ * rest are omitted. Values are read at scrape time.
+ */
+public final class ProcessSeries {
+
+    private static final double UNLIMITED = Math.scalb(1.0, 64);
+    private static final double NANOS_PER_SECOND = TimeUnit.SECONDS.toNanos(1);
+    private static final double MILLIS_PER_SECOND = 1000;
+
+    private ProcessSeries() {}
+
+    public static void add(Series series) {
+        process(series);
+        runtime(series);
+        jvm(series);
+    }
+
+    private static void process(Series series) {
+        var os = ManagementFactory.getOperatingSystemMXBean();
+        if (os instanceof com.sun.management.OperatingSystemMXBean more) {
+            series.read(
+                    "process_cpu_seconds_total",
+                    "counter",
+                    "Total user and system CPU time spent in seconds.",
+                    () -> more.getProcessCpuTime() / NANOS_PER_SECOND);
+        }
+        if (os instanceof com.sun.management.UnixOperatingSystemMXBean unix) {
+            series.read(
+                    "process_open_fds", "gauge", "Number of open file descriptors.", unix::getOpenFileDescriptorCount);
+            series.read(
+                    "os_fd_used", "gauge", "The number of used file descriptors.", unix::getOpenFileDescriptorCount);
+            series.read("os_fd_limit", "gauge", "The file descriptor limit.", unix::getMaxFileDescriptorCount);
+            series.read(
+                    "process_max_fds",
+                    "gauge",
+                    "Maximum number of open file descriptors.",
+                    unix::getMaxFileDescriptorCount);
+        }
+        series.read(
+                "process_resident_memory_bytes",
+                "gauge",
+                "Resident memory size in bytes.",
+                () -> statusKiB("VmRSS:") * 1024);
+        series.read(
+                "process_virtual_memory_bytes",
+                "gauge",
+                "Virtual memory size in bytes.",
+                () -> statusKiB("VmSize:") * 1024);
+        series.read(
+                "process_virtual_memory_max_bytes",
+                "gauge",
+                "Maximum amount of virtual memory available in bytes.",
+                ProcessSeries::virtualMemoryMax);
+        series.read(
+                "process_network_receive_bytes_total",
+                "counter",
+                "Number of bytes received by the process over the network.",
+                () -> octets("InOctets"));
+        series.read(
+                "process_network_transmit_bytes_total",
+                "counter",
+                "Number of bytes sent by the process over the network.",
+                () -> octets("OutOctets"));
+        double started = ManagementFactory.getRuntimeMXBean().getStartTime() / MILLIS_PER_SECOND;
+        series.read(
+                "process_start_time_seconds",
+                "gauge",
+                "Start time of the process since unix epoch in seconds.",
+                () -> started);
+    }
+
+    /** Registers JVM values under the equivalent Go metric names. */
+    private static void runtime(Series series) {
+        MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
+        var threads = ManagementFactory.getThreadMXBean();
+        List<GarbageCollectorMXBean> collectors = ManagementFactory.getGarbageCollectorMXBeans();
+        series.constant(
+                "go_info", "Information about the Go environment.", "version=\"java" + Runtime.version() + "\"", 1);
+        series.read("go_threads", "gauge", "Number of OS threads created.", threads::getThreadCount);
+        series.read("go_goroutines", "gauge", "Number of goroutines that currently exist.", threads::getThreadCount);
+        series.read(
+                "go_sched_gomaxprocs_threads",
+                "gauge",
+                "The number of processors that threads can use.",
+                () -> Runtime.getRuntime().availableProcessors());
+        series.read(
+                "go_gc_gomemlimit_bytes",
+                "gauge",
+                "The largest heap that is allowed.",
+                () -> Runtime.getRuntime().maxMemory());
+        series.family(out -> {
+            String name = "go_gc_duration_seconds";
+            Series.head(out, name, "summary", "The time spent in collections and their number.");
+            Series.line(out, name + "_sum", "", collectionSeconds(collectors));
+            Series.line(out, name + "_count", "", (double) collectors.stream()
+                    .mapToLong(one -> Math.max(0, one.getCollectionCount()))
+                    .sum());
+        });
+        heap(
+                series,
+                "alloc_bytes",
+                "Number of bytes allocated in heap and currently in use.",
+                () -> memory.getHeapMemoryUsage().getUsed());
+        heap(
+                series,
+                "heap_alloc_bytes",
+                "Number of heap bytes allocated and currently in use.",
+                () -> memory.getHeapMemoryUsage().getUsed());
+        heap(
+                series,
+                "heap_inuse_bytes",
+                "Number of heap bytes that are in use.",
+                () -> memory.getHeapMemoryUsage().getUsed());
+        heap(
+                series,
+                "heap_idle_bytes",
+                "Number of heap bytes waiting to be used.",
+                () -> memory.getHeapMemoryUsage().getCommitted()
+                        - memory.getHeapMemoryUsage().getUsed());
+        heap(
+                series,
+                "heap_sys_bytes",
+                "Number of heap bytes obtained from system.",
+                () -> memory.getHeapMemoryUsage().getCommitted());
+        heap(
+                series,
+                "sys_bytes",
+                "Number of bytes obtained from system.",
+                () -> memory.getHeapMemoryUsage().getCommitted()
+                        + memory.getNonHeapMemoryUsage().getCommitted());
+        heap(
+                series,
+                "other_sys_bytes",
+                "Number of bytes used for other system allocations.",
+                () -> memory.getNonHeapMemoryUsage().getCommitted());
+        heap(
+                series,
+                "last_gc_time_seconds",
+                "Number of seconds since 1970 of last garbage collection.",
+                () -> lastCollectionSeconds(collectors));
+        if (threads instanceof com.sun.management.ThreadMXBean more) {
+            series.read(
+                    "go_memstats_alloc_bytes_total",
+                    "counter",
+                    "Total number of bytes allocated in heap until now, even if released already.",
+                    more::getTotalThreadAllocatedBytes);
+        }
+    }
+
+    private static void heap(Series series, String name, String help, java.util.function.DoubleSupplier value) {
+        series.read("go_memstats_" + name, "gauge", help, value);
+    }
+
+    private static double collectionSeconds(List<GarbageCollectorMXBean> collectors) {
+        return collectors.stream()
+                        .mapToLong(one -> Math.max(0, one.getCollectionTime()))
+                        .sum()
+                / MILLIS_PER_SECOND;
+    }
+
+    /** Returns 0 before the first collection. */
+    private static double lastCollectionSeconds(List<GarbageCollectorMXBean> collectors) {
+        long newest = 0;
+        for (GarbageCollectorMXBean one : collectors) {
+            if (!(one instanceof com.sun.management.GarbageCollectorMXBean more) || more.getLastGcInfo() == null) {
+                continue;
+            }
+            newest = Math.max(newest, more.getLastGcInfo().getEndTime());
+        }
+        return newest == 0 ? 0 : (ManagementFactory.getRuntimeMXBean().getStartTime() + newest) / MILLIS_PER_SECOND;
+    }
+
+    private static void jvm(Series series) {
+        MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
+        List<GarbageCollectorMXBean> collectors = ManagementFactory.getGarbageCollectorMXBeans();
+        series.read(
+                "jvm_memory_heap_used_bytes",
+                "gauge",
+                "Used bytes of the heap.",
+                () -> memory.getHeapMemoryUsage().getUsed());
+        series.read(
+                "jvm_memory_heap_committed_bytes",
+                "gauge",
+                "Committed bytes of the heap.",
+                () -> memory.getHeapMemoryUsage().getCommitted());
+        series.read(
+                "jvm_gc_collection_seconds_total",
+                "counter",
+                "Time spent in collections.",
+                () -> collectionSeconds(collectors));
+    }
+
+    /** Reads a value from {@code /proc/self/status}. Returns 0 outside Linux, where the file does not exist. */
+    private static double statusKiB(String name) {
+        for (String line : linesOf("status")) {
+            if (line.startsWith(name)) return Long.parseLong(line.replaceAll("\\D", ""));
+        }
+        return 0;
+    }
+
+    private static double virtualMemoryMax() {
+        for (String line : linesOf("limits")) {
+            if (!line.startsWith("Max address space")) continue;
+            String soft = line.substring("Max address space".length()).strip().split(" +", -1)[0];
+            return soft.equals("unlimited") ? UNLIMITED : Double.parseDouble(soft);
+        }
+        return 0;
+    }
+
+    /**
+     * Reads a column from the second pair of lines (IpExt) in {@code /proc/self/net/netstat}: one line of names, one of
+     * values.
+     */
+    private static double octets(String name) {
+        List<String> lines = linesOf("net/netstat").stream()
+                .filter(line -> line.startsWith("IpExt:"))
+                .toList();
+        if (lines.size() < 2) return 0;
+        List<String> names = List.of(lines.get(0).split(" ", -1));
+        String[] values = lines.get(1).split(" ", -1);
+        int at = names.indexOf(name);
+        return at < 0 || at >= values.length ? 0 : Double.parseDouble(values[at]);
+    }
+
+    private static List<String> linesOf(String file) {
+        try {
+            return Files.readAllLines(Path.of("/proc/self", file.split("/", -1)));
+        } catch (IOException notLinux) {
+            return List.of();
+        }
+    }
+}

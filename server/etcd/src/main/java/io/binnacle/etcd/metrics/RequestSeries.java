@@ -1,0 +1,134 @@
+package io.binnacle.etcd.metrics;
+
+import io.binnacle.api.kv.RaftRequest.Kind;
+import io.binnacle.base.Histogram;
+import io.binnacle.member.apply.KindDurations;
+import io.binnacle.member.apply.MemberCounts;
+import io.binnacle.member.service.ClientRequests;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Metrics for request processing within a member. */
+final class RequestSeries {
+
+    private RequestSeries() {}
+
+    static void add(Series series, MemberCounts counts) {
+        series.family(out -> requests(out, counts));
+        series.family(out -> applied(out, counts));
+        series.family(out -> ranges(out, counts));
+        series.read(
+                "etcd_server_slow_apply_total",
+                "counter",
+                "The total number of slow apply requests (likely overloaded from slow disk).",
+                counts.slowApplies::sum);
+        series.read(
+                "etcd_server_slow_read_indexes_total",
+                "counter",
+                "The total number of pending read indexes not in sync with leader's or timed out read index requests.",
+                counts.slowReadIndexes::sum);
+        series.read(
+                "etcd_server_read_indexes_failed_total",
+                "counter",
+                "The total number of failed read indexes seen.",
+                counts.failedReadIndexes::sum);
+        series.read(
+                "etcd_server_proposals_failed_total",
+                "counter",
+                "The total number of failed proposals seen.",
+                counts.failedProposals::sum);
+        series.read(
+                "etcd_server_heartbeat_send_failures_total",
+                "counter",
+                "The total number of leader heartbeat send failures (likely overloaded from slow disk).",
+                counts.lateHeartbeats::sum);
+        series.family(out -> streamFailures(out, counts));
+    }
+
+    private static String labels(boolean success, String type) {
+        return "success=\"" + success + "\",type=\"" + type + "\"";
+    }
+
+    private static void requests(StringBuilder out, MemberCounts counts) {
+        Map<String, Histogram> sorted = new TreeMap<>();
+        counts.proposed.forEach(
+                (kind, succeeded, durations) -> sorted.put(labels(succeeded, KindDurations.nameOf(kind)), durations));
+        for (int success = 0; success <= 1; success++) {
+            addUnlessEmpty(sorted, labels(success == 1, "Range"), counts.ranges[success]);
+            addUnlessEmpty(sorted, labels(success == 1, "ReadonlyTxn"), counts.readTxns[success]);
+        }
+        write(
+                out,
+                "etcd_server_request_duration_seconds",
+                "Response latency distribution in seconds for each type.",
+                sorted);
+    }
+
+    private static void applied(StringBuilder out, MemberCounts counts) {
+        Map<String, Histogram> sorted = new TreeMap<>();
+        counts.applied.forEach((kind, succeeded, durations) ->
+                sorted.put("op=\"" + opOf(kind) + "\",success=\"" + succeeded + "\",version=\"v3\"", durations));
+        write(
+                out,
+                "etcd_server_apply_duration_seconds",
+                "The latency distributions of v2 apply called by backend.",
+                sorted);
+    }
+
+    private static String opOf(Kind kind) {
+        return kind == Kind.AUTH_STATUS || kind == Kind.NONE || kind == Kind.LEGACY
+                ? "unknown"
+                : KindDurations.nameOf(kind);
+    }
+
+    private static void ranges(StringBuilder out, MemberCounts counts) {
+        Map<String, Histogram> sorted = new TreeMap<>();
+        addUnlessEmpty(sorted, "success=\"false\"", counts.storeRanges[0]);
+        addUnlessEmpty(sorted, "success=\"true\"", counts.storeRanges[1]);
+        write(out, "etcd_server_range_duration_seconds", "The latency distributions of txn.Range", sorted);
+    }
+
+    private static void addUnlessEmpty(Map<String, Histogram> to, String labels, Histogram histogram) {
+        for (int at = 0; at <= histogram.bounds(); at++) {
+            if (histogram.count(at) == 0) continue;
+            to.put(labels, histogram);
+            return;
+        }
+    }
+
+    /** Omits a family that has no values yet, as etcd's metrics library does. */
+    private static void write(StringBuilder out, String name, String help, Map<String, Histogram> histograms) {
+        if (histograms.isEmpty()) return;
+        Series.head(out, name, "histogram", help);
+        histograms.forEach((labels, histogram) -> Series.lines(out, name, labels, histogram));
+    }
+
+    private static void streamFailures(StringBuilder out, MemberCounts counts) {
+        long watches = counts.watchReceiveFailures.sum();
+        long keepAlives = counts.keepAliveReceiveFailures.sum();
+        if (watches + keepAlives == 0) return;
+        String name = "etcd_network_server_stream_failures_total";
+        Series.head(out, name, "counter", "The total number of stream failures from the local server.");
+        if (keepAlives > 0) Series.line(out, name, "API=\"lease-keepalive\",Type=\"receive\"", (double) keepAlives);
+        if (watches > 0) Series.line(out, name, "API=\"watch\",Type=\"receive\"", (double) watches);
+    }
+
+    /** Registers request counts by reported client version. */
+    static void clients(Series series, ClientRequests clients) {
+        series.family(out -> {
+            Map<String, Long> sorted = new TreeMap<>();
+            clients.forEach((version, stream, count) -> sorted.put(
+                    "client_api_version=\"" + Series.escaped(version) + "\",type=\"" + (stream ? "stream" : "unary")
+                            + "\"",
+                    count));
+            if (sorted.isEmpty()) return;
+            Series.head(
+                    out,
+                    "etcd_server_client_requests_total",
+                    "counter",
+                    "The total number of client requests per client version.");
+            sorted.forEach(
+                    (labels, count) -> Series.line(out, "etcd_server_client_requests_total", labels, (double) count));
+        });
+    }
+}

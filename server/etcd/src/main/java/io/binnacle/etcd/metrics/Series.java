@@ -1,0 +1,117 @@
+package io.binnacle.etcd.metrics;
+
+import io.binnacle.base.Histogram;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.DoubleSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Metric families in the Prometheus text format. Values that are tracked anyway are read at scrape time; the rest use
+ * contention-free adders. Hand-written because the standard client library rejects several of etcd's names (gauges that
+ * end in {@code _total}, counters that do not); see the decision record on metrics.
+ */
+public final class Series {
+
+    /** A metric family, such as a histogram or a labelled value. */
+    interface Family {
+        /** Appends all lines. */
+        void write(StringBuilder out);
+    }
+
+    private final List<Family> families = new ArrayList<>();
+
+    /** Registers a single value that is read on each scrape. */
+    public void read(String name, String type, String help, DoubleSupplier value) {
+        families.add(out -> {
+            head(out, name, type, help);
+            line(out, name, "", value.getAsDouble());
+        });
+    }
+
+    /** Registers a single labelled constant. */
+    void constant(String name, String help, String labels, double value) {
+        families.add(out -> {
+            head(out, name, "gauge", help);
+            line(out, name, labels, value);
+        });
+    }
+
+    /** Registers a family that renders itself. */
+    public void family(Family family) {
+        families.add(family);
+    }
+
+    /** Registers a counter. */
+    LongAdder counter(String name, String help) {
+        LongAdder adder = new LongAdder();
+        read(name, "counter", help, adder::sum);
+        return adder;
+    }
+
+    /** Registers a single histogram. */
+    void histogram(String name, String help, Histogram histogram) {
+        families.add(out -> {
+            head(out, name, "histogram", help);
+            lines(out, name, "", histogram);
+        });
+    }
+
+    /** Renders all families in registration order. */
+    public String text() {
+        StringBuilder out = new StringBuilder(64 << 10);
+        for (Family family : families) family.write(out);
+        return out.toString();
+    }
+
+    static void head(StringBuilder out, String name, String type, String help) {
+        out.append("# HELP ").append(name).append(' ').append(help).append('\n');
+        out.append("# TYPE ").append(name).append(' ').append(type).append('\n');
+    }
+
+    static void line(StringBuilder out, String name, @Nullable String labels, double value) {
+        out.append(name);
+        if (labels != null && !labels.isEmpty()) out.append('{').append(labels).append('}');
+        out.append(' ').append(number(value)).append('\n');
+    }
+
+    /** Escapes a label value. */
+    static String escaped(String value) {
+        return value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
+    }
+
+    /**
+     * Formats a number as Go does: the fewest digits that round-trip, in exponent form below 1e-4 and from 1e6 upward.
+     */
+    static String number(double value) {
+        if (Double.isInfinite(value)) return value > 0 ? "+Inf" : "-Inf";
+        if (Double.isNaN(value)) return "NaN";
+        if (value == 0) return "0";
+        BigDecimal shortest = new BigDecimal(Double.toString(value)).stripTrailingZeros();
+        int exponent = shortest.precision() - shortest.scale() - 1;
+        if (exponent >= -4 && exponent < 6) return shortest.toPlainString();
+        String digits = shortest.unscaledValue().abs().toString();
+        StringBuilder text = new StringBuilder(32).append(value < 0 ? "-" : "").append(digits.charAt(0));
+        if (digits.length() > 1) text.append('.').append(digits, 1, digits.length());
+        text.append(exponent < 0 ? "e-" : "e+");
+        if (Math.abs(exponent) < 10) text.append('0');
+        return text.append(Math.abs(exponent)).toString();
+    }
+
+    /** Writes one histogram; {@code labels} distinguish it from any others in its family. */
+    static void lines(StringBuilder out, String name, String labels, Histogram histogram) {
+        long below = 0;
+        for (int at = 0; at <= histogram.bounds(); at++) {
+            below += histogram.count(at);
+            line(
+                    out,
+                    name + "_bucket",
+                    (labels.isEmpty() ? "" : labels + ",") + "le=\"" + number(histogram.bound(at)) + "\"",
+                    (double) below);
+        }
+        line(out, name + "_sum", labels, histogram.sum());
+        line(out, name + "_count", labels, (double) below);
+    }
+}

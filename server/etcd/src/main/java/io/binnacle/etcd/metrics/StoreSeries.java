@@ -1,0 +1,232 @@
+package io.binnacle.etcd.metrics;
+
+import io.binnacle.api.etcdserverpb.AlarmType;
+import io.binnacle.backend.BackendCounts;
+import io.binnacle.base.Histogram;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.apply.MemberCounts;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.mvcc.StoreCounts;
+import io.binnacle.mvcc.watch.WatchCounts;
+import io.binnacle.mvcc.watch.WatchHub;
+import java.util.TreeMap;
+
+/** Store, database, lease and watcher metrics. */
+final class StoreSeries {
+
+    private StoreSeries() {}
+
+    static void add(Series series, LocalMember member) {
+        keys(series, member);
+        compactions(series, member.counts().store);
+        database(series, member);
+        leases(series, member.counts());
+        series.family(out -> alarms(out, member.counts()));
+    }
+
+    private static void keys(Series series, LocalMember member) {
+        StoreCounts counts = member.counts().store;
+        series.read("etcd_mvcc_range_total", "counter", "Total number of ranges seen by this member.", counts::ranges);
+        series.read("etcd_mvcc_put_total", "counter", "Total number of puts seen by this member.", counts::puts);
+        series.read(
+                "etcd_mvcc_delete_total", "counter", "Total number of deletes seen by this member.", counts::deletes);
+        series.read("etcd_mvcc_txn_total", "counter", "Total number of txns seen by this member.", counts::txns);
+        series.read(
+                "etcd_debugging_mvcc_total_put_size_in_bytes",
+                "gauge",
+                "The total size of put kv pairs seen by this member.",
+                counts::putBytes);
+        series.read(
+                "etcd_debugging_mvcc_keys_total",
+                "gauge",
+                "Total number of keys.",
+                () -> member.published().kv().index().liveKeys());
+        series.read(
+                "etcd_debugging_mvcc_current_revision",
+                "gauge",
+                "The current revision of store.",
+                () -> member.published().kv().revision());
+        series.read(
+                "etcd_debugging_mvcc_compact_revision",
+                "gauge",
+                "The revision of the last compaction in store.",
+                () -> Math.max(0, member.published().kv().compactRevision()));
+        series.histogram(
+                "etcd_mvcc_hash_duration_seconds",
+                "The latency distribution of storage hash operation.",
+                member.counts().hashes);
+        series.histogram(
+                "etcd_mvcc_hash_rev_duration_seconds",
+                "The latency distribution of storage hash by revision operation.",
+                member.counts().keyHashes);
+    }
+
+    private static void compactions(Series series, StoreCounts counts) {
+        series.histogram(
+                "etcd_debugging_mvcc_index_compaction_pause_duration_milliseconds",
+                "Bucketed histogram of index compaction pause duration.",
+                counts.indexPauses());
+        series.histogram(
+                "etcd_debugging_mvcc_db_compaction_pause_duration_milliseconds",
+                "Bucketed histogram of db compaction pause duration.",
+                counts.batchPauses());
+        series.histogram(
+                "etcd_debugging_mvcc_db_compaction_total_duration_milliseconds",
+                "Bucketed histogram of db compaction total duration.",
+                counts.compactions());
+        series.read(
+                "etcd_debugging_mvcc_db_compaction_last",
+                "gauge",
+                "The unix time of the last db compaction. Resets to 0 on start.",
+                counts::compactedSeconds);
+        series.read(
+                "etcd_debugging_mvcc_db_compaction_keys_total",
+                "counter",
+                "Total number of db keys compacted.",
+                counts::compactedRevisions);
+    }
+
+    private static void database(Series series, LocalMember member) {
+        BackendCounts counts = member.backend().counts();
+        series.read(
+                "etcd_mvcc_db_total_size_in_bytes",
+                "gauge",
+                "Total size of the underlying database physically allocated in bytes.",
+                () -> member.backend().sizeBytes());
+        series.read(
+                "etcd_mvcc_db_total_size_in_use_in_bytes",
+                "gauge",
+                "Total size of the underlying database logically in use in bytes.",
+                () -> member.backend().sizeInUseBytes());
+        series.read(
+                "etcd_mvcc_db_open_read_transactions",
+                "gauge",
+                "The number of currently open read transactions",
+                () -> member.backend().openStates());
+        series.histogram(
+                "etcd_disk_backend_commit_duration_seconds",
+                "The latency distributions of commit called by backend.",
+                counts.commits());
+        // Pages are rebalanced as they are filled, so there is no separate rebalance phase.
+        series.histogram(
+                "etcd_debugging_disk_backend_commit_rebalance_duration_seconds",
+                "The latency distributions of commit.rebalance called by bboltdb backend.",
+                Histogram.doubling(0.001, 14));
+        series.histogram(
+                "etcd_debugging_disk_backend_commit_spill_duration_seconds",
+                "The latency distributions of commit.spill called by bboltdb backend.",
+                counts.fills());
+        series.histogram(
+                "etcd_debugging_disk_backend_commit_write_duration_seconds",
+                "The latency distributions of commit.write called by bboltdb backend.",
+                counts.writes());
+        series.histogram(
+                "etcd_disk_backend_defrag_duration_seconds",
+                "The latency distribution of backend defragmentation.",
+                counts.defragmentations());
+        series.read(
+                "etcd_disk_defrag_inflight",
+                "gauge",
+                "Whether or not defrag is active on the member. 1 means active, 0 means not.",
+                () -> member.backend().defragmenting() ? 1 : 0);
+        series.histogram(
+                "etcd_disk_backend_snapshot_duration_seconds",
+                "The latency distribution of backend snapshots.",
+                member.counts().snapshots);
+        series.histogram(
+                "etcd_debugging_snap_save_marshalling_duration_seconds",
+                "The marshalling cost distributions of save called by snapshot.",
+                member.counts().snapEncodings);
+        series.histogram(
+                "etcd_debugging_snap_save_total_duration_seconds",
+                "The total latency distributions of save called by snapshot.",
+                member.counts().snapSaves);
+        series.read(
+                "binnacle_backend_uncommitted_bytes",
+                "gauge",
+                "Bytes that wait to be written to the database file.",
+                () -> member.backend().uncommittedBytes());
+    }
+
+    private static void leases(Series series, MemberCounts counts) {
+        series.read(
+                "etcd_debugging_lease_granted_total",
+                "counter",
+                "The total number of granted leases.",
+                counts.leasesGranted::sum);
+        series.read(
+                "etcd_debugging_lease_revoked_total",
+                "counter",
+                "The total number of revoked leases.",
+                counts.leasesRevoked::sum);
+        series.read(
+                "etcd_debugging_lease_renewed_total",
+                "counter",
+                "The number of renewed leases seen by the leader.",
+                counts.leasesRenewed::sum);
+        series.read(
+                "etcd_debugging_server_lease_expired_total",
+                "counter",
+                "The total number of expired leases.",
+                counts.leasesExpired::sum);
+        series.histogram("etcd_debugging_lease_ttl_total", "Bucketed histogram of lease TTLs.", counts.leaseTtls);
+    }
+
+    private static void alarms(StringBuilder out, MemberCounts counts) {
+        if (counts.alarms.isEmpty()) return;
+        Series.head(
+                out,
+                "etcd_debugging_server_alarms",
+                "gauge",
+                "Alarms for every member in cluster. 1 for 'server_id' label with current ID. "
+                        + "2 for 'alarm_type' label with type of this alarm");
+        TreeMap<String, Long> sorted = new TreeMap<>();
+        counts.alarms.forEach((alarm, count) -> {
+            AlarmType type = AlarmType.forNumber(alarm.type());
+            sorted.put(
+                    "alarm_type=\"" + (type == null ? Integer.toString(alarm.type()) : type.name()) + "\",server_id=\""
+                            + Member.hex(alarm.member()) + "\"",
+                    count.sum());
+        });
+        sorted.forEach((labels, count) -> Series.line(out, "etcd_debugging_server_alarms", labels, (double) count));
+    }
+
+    /** Registers the watcher metrics once the watch hub exists. */
+    static void watchers(Series series, WatchHub hub) {
+        WatchCounts counts = hub.counts();
+        series.read("etcd_debugging_mvcc_watch_stream_total", "gauge", "Total number of watch streams.", hub::streams);
+        series.read("etcd_debugging_mvcc_watcher_total", "gauge", "Total number of watchers.", hub::watchers);
+        series.read(
+                "etcd_debugging_mvcc_slow_watcher_total",
+                "gauge",
+                "Total number of unsynced slow watchers.",
+                hub::slowWatchers);
+        series.read(
+                "etcd_debugging_mvcc_events_total",
+                "counter",
+                "Total number of events sent by this member.",
+                counts::events);
+        series.read(
+                "etcd_debugging_mvcc_pending_events_total",
+                "gauge",
+                "Total number of pending events to be sent.",
+                hub::pending);
+        String loop = "etcd_debugging_server_watch_send_loop_";
+        series.histogram(
+                loop + "watch_stream_duration_seconds",
+                "The total duration in seconds of running through the send loop watch stream response all events.",
+                counts.sends());
+        series.histogram(
+                loop + "watch_stream_duration_per_event_seconds",
+                "The average duration in seconds of running through the send loop watch stream response, per event.",
+                counts.sendsPerEvent());
+        series.histogram(
+                loop + "control_stream_duration_seconds",
+                "The total duration in seconds of running through the send loop control stream response.",
+                counts.answers());
+        series.histogram(
+                loop + "progress_duration_seconds",
+                "The total duration in seconds of running through the progress loop control stream response.",
+                counts.reports());
+    }
+}

@@ -1,0 +1,85 @@
+package io.binnacle.etcd.metrics;
+
+import io.binnacle.io.Clock;
+import io.binnacle.rpc.RequestFailure;
+import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
+
+/**
+ * Records unexpected exceptions on event loops. Each one fails its request but not the process, so it is counted and
+ * logged. Logging is limited to a few lines per minute, since a client that can trigger an error once can do so
+ * repeatedly. Thread-safe.
+ */
+public final class UnexpectedErrors implements Consumer<Throwable>, Series.Family {
+
+    private static final Logger LOG = LoggerFactory.getLogger(UnexpectedErrors.class);
+    private static final String NAME = "binnacle_unexpected_errors_total";
+    private static final int LINES_MAX = 10; // per minute
+    private static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final int FRAMES_MAX = 30; // a stack overflow has thousands, mostly identical
+    private static final int PATH_CHARS_MAX = 200;
+
+    private final Clock clock;
+    private final LongAdder count = new LongAdder();
+    private long minuteStartNanos; // guarded by this, as are the next two
+    private int lines;
+    private long untold;
+
+    public UnexpectedErrors(Clock clock) {
+        this.clock = clock;
+        this.minuteStartNanos = clock.nanoTime();
+    }
+
+    @Override
+    public void write(StringBuilder out) {
+        Series.head(
+                out,
+                NAME,
+                "counter",
+                "Errors that nobody expected. Each ended a request or a task of an event loop; the log tells of them.");
+        Series.line(out, NAME, "", (double) count.sum());
+    }
+
+    @Override
+    public void accept(Throwable thrown) {
+        count.increment();
+        long leftOut = leftOut();
+        if (leftOut < 0) return;
+        boolean ofRequest = thrown instanceof RequestFailure;
+        Throwable cause = ofRequest && thrown.getCause() != null ? thrown.getCause() : thrown;
+        StackTraceElement[] stack = cause.getStackTrace();
+        if (stack.length > FRAMES_MAX) cause.setStackTrace(Arrays.copyOf(stack, FRAMES_MAX));
+        LoggingEventBuilder line = LOG.atError();
+        if (thrown instanceof RequestFailure request) line = line.addKeyValue("path", shortened(request.path()));
+        if (leftOut > 0) line = line.addKeyValue("left-out", leftOut);
+        line.addKeyValue("error", cause.toString())
+                .setCause(cause)
+                .log(ofRequest ? "a request has ended by an unexpected error" : "unexpected error on an event loop");
+    }
+
+    private static String shortened(String path) {
+        return path.length() <= PATH_CHARS_MAX ? path : path.substring(0, PATH_CHARS_MAX) + "...";
+    }
+
+    /** The number of errors suppressed since the last log line; -1 if this one should be suppressed too. */
+    private synchronized long leftOut() {
+        long now = clock.nanoTime();
+        if (now - minuteStartNanos >= MINUTE_NANOS) {
+            minuteStartNanos = now;
+            lines = 0;
+        }
+        if (lines == LINES_MAX) {
+            untold++;
+            return -1;
+        }
+        lines++;
+        long before = untold;
+        untold = 0;
+        return before;
+    }
+}

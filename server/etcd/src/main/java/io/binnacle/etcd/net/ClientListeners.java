@@ -1,0 +1,174 @@
+package io.binnacle.etcd.net;
+
+import io.binnacle.base.Check;
+import io.binnacle.member.consensus.StartError;
+import io.binnacle.rpc.netty.RpcServer;
+import io.binnacle.rpc.netty.TlsEncryption;
+import io.netty.channel.ChannelPipeline;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The listeners for a set of URLs. Each address serves plaintext, TLS or both. */
+public final class ClientListeners {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ClientListeners.class);
+
+    /** How an address is served. Declared in bind order. */
+    private enum Scheme {
+        PLAIN,
+        TLS,
+        BOTH
+    }
+
+    /** Binds a server and handles a port that is already in use. */
+    @FunctionalInterface
+    public interface Binding {
+        /** Binds the server and registers it for shutdown. */
+        RpcServer bind(RpcServer.Builder builder, List<String> urls) throws StartError, IOException;
+    }
+
+    /**
+     * Defers TLS setup until the member starts accepting clients, so that bad files are detected at the same stage as
+     * in etcd.
+     */
+    private static final class LateEncryption implements RpcServer.Encryption {
+        private volatile @Nullable TlsEncryption made;
+
+        @Override
+        public void encrypt(ChannelPipeline pipeline) {
+            Check.present(made).encrypt(pipeline);
+        }
+    }
+
+    private final TlsSide tls;
+    private final Map<Scheme, RpcServer> servers = new LinkedHashMap<>();
+    private final Map<Scheme, LateEncryption> encryptions = new LinkedHashMap<>();
+
+    private ClientListeners(TlsSide tls) {
+        this.tls = tls;
+    }
+
+    /**
+     * Binds all URLs.
+     *
+     * @param builder supplies the server configuration, without encryption; called once per scheme
+     * @param missing error message for a TLS URL without a certificate, with a placeholder for the URL
+     */
+    public static ClientListeners bind(
+            List<String> urls, Supplier<RpcServer.Builder> builder, TlsSide tls, Binding binding, String missing)
+            throws StartError, IOException {
+        for (String url : urls) {
+            if (Addresses.isSecure(url) && !tls.hasCertificate()) throw new StartError(missing.formatted(url));
+        }
+        ClientListeners all = new ClientListeners(tls);
+        for (Map.Entry<Scheme, List<String>> kind : kinds(urls).entrySet()) {
+            RpcServer.Builder described = builder.get();
+            if (kind.getKey() != Scheme.PLAIN) {
+                LateEncryption encryption = new LateEncryption();
+                all.encryptions.put(kind.getKey(), encryption);
+                described = described.encryption(encryption);
+            }
+            all.servers.put(kind.getKey(), binding.bind(described, kind.getValue()));
+        }
+        return all;
+    }
+
+    /** Binds the URLs, reporting a failure with Go's error message. */
+    public static RpcServer bound(RpcServer.Builder builder, List<String> urls) throws StartError, IOException {
+        List<SocketAddress> addresses = Addresses.of(urls);
+        try {
+            return builder.bind(addresses);
+        } catch (BindException refused) {
+            // Go uses the same text in lower case
+            String why = String.valueOf(refused.getMessage()).toLowerCase(Locale.ROOT);
+            String network = urls.getFirst().startsWith("unix") ? "unix " : "tcp ";
+            throw new StartError(
+                    "listen " + network + Addresses.text(addresses.getFirst()) + ": bind: " + why, refused);
+        }
+    }
+
+    private static Map<Scheme, List<String>> kinds(List<String> urls) throws StartError {
+        Map<SocketAddress, List<String>> byAddress = new LinkedHashMap<>();
+        for (String url : urls) {
+            byAddress
+                    .computeIfAbsent(Addresses.of(List.of(url)).getFirst(), address -> new ArrayList<>())
+                    .add(url);
+        }
+        Map<Scheme, List<String>> kinds = new LinkedHashMap<>();
+        for (List<String> same : byAddress.values()) {
+            boolean tls = same.stream().anyMatch(Addresses::isSecure);
+            boolean plain = !same.stream().allMatch(Addresses::isSecure);
+            Scheme scheme = tls && plain ? Scheme.BOTH : tls ? Scheme.TLS : Scheme.PLAIN;
+            kinds.computeIfAbsent(scheme, each -> new ArrayList<>()).addAll(same);
+        }
+        return kinds;
+    }
+
+    /**
+     * Loads the TLS files.
+     *
+     * @throws StartError if they are unusable
+     */
+    public void encrypt() throws StartError {
+        for (Map.Entry<Scheme, LateEncryption> each : encryptions.entrySet()) {
+            each.getValue().made = tls.listening(each.getKey() == Scheme.BOTH);
+        }
+    }
+
+    /**
+     * Checks that the cipher suites support HTTP/2 where it is required.
+     *
+     * @throws StartError if they do not
+     */
+    public void checkSuites() throws StartError {
+        if (!encryptions.isEmpty()) tls.checkSuites();
+    }
+
+    /** Whether the server is one of these listeners. */
+    public boolean contains(RpcServer server) {
+        return servers.containsValue(server);
+    }
+
+    /** Starts accepting clients. Call after TLS is set up. */
+    public void serveQuietly() {
+        servers.values().forEach(RpcServer::serve);
+    }
+
+    /** Starts accepting clients and logs the kind of traffic served. Call after TLS is set up. */
+    public void serve(String traffic) {
+        servers.forEach((scheme, server) -> {
+            server.serve();
+            for (SocketAddress address : server.addresses()) {
+                String text = Addresses.text(address);
+                if (scheme != Scheme.TLS) {
+                    serving(traffic, text, "serving client traffic insecurely; this is strongly discouraged!");
+                }
+                if (scheme != Scheme.PLAIN) serving(traffic, text, "serving client traffic securely");
+            }
+        });
+    }
+
+    private static void serving(String traffic, String address, String line) {
+        LOG.atInfo()
+                .addKeyValue("traffic", traffic)
+                .addKeyValue("address", address)
+                .log(line);
+    }
+
+    /** The first listener's address. */
+    public InetSocketAddress firstAddress() {
+        return (InetSocketAddress)
+                servers.values().iterator().next().addresses().getFirst();
+    }
+}

@@ -1,0 +1,40 @@
+package io.binnacle.etcd.proxy;
+
+import io.binnacle.etcd.metrics.ProcessSeries;
+import io.binnacle.etcd.metrics.RpcSeries;
+import io.binnacle.etcd.metrics.Series;
+import io.binnacle.etcd.metrics.UnexpectedErrors;
+import io.binnacle.proxy.grpc.GrpcProxy;
+import io.binnacle.rpc.RpcObserver;
+
+/** The proxy's own metrics: calls, the process and, under etcd's names, the cache and watch coalescing. */
+final class ProxySeries {
+
+    private final Series series = new Series();
+    private final RpcSeries rpc = new RpcSeries(false);
+
+    ProxySeries(GrpcProxy proxy, UnexpectedErrors unexpected) {
+        series.read("etcd_grpc_proxy_cache_hits_total", "gauge", "Total number of cache hits", proxy::cacheHits);
+        series.read(
+                "etcd_grpc_proxy_cache_keys_total", "gauge", "Total number of keys/ranges cached", proxy::cacheSize);
+        series.read("etcd_grpc_proxy_cache_misses_total", "gauge", "Total number of cache misses", proxy::cacheMisses);
+        series.read(
+                "etcd_grpc_proxy_watchers_coalescing_total",
+                "gauge",
+                "Total number of current watchers coalescing",
+                proxy::sharedWatchers);
+        series.family(rpc);
+        series.family(unexpected);
+        ProcessSeries.add(series);
+    }
+
+    /** The observer that the transport reports to. */
+    RpcObserver rpc() {
+        return rpc;
+    }
+
+    /** Renders the full metrics page. */
+    String text() {
+        return series.text();
+    }
+}

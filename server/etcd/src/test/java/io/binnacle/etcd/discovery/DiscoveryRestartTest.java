@@ -1,0 +1,77 @@
+package io.binnacle.etcd.discovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.binnacle.etcd.MemberUnderTest;
+import io.binnacle.server.boot.EmbeddedMember;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+
+/** A member that already belongs to a cluster does not need discovery. */
+class DiscoveryRestartTest {
+
+    @TempDir
+    @SuppressWarnings("NullAway.Init") // set before each test
+    private Path directory;
+
+    /** Restarts a member with extra flags, waits until it serves, and returns its warnings about founding members. */
+    private List<ILoggingEvent> warningsOfRestart(String... more) throws Exception {
+        MemberUnderTest.start(directory, MemberUnderTest.freePort(), MemberUnderTest.freePort())
+                .close();
+        Logger logger = (Logger) LoggerFactory.getLogger(Founders.class);
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        lines.start();
+        logger.setLevel(Level.WARN);
+        logger.addAppender(lines);
+        String peer = "http://127.0.0.1:" + MemberUnderTest.freePort();
+        String client = "http://127.0.0.1:" + MemberUnderTest.freePort();
+        List<String> flags = new ArrayList<>(List.of(
+                "--data-dir=" + directory,
+                "--listen-peer-urls=" + peer,
+                "--initial-advertise-peer-urls=" + peer,
+                "--listen-client-urls=" + client,
+                "--advertise-client-urls=" + client));
+        flags.addAll(List.of(more));
+        try (EmbeddedMember member = EmbeddedMember.start(flags)) {
+            member.ready().get(60, TimeUnit.SECONDS);
+            return lines.list.stream()
+                    .filter(line -> line.getLevel() == Level.WARN)
+                    .toList();
+        } finally {
+            logger.detachAppender(lines);
+            logger.setLevel(null);
+        }
+    }
+
+    @Test
+    void theDiscoveryServiceIsNotAskedAgainAndThatIsSaid() throws Exception {
+        String nobody = "127.0.0.1:" + MemberUnderTest.freePort();
+
+        assertThat(warningsOfRestart("--discovery-token=t", "--discovery-endpoints=" + nobody))
+                .singleElement()
+                .satisfies(line -> {
+                    assertThat(line.getMessage())
+                            .isEqualTo("discovery token is ignored since cluster already initialized; valid logs are"
+                                    + " found");
+                    assertThat(line.getKeyValuePairs()).singleElement().satisfies(pair -> {
+                        assertThat(pair.key).isEqualTo("wal-dir");
+                        assertThat(String.valueOf(pair.value))
+                                .isEqualTo(directory.resolve("member/wal").toString());
+                    });
+                });
+    }
+
+    @Test
+    void recordsAreNotAskedForAgainWithoutAWord() throws Exception {
+        assertThat(warningsOfRestart("--discovery-srv=binnacle.invalid")).isEmpty();
+    }
+}

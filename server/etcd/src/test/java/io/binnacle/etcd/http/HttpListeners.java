@@ -1,0 +1,108 @@
+package io.binnacle.etcd.http;
+
+import io.binnacle.api.etcdserverpb.AlarmRequest;
+import io.binnacle.api.etcdserverpb.AlarmType;
+import io.binnacle.api.kv.RaftRequest.Kind;
+import io.binnacle.base.Bytes;
+import io.binnacle.etcd.config.ServerConfig;
+import io.binnacle.etcd.flags.EtcdFlags;
+import io.binnacle.etcd.flags.Flags;
+import io.binnacle.etcd.metrics.Metrics;
+import io.binnacle.io.sim.SimDisk;
+import io.binnacle.io.sim.SimTime;
+import io.binnacle.jsonapi.JsonApi;
+import io.binnacle.jsonapi.JsonMethods;
+import io.binnacle.member.apply.Identity;
+import io.binnacle.member.cluster.HttpMembers;
+import io.binnacle.member.cluster.LeaderCalls;
+import io.binnacle.member.cluster.OtherMembers;
+import io.binnacle.member.cluster.PeerHttp;
+import io.binnacle.member.cluster.Reconfiguration;
+import io.binnacle.member.cluster.VersionMonitor;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.consensus.SimMember;
+import io.binnacle.member.peer.PeerAnswer;
+import io.binnacle.member.service.RefusalStatus;
+import io.binnacle.rpc.HttpHandler;
+import io.binnacle.rpc.RpcObserver;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/** The HTTP handlers for one simulated member's ports. Its gRPC services reject every call. */
+final class HttpListeners {
+
+    private final SimMember sim = new SimMember(new Random(1), new SimTime());
+    private final LocalMember member;
+    private final Map<String, HttpHandler> listeners = new TreeMap<>();
+
+    HttpListeners() throws Exception {
+        SimDisk disk = new SimDisk(new Random(2));
+        disk.createDirectories(Path.of("/d"));
+        member = sim.start(disk, SimMember.setup(10_000));
+        listeners.put("client", client(List.of("--enable-pprof")));
+        listeners.put(
+                "metrics", ClientHttp.metricsPort(member, new Metrics(configOf(List.of()), member), Runnable::run));
+        OtherMembers none = new HttpMembers(
+                (urls, method, path, headers, body, timeout, then) -> then.accept(new PeerAnswer.Failed("nobody")),
+                member.clusterId());
+        Reconfiguration changes = new Reconfiguration(member, new LeaderCalls(member, none), true);
+        listeners.put(
+                "peer",
+                new PeerHttp(member, changes, why -> RefusalStatus.of(why).message(), token -> null, Runnable::run)
+                        .routes(PlainAnswers::notFound));
+        sim.add(new VersionMonitor(member, none, TimeUnit.SECONDS.toNanos(5)));
+        sim.run(() -> member.membership().clusterVersion() != null
+                && member.storageVersion().minor() == 7);
+    }
+
+    SimMember sim() {
+        return sim;
+    }
+
+    /** The handler for the client, metrics or peer port. */
+    HttpHandler listener(String name) {
+        HttpHandler listener = listeners.get(name);
+        if (listener == null) throw new AssertionError("no listener " + name);
+        return listener;
+    }
+
+    /** A client port handler configured with different flags. */
+    HttpHandler client(List<String> flags) throws Exception {
+        ServerConfig config = configOf(flags);
+        JsonApi gateway = config.http().grpcGateway()
+                ? new JsonApi(JsonMethods.refusing(), RpcObserver.NONE, 1, 1 << 20, 0)
+                : null;
+        return ClientHttp.clientPort(
+                member,
+                new Metrics(config, member),
+                Runnable::run,
+                new AccessControl(config.http(), () -> true),
+                new DebugVars(member, List.of("etcd", "--name=m1")),
+                gateway,
+                config.http().pprof() ? new Profiles(List.of("etcd"), Runnable::run) : null);
+    }
+
+    private static ServerConfig configOf(List<String> flags) throws Exception {
+        return ServerConfig.of(Flags.parse(EtcdFlags.all(), flags));
+    }
+
+    void raise(AlarmType type, boolean raised) throws Exception {
+        boolean is = type == AlarmType.NOSPACE
+                ? member.alarms().active().noSpace()
+                : member.alarms().active().corrupt();
+        if (is == raised) return;
+        AlarmRequest request = AlarmRequest.newBuilder()
+                .setMemberID(member.id())
+                .setAlarm(type)
+                .setAction(raised ? AlarmRequest.AlarmAction.ACTIVATE : AlarmRequest.AlarmAction.DEACTIVATE)
+                .build();
+        boolean[] done = new boolean[1];
+        member.proposals()
+                .propose(Kind.ALARM, Bytes.of(request.toByteArray()), Identity.NONE, outcome -> done[0] = true);
+        sim.run(() -> done[0]);
+    }
+}

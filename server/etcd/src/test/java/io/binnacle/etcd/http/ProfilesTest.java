@@ -1,0 +1,81 @@
+package io.binnacle.etcd.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.rpc.netty.RpcLoops;
+import io.binnacle.rpc.netty.RpcServer;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import jdk.jfr.Configuration;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordedEvent;
+import jdk.jfr.consumer.RecordingFile;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Recordings show the process's activity but contain no environment variables or command lines. */
+class ProfilesTest {
+
+    @Test
+    void aRecordingHoldsNoEnvironmentAndNoCommandLineEvenBesideAnotherOneThatDoes(@TempDir Path directory)
+            throws Exception {
+        String variable = System.getenv("PATH");
+        String argument = Stream.of(ProcessHandle.current().info().arguments().orElseThrow())
+                .filter(word -> word.endsWith(".jar"))
+                .findFirst()
+                .orElseThrow();
+        RpcLoops loops = RpcLoops.start(1, "client", thrown -> {
+            throw new AssertionError(thrown);
+        });
+        Profiles profiles =
+                new Profiles(List.of("etcd"), task -> Thread.ofVirtual().start(task));
+        try (Recording other = new Recording(Configuration.getConfiguration("default"));
+                RpcServer server = RpcServer.builder(loops)
+                        .http(exchange ->
+                                profiles.handle(exchange, exchange.path().substring(1)))
+                        .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
+                HttpClient client = HttpClient.newHttpClient()) {
+            other.start();
+            server.serve();
+            Path file = directory.resolve("trace.jfr");
+            HttpRequest request = HttpRequest.newBuilder(
+                            URI.create("http://127.0.0.1:" + server.port() + "/trace?seconds=1"))
+                    .build();
+            assertThat(client.send(request, HttpResponse.BodyHandlers.ofFile(file))
+                            .statusCode())
+                    .isEqualTo(200);
+            Path whole = directory.resolve("other.jfr");
+            other.dump(whole);
+
+            assertThat(text(whole)).as("what another recording holds").contains(variable, argument);
+            assertThat(text(file)).doesNotContain(variable, argument);
+            Set<String> events = RecordingFile.readAllEvents(file).stream()
+                    .map(ProfilesTest::name)
+                    .collect(Collectors.toSet());
+            assertThat(events)
+                    .contains("jdk.CPULoad")
+                    .doesNotContain("jdk.InitialEnvironmentVariable", "jdk.SystemProcess", "jdk.JVMInformation");
+        } finally {
+            loops.close();
+        }
+    }
+
+    private static String name(RecordedEvent event) {
+        return event.getEventType().getName();
+    }
+
+    private static String text(Path recording) throws Exception {
+        return new String(Files.readAllBytes(recording), StandardCharsets.ISO_8859_1);
+    }
+}

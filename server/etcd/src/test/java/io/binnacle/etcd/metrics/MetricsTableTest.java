@@ -1,0 +1,231 @@
+package io.binnacle.etcd.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.api.etcdserverpb.AlarmRequest;
+import io.binnacle.api.etcdserverpb.AlarmType;
+import io.binnacle.api.kv.RaftRequest.Kind;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.SharedFolder;
+import io.binnacle.etcd.config.ServerConfig;
+import io.binnacle.etcd.flags.EtcdFlags;
+import io.binnacle.etcd.flags.Flags;
+import io.binnacle.io.sim.SimDisk;
+import io.binnacle.io.sim.SimTime;
+import io.binnacle.member.apply.Identity;
+import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.cluster.HttpMembers;
+import io.binnacle.member.cluster.LeaderCalls;
+import io.binnacle.member.cluster.Reconfiguration;
+import io.binnacle.member.cluster.VersionMonitor;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.consensus.SimMember;
+import io.binnacle.member.peer.PeerAnswer;
+import io.binnacle.member.service.ClientRequests;
+import io.binnacle.member.service.Identities;
+import io.binnacle.member.service.Services;
+import io.binnacle.member.service.TokenScheme;
+import io.binnacle.member.service.WatchService;
+import io.binnacle.rpc.CallKind;
+import io.binnacle.rpc.Code;
+import io.binnacle.rpc.FakeExchange;
+import io.binnacle.rpc.Metadata;
+import io.binnacle.rpc.RpcMethod;
+import io.binnacle.rpc.RpcObserver;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Scraped metrics have etcd's names, types, labels and buckets, checked against each row of the table and the recorded
+ * scrapes.
+ */
+class MetricsTableTest {
+
+    /** Prefixes of Binnacle and JVM metrics, which are not in etcd's tables. */
+    private static final List<String> OURS = List.of("binnacle_", "jvm_");
+
+    private static final Path REFUSED = Path.of("../../docs/compat.md");
+
+    /** Names that compat.md lists as unsupported, with a reason. */
+    private static List<String> refused() throws Exception {
+        String text = Files.readString(REFUSED);
+        int from = text.indexOf("## Metrics");
+        assertThat(from).isPositive();
+        return Arrays.stream(
+                        text.substring(from, text.indexOf("\n## ", from + 1)).split("[^a-z0-9_]+", -1))
+                .filter(word -> word.contains("_"))
+                .toList();
+    }
+
+    @Test
+    void everyRowOfTheTableIsImplementedOrRefusedWithAReason() throws Exception {
+        Map<String, Scrape.Family> ours =
+                Scrape.of(List.of(scrape("extensive").split("\n", -1))).families();
+        List<String> refused = refused();
+        List<String> missing = new ArrayList<>();
+        List<String> differing = new ArrayList<>();
+        int implemented = 0;
+        int refusals = 0;
+        for (String row : Files.readAllLines(SharedFolder.file("conformance/metrics.tsv"))) {
+            String[] cells = row.split("\t", -1);
+            if (cells[0].equals("name")) continue;
+            Scrape.Family family = ours.remove(cells[0]);
+            if (family == null) {
+                if (refused.contains(cells[0])) {
+                    refusals++;
+                } else {
+                    missing.add(cells[0]);
+                }
+                continue;
+            }
+            implemented++;
+            List<String> bounds = cells[4].equals("-") ? List.of() : List.of(cells[4].split(",", -1));
+            boolean summary = family.type().equals("summary"); // quantiles are unsupported
+            if (!family.type().equals(cells[1])
+                    || !(summary || family.labels().equals(Scrape.labels(cells[2])))
+                    || !family.bounds().equals(bounds)) {
+                differing.add(family + "\n  etcd: " + row);
+            }
+        }
+
+        System.out.println("metrics.tsv: " + implemented + " implemented, " + refusals + " refused with a reason, "
+                + missing.size() + " missing");
+        assertThat(differing).isEmpty();
+        assertThat(missing).isEmpty();
+        ours.keySet().removeIf(name -> OURS.stream().anyMatch(name::startsWith));
+        assertThat(ours.keySet()).as("in no row").isEmpty();
+    }
+
+    @Test
+    void everyFamilyOfTheRecordedScrapesHasTheSameTypeLabelsAndBuckets() throws Exception {
+        Map<String, Scrape.Family> ours =
+                Scrape.of(List.of(scrape("extensive").split("\n", -1))).families();
+        List<String> refused = refused();
+        List<String> differing = new ArrayList<>();
+        int compared = 0;
+        for (String file : List.of("idle", "used", "cluster-leader", "cluster-follower")) {
+            Scrape recorded =
+                    Scrape.of(Files.readAllLines(SharedFolder.file("golden/server/metrics-" + file + ".txt")));
+            for (Scrape.Family theirs : recorded.families().values()) {
+                Scrape.Family family = ours.get(theirs.name());
+                if (family == null && refused.contains(theirs.name())) continue;
+                compared++;
+                if (!theirs.equals(family)) differing.add(file + ": " + family + "\n  etcd: " + theirs);
+            }
+        }
+
+        System.out.println("recorded scrapes: " + compared + " families compared");
+        assertThat(differing).isEmpty();
+        assertThat(compared).isGreaterThan(300);
+    }
+
+    @Test
+    void featuresAreListedAsEtcdListsThem() throws Exception {
+        List<String> ours = List.of(scrape("basic").split("\n", -1));
+
+        assertThat(Files.readAllLines(SharedFolder.file("golden/server/metrics-idle.txt")).stream()
+                        .filter(line -> line.startsWith("etcd_server_feature_enabled{"))
+                        .toList())
+                .hasSizeGreaterThan(10)
+                .allSatisfy(line -> assertThat(ours).contains(line));
+    }
+
+    @Test
+    void durationsOfCallsAreThereWhereExtensiveMetricsAreAskedFor() throws Exception {
+        assertThat(scrape("basic")).doesNotContain("grpc_server_handling_seconds");
+        String labels = "grpc_method=\"Put\",grpc_service=\"etcdserverpb.KV\",grpc_type=\"unary\"";
+        assertThat(scrape("extensive"))
+                .contains(
+                        "grpc_server_handling_seconds_bucket{" + labels + ",le=\"0.005\"} 0\n",
+                        "grpc_server_handling_seconds_bucket{" + labels + ",le=\"0.01\"} 1\n",
+                        "grpc_server_handling_seconds_bucket{" + labels + ",le=\"+Inf\"} 2\n",
+                        "grpc_server_handling_seconds_sum{" + labels + "} 20.006\n",
+                        "grpc_server_handling_seconds_count{" + labels + "} 2\n");
+    }
+
+    /**
+     * Scrapes a running member that has recorded at least one event of each kind and two calls, taking 6 ms and 20 s.
+     */
+    private static String scrape(String kind) throws Exception {
+        SimDisk disk = new SimDisk(new Random(1));
+        disk.createDirectories(Path.of("/d"));
+        SimMember life = new SimMember(new Random(2), new SimTime());
+        ServerConfig config = ServerConfig.of(Flags.parse(EtcdFlags.all(), List.of("--metrics=" + kind)));
+        LocalMember member = life.start(disk, SimMember.setup(10_000));
+        HttpMembers none = new HttpMembers(
+                (urls, method, path, headers, body, timeout, then) -> then.accept(new PeerAnswer.Failed("nobody")),
+                member.clusterId());
+        life.add(new VersionMonitor(member, none, TimeUnit.SECONDS.toNanos(5)));
+        life.run(() -> member.membership().clusterVersion() != null);
+        assertThat(member.membership().clusterVersion()).isEqualTo(new SemVer(3, 7, 0));
+
+        Metrics metrics = new Metrics(config, member);
+        Reconfiguration changes = new Reconfiguration(member, new LeaderCalls(member, none), true);
+        metrics.promotions(changes);
+        changes.promote(new FakeExchange("GET", "/", Metadata.EMPTY).loop(), 1, null, Long.MAX_VALUE, result -> {});
+        life.run(() -> !changes.refusedPromotions().isEmpty());
+        PeerSeries peers = new PeerSeries();
+        peersSpeak(peers, member.id());
+        metrics.add(peers);
+        metrics.files(new MeteredDisk(disk, member.clock(), config.walDir()), peers);
+        Services services = new Services(member, new Identities(member, new TokenScheme.None(), false), 1 << 20, 128);
+        WatchService watches = new WatchService(services, List.of(), 1, () -> {}, new SplittableRandom(1));
+        ClientRequests clients = services.clients();
+        clients.count(Bytes.utf8("3.7"), false);
+        metrics.serving(watches.hub(), clients);
+        metrics.checked("readyz", "non_learner", false);
+        metrics.checked("readyz", "non_learner", true);
+        happen(life, member);
+        RpcMethod put = new RpcMethod("etcdserverpb.KV", "Put", CallKind.UNARY, call -> {
+            throw new AssertionError("no call is made");
+        });
+        RpcObserver.MethodObserver observer = metrics.rpc().method(put, 0);
+        observer.handled(Code.OK, 6_000_000L);
+        observer.handled(Code.UNAVAILABLE, 20_000_000_000L);
+        return metrics.text();
+    }
+
+    private static void happen(SimMember life, LocalMember member) throws Exception {
+        boolean[] done = new boolean[1];
+        member.proposals()
+                .propose(
+                        Kind.ALARM,
+                        Bytes.of(io.binnacle.api.etcdserverpb.AlarmRequest.newBuilder()
+                                .setMemberID(1)
+                                .setAlarm(AlarmType.NOSPACE)
+                                .setAction(AlarmRequest.AlarmAction.ACTIVATE)
+                                .build()
+                                .toByteArray()),
+                        Identity.NONE,
+                        outcome -> done[0] = true);
+        life.run(() -> done[0]);
+        member.counts().storeRanges[1].observeNanos(1);
+        member.counts().watchReceiveFailures.increment();
+    }
+
+    private static void peersSpeak(PeerSeries peers, long local) {
+        peers.local(local);
+        peers.active(2, true);
+        peers.active(2, false);
+        peers.sent(2, 1);
+        peers.received(2, 1);
+        peers.sendFailed(2);
+        peers.receiveFailed("127.0.0.1:1");
+        peers.roundTrip(2, 1);
+        peers.snapshotSending(2);
+        peers.snapshotSent(2, true, 1);
+        peers.snapshotSending(2);
+        peers.snapshotSent(2, false, 1);
+        peers.snapshotReceiving("2");
+        peers.snapshotReceived("2", true, 1);
+        peers.snapshotRefused("2");
+    }
+}

@@ -1,0 +1,88 @@
+package io.binnacle.etcd.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.base.SharedFolder;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** Tests the per-peer metric series. */
+class PeerSeriesTest {
+
+    private static String text(PeerSeries series) {
+        StringBuilder out = new StringBuilder();
+        series.write(out);
+        return out.toString();
+    }
+
+    private static PeerSeries withAll() {
+        PeerSeries series = new PeerSeries();
+        series.local(0x1a);
+        series.active(0xffL, true);
+        series.active(0xffL, false);
+        series.sent(-1, 100);
+        series.received(0, 2);
+        series.sendFailed(0xff);
+        series.receiveFailed("127.0.0.1:1\"\\");
+        series.roundTrip(0xff, 1_000_000);
+        series.snapshotSending(0xff);
+        series.snapshotSent(0xff, true, 150_000_000);
+        series.snapshotSending(0xff);
+        series.snapshotSent(0xff, false, 1);
+        series.snapshotReceiving("ff");
+        series.snapshotReceived("ff", true, 1);
+        series.snapshotRefused("UNKNOWN_SNAPSHOT_SENDER");
+        return series;
+    }
+
+    @Test
+    void namesTypesLabelsAndBucketsAreEtcds() throws IOException {
+        String text = text(withAll());
+        TreeMap<String, String> types = new TreeMap<>();
+        text.lines()
+                .filter(line -> line.startsWith("# TYPE "))
+                .forEach(line -> types.put(line.split(" ", -1)[2], line.split(" ", -1)[3]));
+        Set<String> found = new HashSet<>();
+        for (String[] row : SharedFolder.table("conformance/metrics.tsv")) {
+            if (!types.containsKey(row[0])) continue;
+            found.add(row[0]);
+            assertThat(types.get(row[0])).as(row[0]).isEqualTo(row[1]);
+            for (String label : row[2].split(",", -1)) {
+                assertThat(text.lines()
+                                .filter(line -> line.startsWith(row[0] + "{") || line.startsWith(row[0] + "_sum{")))
+                        .as(row[0])
+                        .isNotEmpty()
+                        .allMatch(line -> line.contains(label + "=\""));
+            }
+            if (!row[1].equals("histogram")) continue;
+            for (String bound : row[4].split(",", -1)) assertThat(text).contains("le=\"" + bound + "\"");
+        }
+        assertThat(found).isEqualTo(types.keySet()).hasSize(15);
+    }
+
+    @Test
+    void valuesAreWhatHappened() {
+        assertThat(text(withAll()))
+                .contains("etcd_network_active_peers{Local=\"1a\",Remote=\"ff\"} 0\n")
+                .contains("etcd_network_disconnected_peers_total{Local=\"1a\",Remote=\"ff\"} 1\n")
+                .contains("etcd_network_peer_sent_bytes_total{To=\"ffffffffffffffff\"} 100\n")
+                .contains("etcd_network_peer_received_bytes_total{From=\"0\"} 2\n")
+                .contains("etcd_network_peer_received_failures_total{From=\"127.0.0.1:1\\\"\\\\\"} 1\n")
+                .contains("etcd_network_peer_round_trip_time_seconds_bucket{To=\"ff\",le=\"0.0008\"} 0\n")
+                .contains("etcd_network_peer_round_trip_time_seconds_bucket{To=\"ff\",le=\"0.0016\"} 1\n")
+                .contains("etcd_network_snapshot_send_inflights_total{To=\"ff\"} 0\n")
+                .contains("etcd_network_snapshot_send_total_duration_seconds_sum{To=\"ff\"} 0.15\n")
+                .contains("etcd_network_snapshot_receive_failures{From=\"UNKNOWN_SNAPSHOT_SENDER\"} 1\n");
+    }
+
+    @Test
+    void strangersCannotFillTheMemory() {
+        PeerSeries series = new PeerSeries();
+        for (int port = 0; port < 5000; port++) series.receiveFailed("10.0.0.1:" + port);
+        assertThat(text(series).lines().count()).isLessThan(1100);
+        assertThat(text(new PeerSeries())).isEmpty();
+    }
+}

@@ -1,0 +1,76 @@
+package io.binnacle.etcd.proxy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.etcd.MemberUnderTest;
+import io.binnacle.server.boot.EmbeddedMember;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs a complete {@code etcd grpc-proxy} in-process. */
+class ProxyProcessTest {
+    private static final long SLOWNESS_MILLIS = 1_500; // longer than the health check timeout
+
+    /** The response to a new proxy's first health request. */
+    private static HttpResponse<String> firstHealth(String endpoint) throws Exception {
+        int port = MemberUnderTest.freePort();
+        CompletableFuture<Boolean> serving = new CompletableFuture<>();
+        ByteArrayOutputStream said = new ByteArrayOutputStream();
+        Thread proxy = Thread.ofPlatform().daemon().name("proxy").start(() -> {
+            int exit = new ProxyCommand(said, new PrintStream(said, true), () -> serving.complete(true))
+                    .run(List.of(
+                            "grpc-proxy",
+                            "start",
+                            "--listen-addr=127.0.0.1:" + port,
+                            "--endpoints=" + endpoint,
+                            "--insecure-skip-tls-verify"));
+            serving.completeExceptionally(new AssertionError(exit + ": " + said));
+        });
+        try {
+            serving.get(60, TimeUnit.SECONDS);
+            return HttpClient.newHttpClient()
+                    .send(
+                            HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/health"))
+                                    .build(),
+                            HttpResponse.BodyHandlers.ofString());
+        } finally {
+            proxy.interrupt();
+        }
+    }
+
+    @Test
+    void theFirstQuestionAboutHealthFindsTheWayToASecuredMemberOpen(@TempDir Path directory) throws Exception {
+        int client = MemberUnderTest.freePort();
+        try (EmbeddedMember member = MemberUnderTest.start(
+                        directory,
+                        MemberUnderTest.freePort(),
+                        MemberUnderTest.freePort(),
+                        "--listen-client-urls=https://127.0.0.1:" + client,
+                        "--auto-tls",
+                        "--advertise-client-urls=https://127.0.0.1:" + client);
+                SlowStart way = new SlowStart(client, SLOWNESS_MILLIS)) {
+            assertThat(member.ready()).isCompleted();
+
+            HttpResponse<String> health = firstHealth("https://127.0.0.1:" + way.port());
+
+            assertThat(health.body()).isEqualTo("{\"health\":\"true\",\"reason\":\"\"}");
+            assertThat(health.statusCode()).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void aProxyWithoutMembersStartsAsWell() throws Exception {
+        assertThat(firstHealth("127.0.0.1:" + MemberUnderTest.freePort()).statusCode())
+                .isEqualTo(503);
+    }
+}

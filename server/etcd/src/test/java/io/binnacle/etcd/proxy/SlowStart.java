@@ -1,0 +1,66 @@
+package io.binnacle.etcd.proxy;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.concurrent.TimeUnit;
+
+/** A proxy to a local port that delays every new connection, simulating a busy or distant server. */
+final class SlowStart implements AutoCloseable {
+
+    private final ServerSocket socket = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+    private final int target;
+    private final long silenceMillis;
+
+    SlowStart(int target, long silenceMillis) throws IOException {
+        this.target = target;
+        this.silenceMillis = silenceMillis;
+        Thread.ofPlatform().daemon().name("way").start(this::accept);
+    }
+
+    int port() {
+        return socket.getLocalPort();
+    }
+
+    private void accept() {
+        try {
+            while (true) {
+                Socket near = socket.accept();
+                Thread.ofVirtual().start(() -> join(near));
+            }
+        } catch (IOException _) {
+            // closed
+        }
+    }
+
+    private void join(Socket near) {
+        try (near;
+                Socket far = new Socket(InetAddress.getLoopbackAddress(), target)) {
+            TimeUnit.MILLISECONDS.sleep(silenceMillis);
+            Thread back = Thread.ofVirtual().start(() -> copy(far, near));
+            copy(near, far);
+            back.join();
+        } catch (IOException _) {
+            // one side disconnected; the other finds out when its connection closes
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static void copy(Socket from, Socket to) {
+        try (InputStream in = from.getInputStream();
+                OutputStream out = to.getOutputStream()) {
+            in.transferTo(out);
+        } catch (IOException _) {
+            // as above
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        socket.close();
+    }
+}
