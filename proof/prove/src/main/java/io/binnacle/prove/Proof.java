@@ -52,8 +52,8 @@ enum Proof {
     FUZZ(1_000_000, 20_000),
     EXTREMES(1_000_000, 10_000),
     FRAMES(1_000_000, 100_000),
-    SIM(10_000, 200), // a process needs a minute of JIT warm-up
-    SOAK(60, 10),
+    SIM(10_000, 10_000), // one process, since each needs minutes of JIT warm-up
+    SOAK(60, 60),
     MUTATIONS(1, 1),
     LEADER(100, 10),
     MIXED(8, 1),
@@ -63,7 +63,8 @@ enum Proof {
 
     private static final int DIFFERENCES_SHOWN_MAX = 20;
     private static final int PARTITIONED = 3;
-    private static final long COMMAND_MINUTES_MAX = 90;
+    /** Enough for all seeds of the simulator on a busy machine. */
+    private static final long COMMAND_MINUTES_MAX = 12 * 60;
     /** More seeds than the simulator can get through in a chunk of a soak run. */
     private static final long SEEDS_PER_SOAK_MINUTE = 1_000_000;
 
@@ -111,7 +112,14 @@ enum Proof {
                 case FRAMES ->
                     new FramesProof(server, directory, seed).run(count).map(w -> "--seed " + seed + ": " + w);
                 case SIM ->
-                    command("bin/sim", "--quiet", "--from", Long.toString(seed), "--count", Integer.toString(count));
+                    command(
+                            "bin/sim",
+                            "--quiet",
+                            "--keep-going",
+                            "--from",
+                            Long.toString(seed),
+                            "--count",
+                            Integer.toString(count));
                 case SOAK ->
                     command(
                             "bin/sim",

@@ -1,7 +1,6 @@
 package io.binnacle.sim;
 
 import io.binnacle.sim.fault.FaultKind;
-import io.binnacle.sim.fault.Faults;
 import io.binnacle.sim.world.Violation;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -34,8 +33,10 @@ record Report(
     private static final int LEADER_CHANGES_MIN = 3;
     private static final int FAULTS_MIN = 10;
     private static final int KINDS_MIN = 4;
-    /** With fewer seeds than this, low activity may be just bad luck. */
-    private static final int SEEDS_MIN = 10;
+    /** A lower bound on the share of long seeds that count. The others drew few faults, or few kinds, on purpose. */
+    private static final double COUNTING_SHARE = 2.0 / 3;
+    /** A healthy run falls this many standard deviations short about once in a million. */
+    private static final int DEVIATIONS = 5;
 
     int faultCount() {
         int sum = 0;
@@ -51,9 +52,10 @@ record Report(
                 && faults.size() >= KINDS_MIN;
     }
 
-    /** Whether a run of this many seeds is conclusive: at least half of them must be meaningful. */
+    /** Whether a run is conclusive: half of its seeds count, or it is so short that chance explains the shortfall. */
     static boolean suffices(int seeds, int counted) {
-        return seeds < SEEDS_MIN || counted * 2 >= seeds;
+        double deviation = Math.sqrt(seeds * COUNTING_SHARE * (1 - COUNTING_SHARE));
+        return counted * 2 >= seeds || counted >= seeds * COUNTING_SHARE - DEVIATIONS * deviation;
     }
 
     /** Simulated seconds per second of CPU. */
@@ -62,7 +64,8 @@ record Report(
     }
 
     String line() {
-        return "seed %d: %s, %d members, trace %016x, %d events, %d operations, revision %d, %d leader changes, %d hashes compared, %d snapshots, %.0f× (%s)"
+        return ("seed %d: %s, %d members, trace %016x, %d events, %d operations, revision %d, "
+                        + "%d leader changes, %d hashes compared, %d snapshots, %.0f× (%s)")
                 .formatted(
                         seed,
                         violation != null ? "VIOLATION" : counts() ? "ok" : "ok, too little happened",
@@ -75,6 +78,6 @@ record Report(
                         hashesCompared,
                         snapshots,
                         speed(),
-                        Faults.text(faults));
+                        FaultKind.text(faults));
     }
 }

@@ -3,24 +3,31 @@ package io.binnacle.sim;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.binnacle.sim.fault.FaultKind;
-import io.binnacle.sim.fault.Faults;
 import io.binnacle.sim.world.Violation;
-import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /** The command behind {@code bin/sim}. */
 public final class Sim {
 
     private static final String USAGE = """
-        usage: bin/sim [SEED] [--count N] [--from SEED] [--soak MINUTES] [--seconds N] [--members N] [--quiet] [--trace] [--traces] [--logs] [--end-to-end]
+        usage: bin/sim [SEED] [--count N] [--from SEED] [--soak MINUTES] [--seconds N] [--members N] [--threads N]
+                       [--keep-going] [--quiet] [--trace] [--traces] [--logs] [--end-to-end]
           SEED: one seed, with all that is worth a line; without one: --count seeds from --from on (default: 1 from 1)
           --soak runs one seed after the other until a violation, for so many minutes at most
+          --threads: how many seeds run at a time (default: 1); --keep-going: a violation does not end the run
           --end-to-end: only what answers, watchers, leases and hashes tell is judged, not what members do inside, nor whether they go on
           --trace shows what happens, --traces only the hash over it, --logs what members log
           --seconds: virtual seconds a seed (25 to 110, by the seed); --members: 1, 3 or 5 (by the seed)
@@ -30,10 +37,14 @@ public final class Sim {
     private static final int STANDSTILLS_MAX = 4;
     /** Shorter seeds have too little activity to be meaningful, so they are not held against a run. */
     private static final int SECONDS_THAT_COUNT = 60;
+    /** A quiet run reports its progress after this many seeds. */
+    private static final int PROGRESS_SEEDS = 250;
 
     private final Map<FaultKind, Integer> faults = new EnumMap<>(FaultKind.class);
     private int seconds;
     private int members;
+    private int threads = 1;
+    private boolean keepGoing;
     private boolean quiet;
     private boolean trace;
     private boolean logs;
@@ -42,6 +53,8 @@ public final class Sim {
     private long from = 1;
     private long count = 1;
     private long deadlineNanos = Long.MAX_VALUE;
+    private final List<Long> violated = new ArrayList<>();
+    private long begun;
     private int standstills;
     private int ran;
     private int counted;
@@ -55,7 +68,7 @@ public final class Sim {
     private Sim() {}
 
     /** Exits with 0 if there was no violation, 1 on a violation or too little activity, and 2 on a usage error. */
-    public static void main(String[] args) throws IOException {
+    public static void main(String[] args) throws InterruptedException, ExecutionException {
         Sim sim = new Sim();
         if (!sim.read(new ArrayDeque<>(Arrays.asList(args)))) {
             System.err.print(USAGE);
@@ -83,6 +96,8 @@ public final class Sim {
                         count = Long.MAX_VALUE;
                         deadlineNanos = System.nanoTime() + TimeUnit.MINUTES.toNanos(Long.parseLong(words.pop()));
                     }
+                    case "--threads" -> threads = Integer.parseInt(words.pop());
+                    case "--keep-going" -> keepGoing = true;
                     case "--quiet" -> quiet = true;
                     case "--trace" -> trace = true;
                     case "--traces" -> traces = true;
@@ -94,48 +109,68 @@ public final class Sim {
                     }
                 }
             }
-            return count > 0 && (seconds == 0 || seconds >= 20);
+            boolean readable = threads == 1 || !(trace || logs);
+            return count > 0 && threads > 0 && readable && (seconds == 0 || seconds >= 20);
         } catch (NumberFormatException | java.util.NoSuchElementException wrong) {
             return false;
         }
     }
 
-    private boolean run() throws IOException {
-        boolean good = true;
-        for (long seed = from;
-                good && standstills < STANDSTILLS_MAX && seed - from < count && System.nanoTime() < deadlineNanos;
-                seed++) {
-            int length = seconds > 0 ? seconds : Seeds.seconds(seed);
-            Report report = new Simulation(
-                            seed,
-                            length,
-                            members > 0 ? members : Seeds.members(seed),
-                            endToEnd,
-                            trace ? System.out : null)
-                    .run();
-            Violation violation = report.violation();
-            boolean standstill =
-                    violation != null && endToEnd && violation.checker().equals("liveness");
-            good = violation == null || standstill;
-            if (standstill) standstills++;
-            add(report, length);
-            if (traces) {
-                System.out.printf("seed %d trace %016x%n", seed, report.traceHash());
-            } else if (!quiet || !good) {
-                System.out.println(report.line());
-            }
-            if (violation != null && !good) {
-                System.out.println(violation.getMessage());
-                if (violation.getCause() != null) violation.getCause().printStackTrace(System.out);
-                System.out.println("reproduce: bin/sim " + seed + (seconds == 0 ? "" : " --seconds " + seconds)
-                        + (members == 0 ? "" : " --members " + members));
-            }
+    private boolean run() throws InterruptedException, ExecutionException {
+        try (ExecutorService pool = Executors.newFixedThreadPool(threads)) {
+            List<Future<?>> workers = new ArrayList<>();
+            for (int worker = 0; worker < threads; worker++) workers.add(pool.submit(this::work));
+            for (Future<?> worker : workers) worker.get();
         }
+        return summarize();
+    }
+
+    /** Runs seeds until none is left. Simulations share nothing, so a seed's trace is the same on any thread. */
+    private void work() {
+        for (Long seed = nextSeed(); seed != null; seed = nextSeed()) {
+            int length = seconds > 0 ? seconds : Seeds.seconds(seed);
+            int size = members > 0 ? members : Seeds.members(seed);
+            finished(new Simulation(seed, length, size, endToEnd, trace ? System.out : null).run(), length);
+        }
+    }
+
+    private synchronized @Nullable Long nextSeed() {
+        boolean stopped = (!keepGoing && !violated.isEmpty()) || standstills >= STANDSTILLS_MAX;
+        return stopped || begun == count || System.nanoTime() >= deadlineNanos ? null : from + begun++;
+    }
+
+    private synchronized void finished(Report report, int length) {
+        Violation violation = report.violation();
+        if (violation != null && endToEnd && violation.checker().equals("liveness")) {
+            standstills++;
+            violation = null;
+        }
+        add(report, length);
+        if (traces) {
+            System.out.printf("seed %d trace %016x%n", report.seed(), report.traceHash());
+        } else if (!quiet || violation != null) {
+            System.out.println(report.line());
+        }
+        if (violation != null) {
+            violated.add(report.seed());
+            System.out.println(violation.getMessage());
+            if (violation.getCause() != null) violation.getCause().printStackTrace(System.out);
+            System.out.println("reproduce: bin/sim " + report.seed() + (seconds == 0 ? "" : " --seconds " + seconds)
+                    + (members == 0 ? "" : " --members " + members) + (endToEnd ? " --end-to-end" : ""));
+        }
+        if (quiet && ran % PROGRESS_SEEDS == 0) {
+            System.out.println("so far " + ran + " seeds, " + violated.size() + " violations");
+        }
+    }
+
+    private boolean summarize() {
+        boolean good = violated.isEmpty();
         if (traces) return good;
         System.out.printf(
                 "%d seeds, %d of them count, %d operations, %d leader changes, %.0f simulated seconds per CPU second%n",
                 ran, counted, completed, leaderChanges, (double) simulatedNanos / Math.max(1, cpuNanos));
-        System.out.println("faults: " + Faults.text(faults));
+        System.out.println("faults: " + FaultKind.text(faults));
+        if (!good) System.out.println("violations in seeds " + violated);
         boolean suffices = Report.suffices(longOnes, longOnesCounted);
         if (!suffices) System.out.println("in too many seeds too little happened: the run proves nothing");
         return good && suffices;

@@ -1,6 +1,7 @@
 package io.binnacle.sim;
 
 import io.binnacle.api.etcdserverpb.Member;
+import io.binnacle.base.Check;
 import io.binnacle.member.consensus.MemberSetup;
 import io.binnacle.mvcc.EventBatch;
 import io.binnacle.raft.Message;
@@ -95,7 +96,7 @@ final class Simulation implements Cluster, LifeWatcher {
     }
 
     /** Runs the simulation. Any violation is returned in the report. */
-    Report run() throws IOException {
+    Report run() {
         long began = cpuNanos();
         Violation violation = null;
         try {
@@ -126,7 +127,7 @@ final class Simulation implements Cluster, LifeWatcher {
         return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
     }
 
-    private void live() throws IOException {
+    private void live() {
         for (int number = 1; number <= setups.members(); number++) hosts.add(newHost());
         for (Host host : hosts) world.after(random.nextLong(SECOND / 2), () -> restart(host));
         workload.start();
@@ -150,7 +151,10 @@ final class Simulation implements Cluster, LifeWatcher {
                 steadyNanos,
                 setups.electionNanos());
         revision = history.revision();
-        if (!endToEnd) judgeStates();
+        if (!endToEnd) {
+            judgeStates();
+            judgeLeftovers();
+        }
         Records records = workload.records();
         world.note(records.claims().claims().size() + " locks and leads, "
                 + records.rights().periods().size() + " changes of rights, full "
@@ -234,6 +238,17 @@ final class Simulation implements Cluster, LifeWatcher {
             }
             WholeState.judgeDisk(host);
         }
+    }
+
+    /** Disconnects all clients, after which the members must hold nothing for them. */
+    private void judgeLeftovers() {
+        for (Host host : hosts) {
+            for (int client = 1; client <= clients(); client++) {
+                link(client, host).cut(true);
+                Check.present(host.life()).breakCalls(link(client, host), STEP_NANOS);
+            }
+        }
+        for (Host host : hosts) Leftovers.check(world, host);
     }
 
     /** Waits until all members have reached and reported the same state. */

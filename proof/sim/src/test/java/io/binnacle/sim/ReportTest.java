@@ -8,10 +8,16 @@ class ReportTest {
 
     @Test
     void aRunSaysSomethingIfHalfOfItsSeedsCount() {
-        assertThat(Report.suffices(20, 10)).isTrue();
-        assertThat(Report.suffices(20, 9)).isFalse();
+        assertThat(Report.suffices(400, 200)).isTrue();
+        assertThat(Report.suffices(400, 199)).isFalse();
         assertThat(Report.suffices(1, 0))
                 .as("one seed, which somebody looks at")
                 .isTrue();
+    }
+
+    @Test
+    void aShortRunFailsOnlyIfChanceCannotExplainIt() {
+        assertThat(Report.suffices(20, 3)).isTrue();
+        assertThat(Report.suffices(20, 2)).isFalse();
     }
 }

@@ -2,7 +2,6 @@ package io.binnacle.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,7 +20,7 @@ final class SimulationTest {
     }
 
     @Test
-    void clustersOfOneThreeAndFiveKeepAllPromises() throws IOException {
+    void clustersOfOneThreeAndFiveKeepAllPromises() {
         long seed = Long.getLong("test.seed", System.nanoTime() & 0xFFFFFF);
         System.out.println("simulation: -Dtest.seed=" + seed);
         for (int members : new int[] {1, 3, 5}) {
@@ -35,10 +34,9 @@ final class SimulationTest {
     }
 
     @Test
-    void aSeedLeadsTheSameLivesInTwoProcesses() throws Exception {
-        String first = inProcessOfItsOwn();
-
-        assertThat(first).contains("trace ").isEqualTo(inProcessOfItsOwn());
+    void aSeedHasTheSameTraceInAnotherProcessBesideAnotherSeed() throws Exception {
+        Report here = new Simulation(4715, SECONDS, Seeds.members(4715), false, null).run();
+        assertThat(inProcessOfItsOwn()).contains("seed 4715 trace %016x".formatted(here.traceHash()));
     }
 
     private static String inProcessOfItsOwn() throws Exception {
@@ -47,12 +45,17 @@ final class SimulationTest {
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
                 "-XX:+UseSerialGC",
-                "-Xmx512m",
+                "-XX:TieredStopAtLevel=1",
+                "-Xmx1g",
                 "-cp",
                 System.getProperty("java.class.path"),
                 Sim.class.getName(),
                 "--from",
-                "4711",
+                "4714",
+                "--count",
+                "2",
+                "--threads",
+                "2",
                 "--seconds",
                 Integer.toString(SECONDS),
                 "--traces"));

@@ -22,6 +22,8 @@ final class SimContent {
     /** The typical size of a database read. */
     private static final int PAGE = 8 * SECTOR;
 
+    private static final byte[] ZEROS = new byte[SECTOR];
+
     /** A sector's content after a write, or after a truncate if {@code truncation} is set; null means zeros. */
     @SuppressWarnings("ArrayRecordComponent") // never compared; the arrays are shared between copies of a file
     private record Version(long sequence, byte @Nullable [] bytes, boolean truncation) {}
@@ -90,13 +92,21 @@ final class SimContent {
             long at = position + done;
             int within = (int) (at % SECTOR);
             int piece = Math.min(SECTOR - within, count - done);
-            byte[] before = visible.get(at / SECTOR);
-            byte[] after = before == null ? new byte[SECTOR] : before.clone();
-            System.arraycopy(source, offset + done, after, within, piece);
-            put(at / SECTOR, after, false);
+            put(at / SECTOR, overwritten(at, source, offset + done, piece), false);
             done += piece;
         }
         if (position + count > length && count > 0) setLength(position + count);
+    }
+
+    /** The sector at a position after a write within it. Pages are mostly padding, which needs no array of its own. */
+    private byte[] overwritten(long position, byte[] source, int from, int count) {
+        if (count == SECTOR) {
+            boolean zeros = Arrays.equals(source, from, from + SECTOR, ZEROS, 0, SECTOR);
+            return zeros ? ZEROS : Arrays.copyOfRange(source, from, from + SECTOR);
+        }
+        byte[] after = visible.getOrDefault(position / SECTOR, ZEROS).clone();
+        System.arraycopy(source, from, after, (int) (position % SECTOR), count);
+        return after;
     }
 
     void truncate(long newLength) {

@@ -305,8 +305,27 @@ public final class KvCheck {
             case DeleteRangeRequest delete
             when delete.getRangeEnd().isEmpty() ->
                 changes.size() == 1 && changes.getFirst().getKv().getKey().equals(delete.getKey());
+            case DeleteRangeRequest _ -> changes.getFirst().getType() == Event.EventType.DELETE;
+            case TxnRequest txn -> mayCause(txn, changes.getFirst());
             default -> true;
         };
+    }
+
+    private static boolean mayCause(TxnRequest txn, Event event) {
+        return mayCause(txn.getSuccessList(), event) || mayCause(txn.getFailureList(), event);
+    }
+
+    private static boolean mayCause(List<RequestOp> ops, Event event) {
+        for (RequestOp op : ops) {
+            boolean may = switch (op.getRequestCase()) {
+                case REQUEST_PUT -> mayChange(op.getRequestPut(), List.of(event));
+                case REQUEST_DELETE_RANGE -> mayChange(op.getRequestDeleteRange(), List.of(event));
+                case REQUEST_TXN -> mayCause(op.getRequestTxn(), event);
+                case REQUEST_RANGE, REQUEST_NOT_SET -> false;
+            };
+            if (may) return true;
+        }
+        return false;
     }
 
     /** One step of the matching search, which may take an operation from another revision that has an alternative. */

@@ -3,6 +3,7 @@ package io.binnacle.sim.fault;
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.DiskOperation;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The faults currently injected into one disk's operations. */
@@ -10,6 +11,8 @@ final class DiskTrouble implements DiskFault.Plan {
 
     private static final long SLOW_NANOS_MAX = 150_000_000L;
     private static final long LONG_SYNC_NANOS = 10_000_000_000L;
+    private static final int AFTER_RENAME_MAX = 10;
+    private static final int META_BYTES = 2 * 4096;
 
     private final SplittableRandom random;
     private boolean slow;
@@ -21,6 +24,8 @@ final class DiskTrouble implements DiskFault.Plan {
     private boolean syncHangs;
     /** The number of mutating operations that will succeed before the next failure. */
     private int remaining;
+    /** Only the operations after one that matches are counted; null once there was one. */
+    private @Nullable Predicate<DiskOperation> cue;
     /** The fault triggered since the last heal, or null. */
     private @Nullable DiskFault struck;
 
@@ -80,6 +85,41 @@ final class DiskTrouble implements DiskFault.Plan {
         remaining = after;
     }
 
+    /**
+     * Kills the process where the order of disk operations matters most and a blind count rarely lands: soon after a
+     * file is renamed, or between the write of a meta page and its sync.
+     */
+    void killProcessOnCue() {
+        if (random.nextInt(3) == 0) {
+            cue = DiskTrouble::writesMetaPage;
+            killProcess(0);
+        } else {
+            cue = operation -> operation.kind() == DiskOperation.Kind.RENAME;
+            killProcess(random.nextBoolean() ? 0 : random.nextInt(AFTER_RENAME_MAX));
+        }
+    }
+
+    /** Fails the power while the next commit of the database is half written. */
+    void failPowerInCommit() {
+        cue = operation -> writesDatabase(operation) && !writesMetaPage(operation);
+        failPower(random.nextInt(3));
+    }
+
+    private static boolean writesDatabase(DiskOperation operation) {
+        return operation.kind() == DiskOperation.Kind.WRITE && operation.path().endsWith("db");
+    }
+
+    private static boolean writesMetaPage(DiskOperation operation) {
+        return writesDatabase(operation) && operation.position() < META_BYTES;
+    }
+
+    /** Kills the process while it stores or installs the next snapshot that it receives. */
+    void killProcessAtSnapshot() {
+        cue = operation -> operation.kind() == DiskOperation.Kind.RENAME
+                && String.valueOf(operation.path().getFileName()).startsWith("tmp");
+        killProcess(random.nextInt(2 * AFTER_RENAME_MAX));
+    }
+
     void refuseReads(int after) {
         unreadable = true;
         remaining = after;
@@ -92,6 +132,7 @@ final class DiskTrouble implements DiskFault.Plan {
 
     /** Clears all faults except slowness. */
     void heal() {
+        cue = null;
         processDies = false;
         unreadable = false;
         syncHangs = false;
@@ -133,7 +174,8 @@ final class DiskTrouble implements DiskFault.Plan {
 
     @Override
     public @Nullable DiskFault of(DiskOperation operation) {
-        DiskFault failure = failure(operation.kind());
+        DiskFault failure = cue == null ? failure(operation.kind()) : null;
+        if (cue != null && cue.test(operation)) cue = null;
         if (failure != null) {
             struck = failure;
             return failure;

@@ -1,5 +1,10 @@
 package io.binnacle.sim.fault;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
 /** The kinds of injected fault. */
 public enum FaultKind {
     /** A process is killed; the machine keeps running. */
@@ -66,5 +71,13 @@ public enum FaultKind {
     /** All members restart on data directories in the previous release's format. */
     OLDER_DATA,
     /** At the end of the run a minority stays broken for a while, and the others must make progress without it. */
-    BROKEN_MINORITY
+    BROKEN_MINORITY;
+
+    /** A human-readable list of the fault kinds that occurred and their counts. */
+    public static String text(Map<FaultKind, Integer> counts) {
+        List<String> parts = new ArrayList<>();
+        counts.forEach(
+                (kind, count) -> parts.add(kind.name().toLowerCase(Locale.ROOT).replace('_', '-') + " " + count));
+        return String.join(", ", parts);
+    }
 }

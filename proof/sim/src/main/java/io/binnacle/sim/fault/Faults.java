@@ -6,7 +6,6 @@ import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
 import io.binnacle.sim.world.PeerNet;
 import io.binnacle.sim.world.World;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Injects one fault after another, often on the leader, and heals each after a while. */
@@ -26,47 +26,6 @@ public final class Faults {
     private static final int OPERATIONS_ON_CACHE_MAX = 80;
 
     private static final double DRIFT_MAX = 0.04;
-    private static final List<FaultKind> OF_MANY_HOSTS = List.of(
-            FaultKind.CUT,
-            FaultKind.ONE_WAY_CUT,
-            FaultKind.PARTITION,
-            FaultKind.PARTITION,
-            FaultKind.ISOLATION,
-            FaultKind.ISOLATION,
-            FaultKind.LOSS,
-            FaultKind.DELAY,
-            FaultKind.DUPLICATION,
-            FaultKind.REORDERING,
-            FaultKind.TRANSFER,
-            FaultKind.TRANSFER,
-            FaultKind.REPLACEMENT,
-            FaultKind.REPLACEMENT,
-            FaultKind.RESHAPING,
-            FaultKind.RESHAPING);
-    private static final List<FaultKind> OF_ONE_HOST = List.of(
-            FaultKind.KILL,
-            FaultKind.KILL,
-            FaultKind.POWER_LOSS,
-            FaultKind.POWER_LOSS,
-            FaultKind.POWER_LOSS_AT_WRITE,
-            FaultKind.POWER_LOSS_AT_WRITE,
-            FaultKind.KILL_AT_WRITE,
-            FaultKind.KILL_AT_WRITE,
-            FaultKind.LONG_SYNC,
-            FaultKind.UNREADABLE,
-            FaultKind.STOP,
-            FaultKind.BLACKOUT,
-            FaultKind.PAUSE,
-            FaultKind.STANDSTILL,
-            FaultKind.STANDSTILL,
-            FaultKind.DISK_FULL,
-            FaultKind.FAILED_SYNC,
-            FaultKind.SLOW_DISK,
-            FaultKind.DRIFT,
-            FaultKind.CLOCK_JUMP,
-            FaultKind.CLIENT_CUT,
-            FaultKind.BIT_FLIP,
-            FaultKind.RESHAPING);
 
     private final World world;
     private final Cluster cluster;
@@ -91,7 +50,7 @@ public final class Faults {
         this.world = world;
         this.cluster = cluster;
         this.random = world.stream("faults");
-        this.weather = Weather.draw(world.stream("weather"), OF_MANY_HOSTS, OF_ONE_HOST);
+        this.weather = Weather.draw(world.stream("weather"));
         this.older = olderData();
     }
 
@@ -187,7 +146,7 @@ public final class Faults {
             case KILL -> kill(host, false);
             case POWER_LOSS -> kill(host, true);
             case POWER_LOSS_AT_WRITE -> arm(host, trouble -> trouble.failPower(random.nextInt(30)));
-            case KILL_AT_WRITE -> arm(host, trouble -> trouble.killProcess(random.nextInt(60)));
+            case KILL_AT_WRITE -> killAtWrite(host);
             case UNREADABLE -> arm(host, trouble -> trouble.refuseReads(random.nextInt(20)));
             case LONG_SYNC -> hang(host);
             case DISK_FULL -> arm(host, trouble -> trouble.full(random.nextInt(20)));
@@ -260,11 +219,19 @@ public final class Faults {
         return true;
     }
 
-    private boolean arm(Host host, java.util.function.Consumer<DiskTrouble> how) {
+    private boolean arm(Host host, Consumer<DiskTrouble> how) {
         if (host.life() == null) return false;
         trouble(host).heal();
         how.accept(trouble(host));
         return true;
+    }
+
+    private boolean killAtWrite(Host host) {
+        return switch (random.nextInt(4)) {
+            case 0 -> arm(host, DiskTrouble::killProcessAtSnapshot) && isolate(host); // so that it needs one
+            case 1, 2 -> arm(host, DiskTrouble::killProcessOnCue);
+            default -> arm(host, trouble -> trouble.killProcess(random.nextInt(60)));
+        };
     }
 
     private boolean pause(Host host) {
@@ -457,7 +424,13 @@ public final class Faults {
         boolean cached = trouble.struck() && !power;
         trouble.heal();
         host.kill(power);
-        if (cached && !over) trouble.failPower(random.nextInt(OPERATIONS_ON_CACHE_MAX));
+        if (cached && !over) {
+            if (random.nextInt(3) == 0) {
+                trouble.failPowerInCommit();
+            } else {
+                trouble.failPower(random.nextInt(OPERATIONS_ON_CACHE_MAX));
+            }
+        }
         if (flip != null) {
             if (replaceBroken(host, flip)) return explained;
             flip.turnBack(host.disk());
@@ -491,13 +464,5 @@ public final class Faults {
                         () -> replacing = false)
                 .begin();
         return true;
-    }
-
-    /** A human-readable list of the fault kinds that occurred and their counts. */
-    public static String text(Map<FaultKind, Integer> counts) {
-        List<String> parts = new ArrayList<>();
-        counts.forEach((kind, count) ->
-                parts.add(kind.name().toLowerCase(java.util.Locale.ROOT).replace('_', '-') + " " + count));
-        return String.join(", ", parts);
     }
 }

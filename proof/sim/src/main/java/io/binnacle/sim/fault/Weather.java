@@ -16,19 +16,60 @@ import java.util.SplittableRandom;
 record Weather(List<FaultKind> ofMany, List<FaultKind> ofOne, long gapNanosMax, long lastsNanosMax) {
 
     private static final long SECOND = 1_000_000_000L;
+    private static final List<FaultKind> OF_MANY_HOSTS = List.of(
+            FaultKind.CUT,
+            FaultKind.ONE_WAY_CUT,
+            FaultKind.PARTITION,
+            FaultKind.PARTITION,
+            FaultKind.ISOLATION,
+            FaultKind.ISOLATION,
+            FaultKind.LOSS,
+            FaultKind.DELAY,
+            FaultKind.DUPLICATION,
+            FaultKind.REORDERING,
+            FaultKind.TRANSFER,
+            FaultKind.TRANSFER,
+            FaultKind.REPLACEMENT,
+            FaultKind.REPLACEMENT,
+            FaultKind.RESHAPING,
+            FaultKind.RESHAPING);
+    private static final List<FaultKind> OF_ONE_HOST = List.of(
+            FaultKind.KILL,
+            FaultKind.KILL,
+            FaultKind.POWER_LOSS,
+            FaultKind.POWER_LOSS,
+            FaultKind.POWER_LOSS_AT_WRITE,
+            FaultKind.POWER_LOSS_AT_WRITE,
+            FaultKind.KILL_AT_WRITE,
+            FaultKind.KILL_AT_WRITE,
+            FaultKind.LONG_SYNC,
+            FaultKind.UNREADABLE,
+            FaultKind.STOP,
+            FaultKind.BLACKOUT,
+            FaultKind.PAUSE,
+            FaultKind.STANDSTILL,
+            FaultKind.STANDSTILL,
+            FaultKind.DISK_FULL,
+            FaultKind.FAILED_SYNC,
+            FaultKind.SLOW_DISK,
+            FaultKind.DRIFT,
+            FaultKind.CLOCK_JUMP,
+            FaultKind.CLIENT_CUT,
+            FaultKind.BIT_FLIP,
+            FaultKind.RESHAPING);
 
-    static Weather draw(SplittableRandom random, List<FaultKind> ofMany, List<FaultKind> ofOne) {
+    static Weather draw(SplittableRandom random) {
         int kind = random.nextInt(20);
         if (kind == 0) return new Weather(List.of(), List.of(), SECOND, SECOND);
         if (kind < 4) {
-            List<FaultKind> many = List.of(ofMany.get(random.nextInt(ofMany.size())));
-            List<FaultKind> one = List.of(ofOne.get(random.nextInt(ofOne.size())));
+            List<FaultKind> many = List.of(OF_MANY_HOSTS.get(random.nextInt(OF_MANY_HOSTS.size())));
+            List<FaultKind> one = List.of(OF_ONE_HOST.get(random.nextInt(OF_ONE_HOST.size())));
             return new Weather(kind == 1 ? List.of() : many, kind == 2 ? List.of() : one, 4 * SECOND, 8 * SECOND);
         }
         int hundredth = 40 + random.nextInt(100); // 100 or more keeps all kinds
         return new Weather(
-                some(ofMany, hundredth, random),
-                some(ofOne, hundredth, random),
+                some(OF_MANY_HOSTS, hundredth, random),
+                some(OF_ONE_HOST, hundredth, random),
                 SECOND / 2 + random.nextLong(5 * SECOND),
                 4 * SECOND);
     }

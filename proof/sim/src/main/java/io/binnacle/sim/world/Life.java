@@ -35,6 +35,7 @@ import io.binnacle.member.service.Services;
 import io.binnacle.member.service.TokenScheme;
 import io.binnacle.member.service.WatchService;
 import io.binnacle.mvcc.EventBatch;
+import io.binnacle.mvcc.watch.WatchHub;
 import io.binnacle.mvcc.watch.WatchLimits;
 import io.binnacle.raft.RaftLogger;
 import io.binnacle.rpc.Code;
@@ -52,6 +53,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -89,6 +91,7 @@ public final class Life {
     private final List<Seat> loopSeats = new ArrayList<>();
     private final Map<String, RpcMethod> methods = new HashMap<>();
     private final Set<SimCall> calls = new LinkedHashSet<>();
+    private @Nullable WatchHub hub;
     private @Nullable Seat core;
     private @Nullable Seat committer;
     private @Nullable Seat running;
@@ -196,6 +199,7 @@ public final class Life {
                 watches.replaced();
             }
         });
+        hub = watches.hub();
         List<RpcMethod> offered = new ArrayList<>(new KvService(services, this::offload, bounds.loopKeys()).methods());
         offered.addAll(watches.methods());
         OtherMembers others = new HttpMembers(net.calls(this), member.clusterId());
@@ -263,6 +267,22 @@ public final class Life {
     void begin() {
         for (Seat seat : seats) seat.wake();
         member.publish();
+    }
+
+    /** What the process currently holds on behalf of clients and peers, counted by kind. Empty when it is idle. */
+    public Map<String, Integer> held() {
+        WatchHub watches = Check.present(hub);
+        Map<String, Integer> held = new TreeMap<>();
+        held.put("calls", calls.size());
+        held.put("items queued in the core", member.waiting());
+        held.put("tasks and timers", loops.stream().mapToInt(SimLoop::pending).sum());
+        held.put("watch streams", watches.streams());
+        held.put("watchers", watches.watchers());
+        held.put("slow watchers", watches.slowWatchers());
+        held.put("undelivered revisions", watches.pending());
+        held.put("pins of old file states", member.backend().openStates() - 1);
+        held.values().removeIf(count -> count == 0);
+        return held;
     }
 
     /** The host this process runs on. */

@@ -36,6 +36,9 @@ public final class PeerNet {
     private static final long DELAY_NANOS_MAX = 1_000_000;
     private static final int PIECE_BYTES = 64 << 10;
     private static final long PIECE_NANOS = 2_000_000;
+    /** Some transfers stall for several commits, which must leave the pinned pages alone. */
+    private static final long STALL_NANOS_MAX = 600_000_000;
+
     private static final long SYNC_NANOS_MAX = 50_000_000; // for syncing a received database
 
     /** A reachable process. */
@@ -314,7 +317,10 @@ public final class PeerNet {
         @Override
         public void sendSnapshot(Message message, SnapshotSource database) {
             watcher.sent(life, message);
-            world.after(PIECE_NANOS, () -> read(message, database, new byte[Math.toIntExact(database.length())], 0));
+            long stall = random.nextInt(4) == 0 ? random.nextLong(STALL_NANOS_MAX) : 0;
+            world.after(
+                    PIECE_NANOS + stall,
+                    () -> read(message, database, new byte[Math.toIntExact(database.length())], 0));
         }
 
         /** Reads the database in chunks at the link's pace, then delivers it. */

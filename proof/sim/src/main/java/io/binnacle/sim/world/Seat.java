@@ -23,10 +23,13 @@ final class Seat implements Waker {
     private final SplittableRandom random;
     /** The true time until which each agent is stalled. */
     private final long[] heldUntilNanos;
-    /** Identifies the valid turn; earlier turns that are still queued are ignored. */
-    private long ticket;
 
+    private final Runnable turn = this::turn;
+    /** When the next turn is due; events queued for other times are ignored. */
     private long dueNanos = Long.MAX_VALUE;
+    /** The deadline last queued. It rarely changes between turns, and one event for it is enough. */
+    private long alarmNanos;
+
     private long busyUntilNanos;
     private boolean inTurn;
 
@@ -63,13 +66,22 @@ final class Seat implements Waker {
 
     private void due(long nanos) {
         if (nanos >= dueNanos) return;
-        dueNanos = nanos;
-        long mine = ++ticket;
-        world.at(nanos, () -> turn(mine));
+        dueNanos = Math.max(nanos, world.now());
+        world.at(dueNanos, turn);
     }
 
-    private void turn(long mine) {
-        if (mine != ticket || life.ended()) return;
+    private void sleepUntil(long nanos) {
+        if (nanos >= dueNanos) return;
+        if (nanos == alarmNanos && nanos > world.now()) {
+            dueNanos = nanos;
+        } else {
+            alarmNanos = nanos;
+            due(nanos);
+        }
+    }
+
+    private void turn() {
+        if (world.now() != dueNanos || life.ended()) return;
         dueNanos = Long.MAX_VALUE;
         if (inTurn) return; // applying a large entry; another turn follows it
         if (life.host().pausedUntilNanos() > world.now()) {
@@ -84,7 +96,7 @@ final class Seat implements Waker {
         if (work > 0) {
             wake();
         } else {
-            due(Math.max(deadline(), busyUntilNanos));
+            sleepUntil(Math.max(deadline(), busyUntilNanos));
         }
         life.turned();
     }

@@ -4,7 +4,6 @@ import io.binnacle.backend.StoreDamage;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.rpc.Call;
-import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.CallReceiver;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Loop;
@@ -41,6 +40,7 @@ final class SimCall implements Call {
     private final Replies replies;
     private final ArrayDeque<Bytes> inbound = new ArrayDeque<>();
     private @Nullable CallReceiver receiver;
+    private Loop.@Nullable Timer deadline;
     private int allowed;
     private boolean clientDone;
     private boolean halfCloseTold;
@@ -84,6 +84,7 @@ final class SimCall implements Call {
 
         @Override
         public void halfClose() {
+            if (!method.kind().clientStreams()) return; // the service is not told
             toService(() -> {
                 clientDone = true;
                 deliver();
@@ -104,7 +105,7 @@ final class SimCall implements Call {
             allowed = method.kind().clientStreams() ? 0 : 1;
             receiver = method.handler().start(this);
             if (!ended && deadlineNanos != Long.MAX_VALUE) {
-                loop.schedule(
+                deadline = loop.schedule(
                         () -> end(new Status(Code.DEADLINE_EXCEEDED, "context deadline exceeded")),
                         deadlineNanos - loop.nanoTime());
             }
@@ -140,8 +141,8 @@ final class SimCall implements Call {
             allowed--;
             receiver.message(inbound.remove());
         }
-        boolean tells = method.kind() == CallKind.CLIENT_STREAM || method.kind() == CallKind.BIDI;
-        if (receiver == null || ended || !clientDone || !inbound.isEmpty() || halfCloseTold || !tells) return;
+
+        if (receiver == null || ended || !clientDone || !inbound.isEmpty() || halfCloseTold) return;
         halfCloseTold = true;
         receiver.halfClose();
     }
@@ -149,10 +150,15 @@ final class SimCall implements Call {
     /** Ends the call before the service has finished it. Runs on the event loop. */
     private void end(Status why) {
         if (ended) return;
-        ended = true;
-        life.forget(this);
+        close();
         if (receiver != null) receiver.cancelled(why);
         tell(why);
+    }
+
+    private void close() {
+        ended = true;
+        life.forget(this);
+        if (deadline != null) deadline.cancel();
     }
 
     /** Drops the connection. Each side is notified after its own delay. */
@@ -325,8 +331,7 @@ final class SimCall implements Call {
         onLoop();
         if (NEVER.contains(status.code())) throw new Violation("answers", path() + " ended with " + status);
         if (ended) return;
-        ended = true;
-        life.forget(this);
+        close();
         if (pulling) {
             finishing = status;
         } else {

@@ -3,6 +3,7 @@ package io.binnacle.sim.world;
 import io.binnacle.io.Agent;
 import io.binnacle.rpc.Loop;
 import java.util.ArrayDeque;
+import org.jspecify.annotations.Nullable;
 
 /** A process's event loop, implemented as an agent. Tasks run in order, one turn at a time. */
 final class SimLoop implements Loop, Agent {
@@ -15,6 +16,7 @@ final class SimLoop implements Loop, Agent {
     private final int count;
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
     private boolean inside;
+    private int timers;
 
     SimLoop(World world, Life life, int index, int count) {
         this.world = world;
@@ -51,14 +53,40 @@ final class SimLoop implements Loop, Agent {
 
     @Override
     public Timer schedule(Runnable task, long delayNanos) {
-        boolean[] cancelled = new boolean[1];
-        long due = life.host().clock().trueNanosOf(nanoTime() + Math.max(0, delayNanos));
-        world.at(
-                due,
-                () -> execute(() -> {
-                    if (!cancelled[0]) task.run();
-                }));
-        return () -> cancelled[0] = true;
+        Scheduled timer = new Scheduled(task);
+        timers++;
+        world.at(life.host().clock().trueNanosOf(nanoTime() + Math.max(0, delayNanos)), timer::due);
+        return timer;
+    }
+
+    /** The number of tasks that are queued or scheduled. */
+    int pending() {
+        return tasks.size() + timers;
+    }
+
+    private final class Scheduled implements Timer {
+        /** Null once it has run or was cancelled. */
+        private @Nullable Runnable task;
+
+        Scheduled(Runnable task) {
+            this.task = task;
+        }
+
+        void due() {
+            if (task != null) execute(this::run);
+        }
+
+        private void run() {
+            Runnable now = task;
+            cancel();
+            if (now != null) now.run();
+        }
+
+        @Override
+        public void cancel() {
+            if (task != null) timers--;
+            task = null;
+        }
     }
 
     @Override

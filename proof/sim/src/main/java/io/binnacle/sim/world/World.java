@@ -21,9 +21,14 @@ public final class World {
     /** A hundred times what a busy cluster needs. */
     private static final int EVENTS_PER_SECOND_MAX = 400_000;
 
+    private static final long SOON_NANOS = 2_000_000;
+
     private final long seed;
     private final SimTime time = new SimTime();
-    private final PriorityQueue<Event> events = new PriorityQueue<>();
+    /** Most events are due almost at once. Queuing them apart from the many pending timeouts keeps their heap small. */
+    private final PriorityQueue<Event> soon = new PriorityQueue<>();
+
+    private final PriorityQueue<Event> later = new PriorityQueue<>();
     private final Trace trace;
     private long made;
     private long busySecond;
@@ -67,6 +72,7 @@ public final class World {
 
     /** Runs the work at the given true time, or at the current time if that has passed. */
     public void at(long nanos, Runnable work) {
+        PriorityQueue<Event> events = nanos < time.nanos() + SOON_NANOS ? soon : later;
         events.add(new Event(Math.max(nanos, time.nanos()), made++, work));
     }
 
@@ -86,10 +92,19 @@ public final class World {
         }
     }
 
+    /** Removes and returns the earliest event, if it is due by the given time. */
+    private @Nullable Event take(long nanos) {
+        Event near = soon.peek();
+        Event far = later.peek();
+        if (near != null && (far == null || near.compareTo(far) < 0)) {
+            return near.dueNanos() <= nanos ? soon.poll() : null;
+        }
+        return far != null && far.dueNanos() <= nanos ? later.poll() : null;
+    }
+
     /** Runs all events that are due by the given time. */
     public void runUntil(long nanos) {
-        for (Event next = events.peek(); next != null && next.dueNanos() <= nanos; next = events.peek()) {
-            events.poll();
+        for (Event next = take(nanos); next != null; next = take(nanos)) {
             time.advance(next.dueNanos() - time.nanos());
             count();
             next.work().run();

@@ -465,7 +465,7 @@ public final class LocalMember {
     }
 
     /** The number of pending calls and related items in the core agents. Core thread only. */
-    int waiting() {
+    public int waiting() {
         return parts.consensus().waiting() + parts.apply().waiting();
     }
 
