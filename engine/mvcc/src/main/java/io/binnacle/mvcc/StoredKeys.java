@@ -42,7 +42,10 @@ public final class StoredKeys {
     private long last;
     private final Progress progress;
 
+    private final StoreLimits limits;
+
     private StoredKeys(Backend backend, ReadAhead ahead, StoreLimits limits) {
+        this.limits = limits;
         index = new KeyIndex(limits.leafKeys());
         BackendView view = backend.view();
         try {
@@ -68,6 +71,11 @@ public final class StoredKeys {
      */
     public static StoredKeys read(Backend backend, ReadAhead ahead, StoreLimits limits) {
         return new StoredKeys(backend, ahead, limits);
+    }
+
+    /** The limits these keys were indexed with, which their store should use too. */
+    public StoreLimits limits() {
+        return limits;
     }
 
     /** The index. */

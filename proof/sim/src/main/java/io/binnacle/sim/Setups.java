@@ -80,28 +80,12 @@ final class Setups {
     MemberSetup of(int number) {
         Map<String, List<String>> joins = joiners.get(number);
         return new MemberSetup(
-                name(number),
-                DATA,
-                DATA.resolve("member/wal"),
-                joins == null ? founders : joins,
-                "sim",
-                joins != null,
-                List.of(peerUrl(number)),
-                List.of("http://10.0.0." + number + ":2379"),
-                tickNanos,
-                electionTicks,
-                true,
-                true,
-                TimeUnit.SECONDS.toNanos(5) + 2 * electionNanos(),
-                snapshotCount,
-                catchupEntries,
-                2,
-                2,
-                quotaBytes,
-                50,
-                1_000_000,
-                1,
-                false,
-                logBytesMax);
+                new MemberSetup.Attributes(name(number), List.of("http://10.0.0." + number + ":2379")),
+                new MemberSetup.Cluster(
+                        List.of(peerUrl(number)), joins == null ? founders : joins, "sim", joins != null, 1, false),
+                new MemberSetup.Timing(
+                        tickNanos, true, electionTicks, true, TimeUnit.SECONDS.toNanos(5) + 2 * electionNanos()),
+                new MemberSetup.Log(DATA.resolve("member/wal"), snapshotCount, 2, catchupEntries, 2, logBytesMax),
+                new MemberSetup.Storage(DATA, quotaBytes, 50, 1_000_000));
     }
 }

@@ -116,7 +116,7 @@ final class WholeState {
         SimDisk disk = host.disk().fork(new SplittableRandom(host.number()));
         LocalMember running = member(host);
         try {
-            judgeFile(host, disk, running.setup().dataDir().resolve(DATABASE));
+            judgeFile(host, disk, running.setup().storage().dataDir().resolve(DATABASE));
             BackendConfig database =
                     BackendConfig.defaults(() -> {}, () -> {}, _ -> {}).withFile(0, false);
             MemberWorld alone = new MemberWorld(
@@ -163,7 +163,7 @@ final class WholeState {
         Published now = member.hold();
         try {
             known.put("revision", now.kv().revision() + " above " + now.kv().compactRevision());
-            known.put("hash", member.hash(0).toString());
+            known.put("hash", member.database().hash(0).toString());
             now.kv().backend().scan(Bucket.KEY, Bytes.EMPTY, null, (_, record) -> {
                 Bytes key = KeyValue.decode(record).key();
                 known.put(

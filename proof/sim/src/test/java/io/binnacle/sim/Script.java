@@ -89,29 +89,11 @@ final class Script implements LifeWatcher {
     void start(Host host, Map<String, List<String>> cluster, boolean joins) {
         deaths.remove(host);
         host.start(new MemberSetup(
-                "m" + host.number(),
-                DATA,
-                DATA.resolve("member/wal"),
-                cluster,
-                "sim",
-                joins,
-                List.of(Setups.peerUrl(host.number())),
-                List.of("http://10.0.0." + host.number() + ":2379"),
-                TimeUnit.MILLISECONDS.toNanos(100),
-                10,
-                true,
-                true,
-                TimeUnit.SECONDS.toNanos(7),
-                snapshotCount,
-                5,
-                2,
-                2,
-                -1,
-                50,
-                1_000_000,
-                1,
-                false,
-                64 << 10));
+                new MemberSetup.Attributes("m" + host.number(), List.of("http://10.0.0." + host.number() + ":2379")),
+                new MemberSetup.Cluster(List.of(Setups.peerUrl(host.number())), cluster, "sim", joins, 1, false),
+                new MemberSetup.Timing(TimeUnit.MILLISECONDS.toNanos(100), true, 10, true, TimeUnit.SECONDS.toNanos(7)),
+                new MemberSetup.Log(DATA.resolve("member/wal"), snapshotCount, 2, 5, 2, 64 << 10),
+                new MemberSetup.Storage(DATA, -1, 50, 1_000_000)));
     }
 
     void awaitReady() {
@@ -173,7 +155,9 @@ final class Script implements LifeWatcher {
 
     /** Transfers leadership to a host. */
     void lead(Host host) {
-        if (leader() != host) member(leader()).transferLeadership(member(host).id());
+        if (leader() != host) {
+            member(leader()).raft().transferLeadership(member(host).id());
+        }
         until("host " + host.number() + " leads", () -> leading() == host);
     }
 

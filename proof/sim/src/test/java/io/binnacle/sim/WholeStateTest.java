@@ -45,7 +45,7 @@ class WholeStateTest {
 
     /** Writes directly to the backend, bypassing the log. */
     private void write(Bucket bucket, Bytes key, Bytes value) {
-        script.member(host).onApply(() -> {
+        script.member(host).applying().onApply(() -> {
             script.member(host).backend().put(bucket, key, value);
             script.member(host).backend().maintained();
         });

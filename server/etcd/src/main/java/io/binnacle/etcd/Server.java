@@ -159,7 +159,7 @@ public final class Server implements AutoCloseable {
             this.member = start(founders, restarted, world);
             StartNotes.late(config, tokens);
             checkVersion(member);
-            member.onRemoved(afterRemoval);
+            member.agents().onRemoved(afterRemoval);
             member.proposals().favourRevocations(config.gates().isOn("PriorityRequest"));
             member.slow()
                     .configure(
@@ -183,7 +183,7 @@ public final class Server implements AutoCloseable {
             LateWaker watchWaker = new LateWaker();
             WatchService watches = new WatchService(
                     services, loops.loops(), config.progressNanos(), watchWaker, new SplittableRandom());
-            member.changeListener(watches);
+            member.agents().changeListener(watches);
             this.metrics = new Metrics(config, member);
             metrics.add(unexpected);
             metrics.add(peerSide.series());
@@ -365,14 +365,15 @@ public final class Server implements AutoCloseable {
     }
 
     private void startThreads(LateWaker coreWaker, LateWaker committerWaker, List<Agent> duties) {
-        List<Agent> agents = new ArrayList<>(member.coreAgents());
+        List<Agent> agents = new ArrayList<>(member.agents().onOneThread());
         agents.addAll(duties);
         AgentThread core = thread(new AgentGroup("core", agents));
         coreWaker.target(core);
         committerWaker.target(thread(member.backend().committer()));
-        member.wakeCompactorBy(thread(member.compactor()));
-        member.segmentPipeline().wakenBy(thread(member.logFiles()));
-        member.segmentPipeline()
+        member.agents().wakeCompactorBy(thread(member.agents().compactor()));
+        member.agents().segmentPipeline().wakenBy(thread(member.agents().logFiles()));
+        member.agents()
+                .segmentPipeline()
                 .troubleTo(why -> LOG.atWarn()
                         .addKeyValue("segment-bytes", WalConfig.DEFAULT.segmentBytes())
                         .addKeyValue("error", why.getMessage())
@@ -435,29 +436,32 @@ public final class Server implements AutoCloseable {
 
     private static MemberSetup setupOf(ServerConfig config, Founders founders) {
         return new MemberSetup(
-                config.name(),
-                config.dataDir(),
-                config.walDir(),
-                founders.peerUrls(),
-                founders.token(),
-                config.initialClusterState().equals("existing"),
-                config.advertisePeerUrls(),
-                config.advertiseClientUrls(),
-                TimeUnit.MILLISECONDS.toNanos(config.heartbeatMillis()),
-                config.electionTicks(),
-                config.preVote(),
-                config.initialElectionTickAdvance(),
-                config.requestTimeoutNanos(),
-                config.snapshotEntries(),
-                config.catchupEntries(),
-                config.maxSnapshots(),
-                config.maxWals(),
-                config.quotaBytes(),
-                config.compactionBatchLimit(),
-                config.compactionSleepNanos(),
-                config.learnersMax(),
-                config.forceNewCluster(),
-                LOG_BYTES_MAX);
+                new MemberSetup.Attributes(config.name(), config.advertiseClientUrls()),
+                new MemberSetup.Cluster(
+                        config.advertisePeerUrls(),
+                        founders.peerUrls(),
+                        founders.token(),
+                        config.initialClusterState().equals("existing"),
+                        config.learnersMax(),
+                        config.forceNewCluster()),
+                new MemberSetup.Timing(
+                        TimeUnit.MILLISECONDS.toNanos(config.heartbeatMillis()),
+                        config.initialElectionTickAdvance(),
+                        config.electionTicks(),
+                        config.preVote(),
+                        config.requestTimeoutNanos()),
+                new MemberSetup.Log(
+                        config.walDir(),
+                        config.snapshotEntries(),
+                        config.maxSnapshots(),
+                        config.catchupEntries(),
+                        config.maxWals(),
+                        LOG_BYTES_MAX),
+                new MemberSetup.Storage(
+                        config.dataDir(),
+                        config.quotaBytes(),
+                        config.compactionBatchLimit(),
+                        config.compactionSleepNanos()));
     }
 
     private static RaftLogger raftLogger() {
@@ -523,7 +527,7 @@ public final class Server implements AutoCloseable {
     /** Releases the log and runs the agents' other cleanup when they were never started. */
     private static void closeUnstarted(LocalMember member) {
         try {
-            new AgentGroup("core", member.coreAgents()).onClose();
+            new AgentGroup("core", member.agents().onOneThread()).onClose();
         } catch (Exception failed) {
             LOG.atWarn()
                     .addKeyValue("error", String.valueOf(failed.getMessage()))
@@ -532,7 +536,7 @@ public final class Server implements AutoCloseable {
     }
 
     private void release() {
-        if (member != null) member.leaveOthers(); // before peer connections close
+        if (member != null) member.raft().leaveOthers(); // before peer connections close
         // before the threads, which maintain state the handlers need
         for (RpcServer listener : listeners) listener.close();
         listeners.clear();

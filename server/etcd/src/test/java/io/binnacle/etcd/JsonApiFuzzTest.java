@@ -126,7 +126,7 @@ class JsonApiFuzzTest {
                 new Services(member, new Identities(member, new TokenScheme.Simple(secrets), false), 1 << 16, 128);
         WatchService watches = new WatchService(
                 services, List.of(FakeExchange.INLINE), 1_000_000_000, () -> {}, new SplittableRandom(SEED));
-        member.changeListener(watches);
+        member.agents().changeListener(watches);
         sim.add(watches.catchUp());
         ServerConfig config = ServerConfig.of(Flags.parse(EtcdFlags.all(), List.of()));
         List<RpcMethod> methods = Server.methods(

@@ -337,7 +337,7 @@ public final class Faults {
     private boolean transfer(Host to) {
         Host leader = cluster.leader();
         if (leader == null || leader == to || leader.life() == null || to.life() == null) return false;
-        leader.life().member().transferLeadership(to.life().member().id());
+        leader.life().member().raft().transferLeadership(to.life().member().id());
         return true;
     }
 

@@ -94,7 +94,7 @@ final class OlderData {
     private void untilAllAreOlder() {
         if (hurries) {
             ask(DowngradeAction.CANCEL, () -> later(this::untilAllAreBack));
-        } else if (all(member -> member.storageVersion().isSameMinor(OLDER))) {
+        } else if (all(member -> member.database().storageVersion().isSameMinor(OLDER))) {
             stopAll.run();
             world.after(
                     random.nextLong(10 * SECOND),
@@ -109,7 +109,7 @@ final class OlderData {
     private void untilAllAreBack() {
         if (!all(member -> !member.membership().downgrade().enabled())) {
             ask(DowngradeAction.CANCEL, () -> later(this::untilAllAreBack));
-        } else if (all(member -> member.storageVersion().isSameMinor(SemVer.SERVER))) {
+        } else if (all(member -> member.database().storageVersion().isSameMinor(SemVer.SERVER))) {
             done = true;
         } else {
             later(this::untilAllAreBack);

@@ -117,7 +117,7 @@ public final class Host {
     /** Starts the process and notifies observers of the outcome. */
     public void start(MemberSetup setup) {
         lives++;
-        joined |= setup.joinsExisting();
+        joined |= setup.cluster().joinsExisting();
         try {
             Life made = new Life(world, this, net, setup, watcher, random.split());
             if (disk.isOff()) throw new PowerLost("a machine");

@@ -127,10 +127,9 @@ public final class Life {
                 ReadAhead.BY_TURNS,
                 (id, cluster) -> net.transport(this, id),
                 net.remote(),
-                bounds.member(),
-                this::meanwhile);
+                bounds.member());
         this.member = new MemberStart(setup, around).start();
-        member.onRemoved(() -> failed(new Removed()));
+        member.agents().onRemoved(() -> failed(new Removed()));
         this.peerRoutes = serve(net);
     }
 
@@ -187,7 +186,7 @@ public final class Life {
                 () -> wake(watch[0]),
                 random.split(),
                 random.nextInt(3) == 0 ? WatchLimits.defaults(REQUEST_BYTES_MAX) : TIGHT);
-        member.changeListener(new ApplyLoop.ChangeListener() {
+        member.agents().changeListener(new ApplyLoop.ChangeListener() {
             @Override
             public void changed(List<EventBatch> batches) {
                 watcher.changed(Life.this, batches);
@@ -214,16 +213,16 @@ public final class Life {
         offered.addAll(new HealthService(services).methods());
         offered.addAll(Users.methods(services, this::offload));
         for (RpcMethod method : offered) methods.put(method.path(), method);
-        List<Agent> together = new ArrayList<>(member.coreAgents());
+        List<Agent> together = new ArrayList<>(member.agents().onOneThread(this::meanwhile));
         together.add(new MembershipLog(member));
         together.add(new VersionMonitor(member, others, CHECK_NANOS));
         together.add(new HashMonitor(member, others, this::offload, CHECK_NANOS, CHECK_NANOS));
         core = seat(together);
         committer = seat(List.of(member.backend().committer()));
-        Seat compactor = seat(List.of(member.compactor()));
-        member.wakeCompactorBy(compactor);
-        Seat segments = seat(List.of(member.logFiles()));
-        member.segmentPipeline().wakenBy(segments);
+        Seat compactor = seat(List.of(member.agents().compactor()));
+        member.agents().wakeCompactorBy(compactor);
+        Seat segments = seat(List.of(member.agents().logFiles()));
+        member.agents().segmentPipeline().wakenBy(segments);
         watch[0] = seat(List.of(watches.catchUp()));
         for (SimLoop loop : loops) loopSeats.add(seat(List.of(loop)));
         return new PeerHttp(

@@ -206,7 +206,10 @@ public final class PeerNet {
     private @Nullable Life lifeAt(List<String> urls) {
         for (Port port : ports.values()) {
             Life life = port.life();
-            if (!life.ended() && !Collections.disjoint(life.member().setup().advertisePeerUrls(), urls)) return life;
+            if (!life.ended()
+                    && !Collections.disjoint(life.member().setup().cluster().advertisePeerUrls(), urls)) {
+                return life;
+            }
         }
         return null;
     }

@@ -78,28 +78,10 @@ class LifeTest {
     private static MemberSetup setup() {
         List<String> peers = List.of("http://10.0.0.1:2380");
         return new MemberSetup(
-                "m1",
-                Life.DATA,
-                Life.DATA.resolve("member/wal"),
-                Map.of("m1", peers),
-                "sim",
-                false,
-                peers,
-                List.of("http://10.0.0.1:2379"),
-                TimeUnit.MILLISECONDS.toNanos(100),
-                10,
-                true,
-                true,
-                TimeUnit.SECONDS.toNanos(7),
-                10_000,
-                5,
-                2,
-                2,
-                -1,
-                50,
-                1_000_000,
-                1,
-                false,
-                256L << 20);
+                new MemberSetup.Attributes("m1", List.of("http://10.0.0.1:2379")),
+                new MemberSetup.Cluster(peers, Map.of("m1", peers), "sim", false, 1, false),
+                new MemberSetup.Timing(TimeUnit.MILLISECONDS.toNanos(100), true, 10, true, TimeUnit.SECONDS.toNanos(7)),
+                new MemberSetup.Log(Life.DATA.resolve("member/wal"), 10_000, 2, 5, 2, 256L << 20),
+                new MemberSetup.Storage(Life.DATA, -1, 50, 1_000_000));
     }
 }

@@ -31,20 +31,21 @@ public final class DebugVars implements HttpHandler {
 
     @Override
     public void handle(HttpExchange exchange) {
-        member.raftStatus(status -> exchange.loop().execute(() -> {
-            StringBuilder out = new StringBuilder("{\n\"cmdline\": [");
-            String separator = "";
-            for (String word : commandLine) {
-                GoJson.quote(out.append(separator), word);
-                separator = ",";
-            }
-            out.append("],\n\"file_descriptor_limit\": ").append(fileDescriptorLimit());
-            memory(out.append(",\n\"memstats\": "));
-            raft(out.append(",\n\"raft.status\": "), status);
-            exchange.start(200, Metadata.of("Content-Type", "application/json; charset=utf-8"));
-            exchange.write(Bytes.utf8(out.append("\n}\n").toString()));
-            exchange.end();
-        }));
+        member.raft()
+                .status(status -> exchange.loop().execute(() -> {
+                    StringBuilder out = new StringBuilder("{\n\"cmdline\": [");
+                    String separator = "";
+                    for (String word : commandLine) {
+                        GoJson.quote(out.append(separator), word);
+                        separator = ",";
+                    }
+                    out.append("],\n\"file_descriptor_limit\": ").append(fileDescriptorLimit());
+                    memory(out.append(",\n\"memstats\": "));
+                    raft(out.append(",\n\"raft.status\": "), status);
+                    exchange.start(200, Metadata.of("Content-Type", "application/json; charset=utf-8"));
+                    exchange.write(Bytes.utf8(out.append("\n}\n").toString()));
+                    exchange.end();
+                }));
     }
 
     private static long fileDescriptorLimit() {

@@ -121,7 +121,7 @@ public final class Metrics {
                 "binnacle_wal_syncs_total",
                 "counter",
                 "Syncs of the log that entries, terms or votes asked for.",
-                member::logSyncs);
+                member.agents()::logSyncs);
         series.read(
                 "binnacle_leases",
                 "gauge",
@@ -139,7 +139,7 @@ public final class Metrics {
                 "etcd_server_snapshot_apply_in_progress_total",
                 "gauge",
                 "1 if the server is applying the incoming snapshot. 0 if none.",
-                () -> member.installsSnapshot() ? 1 : 0);
+                () -> member.agents().installsSnapshot() ? 1 : 0);
         RequestSeries.add(series, member.counts());
         StoreSeries.add(series, member);
         features(config.gates());

@@ -56,7 +56,7 @@ final class HttpListeners {
                         .routes(PlainAnswers::notFound));
         sim.add(new VersionMonitor(member, none, TimeUnit.SECONDS.toNanos(5)));
         sim.run(() -> member.membership().clusterVersion() != null
-                && member.storageVersion().minor() == 7);
+                && member.database().storageVersion().minor() == 7);
     }
 
     SimMember sim() {

@@ -133,7 +133,7 @@ public final class AutoCompactor implements Agent {
         startedNanos = member.clock().nanoTime();
         member.proposals().propose(Kind.COMPACTION, new Compaction(due, false).encoded(), Identity.NONE, told -> {
             outcome = told;
-            member.wakeCore();
+            member.agents().wakeCore();
         });
     }
 

@@ -1,6 +1,6 @@
 package io.binnacle.member.cluster;
 
-import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.consensus.ApplyAccess;
 import io.binnacle.rpc.Loop;
 import java.util.concurrent.TimeUnit;
 
@@ -22,9 +22,9 @@ public final class CatchUp {
      * Runs {@code then} once caught up, or {@code late} after one second. Call on the event loop; both callbacks also
      * run there.
      */
-    public static void await(LocalMember member, Loop loop, Runnable then, Runnable late) {
+    public static void await(ApplyAccess applying, Loop loop, Runnable then, Runnable late) {
         CatchUp wait = new CatchUp(then, late);
-        if (member.isCaughtUp()) {
+        if (applying.isCaughtUp()) {
             then.run();
             return;
         }
@@ -34,7 +34,7 @@ public final class CatchUp {
             wait.end(true);
         });
         // too backlogged to catch up in time
-        if (!member.whenApplied(member.consensus().committed(), caughtUp)) {
+        if (!applying.whenCaughtUp(caughtUp)) {
             timer.cancel();
             late.run();
         }

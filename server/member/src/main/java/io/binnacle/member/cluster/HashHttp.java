@@ -6,7 +6,7 @@ import io.binnacle.base.json.Json;
 import io.binnacle.io.Offload;
 import io.binnacle.io.Turns;
 import io.binnacle.member.apply.Member;
-import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.consensus.MemberDatabase;
 import io.binnacle.mvcc.HashAnswer;
 import io.binnacle.mvcc.KvRefusal;
 import io.binnacle.rpc.HttpExchange;
@@ -26,18 +26,20 @@ final class HashHttp {
 
     private static final int WAITING_MAX = 64;
 
-    private final LocalMember member;
+    private final MemberDatabase database;
+    private final long clusterId;
     private final Offload offload;
     private final Turns turns = new Turns(AT_ONCE_MAX, WAITING_MAX);
 
-    HashHttp(LocalMember member, Offload offload) {
-        this.member = member;
+    HashHttp(MemberDatabase database, long clusterId, Offload offload) {
+        this.database = database;
+        this.clusterId = clusterId;
         this.offload = offload;
     }
 
     void hash(HttpExchange exchange) {
         String cluster = exchange.headers().get("x-etcd-cluster-id");
-        if (cluster != null && !cluster.isEmpty() && !cluster.equals(Member.hex(member.clusterId()))) {
+        if (cluster != null && !cluster.isEmpty() && !cluster.equals(Member.hex(clusterId))) {
             PeerHttp.error(exchange, 412, "cluster ID mismatch");
             return;
         }
@@ -57,7 +59,7 @@ final class HashHttp {
         exchange.onClosed(() -> left.set(true));
         boolean taken = turns.take(end -> offload.run(exchange.loop().elsewhere(() -> {
             try {
-                HashAnswer answer = left.get() ? null : member.hash(revision, () -> !left.get());
+                HashAnswer answer = left.get() ? null : database.hash(revision, () -> !left.get());
                 if (answer != null) exchange.loop().execute(() -> answer(exchange, revision, answer));
             } finally {
                 end.run();
@@ -100,11 +102,7 @@ final class HashHttp {
             case HashAnswer.Hash(int hash, long revision, long compacted, long current) ->
                 exchange.respond(
                         200,
-                        Metadata.of(
-                                "Content-Type",
-                                "application/json",
-                                "X-Etcd-Cluster-Id",
-                                Member.hex(member.clusterId())),
+                        Metadata.of("Content-Type", "application/json", "X-Etcd-Cluster-Id", Member.hex(clusterId)),
                         json(hash, revision, compacted, current));
         }
     }

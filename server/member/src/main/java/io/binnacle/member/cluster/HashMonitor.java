@@ -112,7 +112,7 @@ public final class HashMonitor implements Agent {
     /** Queues a task to run on this agent. */
     private void tell(Runnable told) {
         Check.that(inbox.offer(told), "more answers than questions");
-        member.wakeCore();
+        member.agents().wakeCore();
     }
 
     private void checkKeys() {
@@ -148,7 +148,7 @@ public final class HashMonitor implements Agent {
 
     /** Hashes all local keys at the current revision. Scans the whole store, so do not call from an agent. */
     static KeysHash ownHash(LocalMember member) {
-        return switch (member.hash(0)) {
+        return switch (member.database().hash(0)) {
             case HashAnswer.Hash(int hash, long revision, long compacted, long current) ->
                 new KeysHash(current, hash, compacted, revision);
             case HashAnswer.Refused(var why) ->
@@ -159,7 +159,7 @@ public final class HashMonitor implements Agent {
     private void checkCompactions() {
         LOG.atInfo()
                 .addKeyValue("local-member-id", Member.hex(member.id()))
-                .addKeyValue("timeout", seconds(member.setup().requestTimeoutNanos()))
+                .addKeyValue("timeout", seconds(member.setup().timing().requestTimeoutNanos()))
                 .log("starting compact hash check");
         checkingCompactions = true;
         List<CompactionHashes.Stored> newestFirst = member.store().compactionHashes().all().reversed().stream()

@@ -37,7 +37,7 @@ final class HashSurvey {
         Map<Long, PeerHash> answers = Collections.synchronizedMap(new TreeMap<>(Long::compareUnsigned));
         Gathering gathering = new Gathering(asked.size(), () -> then.accept(List.copyOf(answers.values())));
         for (Member each : asked) {
-            others.hashKv(each, revision, member.setup().requestTimeoutNanos(), reply -> {
+            others.hashKv(each, revision, member.setup().timing().requestTimeoutNanos(), reply -> {
                 if (!(reply instanceof Reply.Got<KeysHash>)) logFailure(each, revision, reply);
                 answers.put(each.id(), new PeerHash(each, reply));
                 gathering.arrived();

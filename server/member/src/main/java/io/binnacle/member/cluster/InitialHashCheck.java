@@ -30,7 +30,7 @@ public final class InitialHashCheck {
      */
     public static void run(LocalMember member, OtherMembers others) throws StartError, InterruptedException {
         String id = Member.hex(member.id());
-        long limitNanos = member.setup().requestTimeoutNanos();
+        long limitNanos = member.setup().timing().requestTimeoutNanos();
         LOG.atInfo()
                 .addKeyValue("local-member-id", id)
                 .addKeyValue("timeout", limitNanos / (double) TimeUnit.SECONDS.toNanos(1) + "s")

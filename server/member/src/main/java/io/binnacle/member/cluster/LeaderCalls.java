@@ -53,7 +53,7 @@ public final class LeaderCalls {
     }
 
     private <T> void ask(Loop loop, Attempt<T> attempt, Consumer<Reply<T>> then) {
-        attempt(loop, attempt, loop.nanoTime() + member.setup().requestTimeoutNanos(), then);
+        attempt(loop, attempt, loop.nanoTime() + member.setup().timing().requestTimeoutNanos(), then);
     }
 
     private <T> void attempt(Loop loop, Attempt<T> attempt, long deadlineNanos, Consumer<Reply<T>> then) {

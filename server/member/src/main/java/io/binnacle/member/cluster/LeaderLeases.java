@@ -51,7 +51,7 @@ public final class LeaderLeases {
      * noticing. Such a member's lease state may be stale, and its renewals would not take effect.
      */
     static void whenSure(LocalMember member, Loop loop, Runnable then, Runnable refused) {
-        if (member.leadsSurely() || !member.consensus().leadership().local()) {
+        if (member.raft().leadsSurely() || !member.consensus().leadership().local()) {
             then.run();
             return;
         }
@@ -74,7 +74,7 @@ public final class LeaderLeases {
             return;
         }
         CatchUp.await(
-                member,
+                member.applying(),
                 loop,
                 () -> renewKnown(loop, id, then), // the grant may not be applied yet
                 () -> then.accept(new Reply.Refused<>(Refusal.TIMEOUT_WAIT_APPLIED)));
@@ -96,7 +96,7 @@ public final class LeaderLeases {
                 RevocationWait.await(
                         lease,
                         loop,
-                        member.setup().requestTimeoutNanos(),
+                        member.setup().timing().requestTimeoutNanos(),
                         () -> renewKnown(loop, id, then),
                         () -> then.accept(new Reply.Refused<>(Refusal.TIMEOUT)));
             case Leases.Renewal.NotPrimary() -> leader.renewLease(loop, id, then);
@@ -109,7 +109,7 @@ public final class LeaderLeases {
      */
     static Leases.Renewal renewHere(LocalMember member, long id) {
         Leases.Renewal renewal = member.leases().renew(id, member.clock().nanoTime());
-        return renewal instanceof Leases.Renewal.Unknown && !member.leadsSurely()
+        return renewal instanceof Leases.Renewal.Unknown && !member.raft().leadsSurely()
                 ? new Leases.Renewal.NotPrimary()
                 : renewal;
     }
@@ -142,7 +142,7 @@ public final class LeaderLeases {
                 member,
                 loop,
                 () -> CatchUp.await(
-                        member,
+                        member.applying(),
                         loop,
                         () -> then.accept(timesHere(member, id, keys)),
                         () -> then.accept(new Reply.Refused<>(Refusal.TIMEOUT_WAIT_APPLIED))),
@@ -159,7 +159,7 @@ public final class LeaderLeases {
         Lease lease = member.leases().find(id);
         if (lease == null) {
             return new Reply.Refused<>(
-                    primary && member.leadsSurely() ? Refusal.LEASE_NOT_FOUND : Refusal.LEADER_CHANGED);
+                    primary && member.raft().leadsSurely() ? Refusal.LEASE_NOT_FOUND : Refusal.LEADER_CHANGED);
         }
         List<Bytes> attached = keys ? List.copyOf(lease.keys()) : List.of();
         long left = TimeUnit.NANOSECONDS.toSeconds(

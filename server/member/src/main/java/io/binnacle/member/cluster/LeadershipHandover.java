@@ -19,7 +19,7 @@ public final class LeadershipHandover {
     /** Must be created before the member's agents run. */
     public LeadershipHandover(LocalMember member) {
         this.member = member;
-        member.onLeadership(this::changed);
+        member.raft().onLeadership(this::changed);
     }
 
     private synchronized void changed(Leadership now) {
@@ -52,8 +52,8 @@ public final class LeadershipHandover {
                 .addKeyValue("transferee-member-id", Member.hex(heir.id()))
                 .log("leadership transfer starting");
         long began = member.clock().nanoTime();
-        member.transferLeadership(heir.id());
-        if (!awaitLeader(heir.id(), began + member.setup().requestTimeoutNanos())) {
+        member.raft().transferLeadership(heir.id());
+        if (!awaitLeader(heir.id(), began + member.setup().timing().requestTimeoutNanos())) {
             logFailure("etcdserver: request timed out, leader transfer took too long");
             return;
         }
@@ -85,7 +85,7 @@ public final class LeadershipHandover {
         long since = Transport.INACTIVE;
         for (Member each : member.membership().members()) {
             if (each.learner() || each.id() == member.id()) continue;
-            long theirs = member.activeSince(each.id());
+            long theirs = member.raft().activeSince(each.id());
             if (theirs == Transport.INACTIVE || (longest != null && theirs - since >= 0)) continue;
             longest = each;
             since = theirs;

@@ -72,7 +72,7 @@ final class LeaseHttp {
         RevocationWait.await(
                 lease,
                 exchange.loop(),
-                member.setup().requestTimeoutNanos(),
+                member.setup().timing().requestTimeoutNanos(),
                 () -> {
                     if (!exchange.ended()) renew(exchange, lease.id()); // revoked, or the leader changed
                 },
@@ -140,7 +140,7 @@ final class LeaseHttp {
     private void caughtUp(HttpExchange exchange, Runnable then) {
         if (exchange.ended()) return;
         CatchUp.await(
-                member,
+                member.applying(),
                 exchange.loop(),
                 then,
                 () -> PeerHttp.error(exchange, 408, "waiting for node to catch up its applied index has timed out"));

@@ -49,7 +49,7 @@ public final class PeerHttp {
         this.changes = changes;
         this.texts = texts;
         this.permission = permission;
-        this.hashes = new HashHttp(member, offload);
+        this.hashes = new HashHttp(member.database(), member.clusterId(), offload);
         this.leases = new LeaseHttp(member);
     }
 
@@ -76,7 +76,7 @@ public final class PeerHttp {
         SemVer cluster = member.membership().clusterVersion();
         return Bytes.utf8("{\"etcdserver\":\"" + SemVer.SERVER + "\",\"etcdcluster\":\""
                 + (cluster == null ? "not_decided" : cluster.toString())
-                + "\",\"storage\":\"" + member.storageVersion() + "\"}");
+                + "\",\"storage\":\"" + member.database().storageVersion() + "\"}");
     }
 
     private static HttpHandler allow(String method, HttpHandler handler) {

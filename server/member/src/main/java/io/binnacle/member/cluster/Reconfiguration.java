@@ -174,9 +174,9 @@ public final class Reconfiguration {
             }
         };
         CatchUp.await(
-                member,
+                member.applying(),
                 loop,
-                () -> member.matches(matches -> {
+                () -> member.raft().matches(matches -> {
                     Refusal refusal = mayPromote(id, matches);
                     if (refusal != null) {
                         here.accept(new Result.Refused(refusal));
@@ -231,7 +231,7 @@ public final class Reconfiguration {
         return new ReconfigurationCheck(
                 member.membership(),
                 member.id(),
-                member::activeSince,
+                member.raft()::activeSince,
                 member.clock().nanoTime());
     }
 
@@ -242,7 +242,7 @@ public final class Reconfiguration {
             long deadlineNanos,
             Consumer<Result> then,
             Caller caller) {
-        member.proposeConfChange(type, id, context, deadlineNanos, new Completion() {
+        member.raft().proposeConfChange(type, id, context, deadlineNanos, new Completion() {
             @Override
             public void complete(Outcome outcome) {
                 then.accept(

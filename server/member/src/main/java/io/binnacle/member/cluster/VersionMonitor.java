@@ -139,7 +139,7 @@ public final class VersionMonitor implements Agent {
     /** Queues a task to run on this agent. */
     private void tell(Runnable told) {
         Check.that(inbox.offer(told), "more answers than questions");
-        member.wakeCore();
+        member.agents().wakeCore();
     }
 
     private void decide(Map<Long, @Nullable SemVer> servers) {
@@ -209,12 +209,12 @@ public final class VersionMonitor implements Agent {
     private void followWithStorage() {
         SemVer cluster = member.membership().clusterVersion();
         if (cluster == null || cluster.isSameMinor(VersionRules.LOWEST)) return;
-        boolean taken = member.onApply(() -> {
+        boolean taken = member.applying().onApply(() -> {
             SemVer stored = StorageVersion.of(member.backend());
             if (stored != null && stored.isSameMinor(cluster)) return;
             // Wait for the snapshot: an older release cannot read the log from before the downgrade, and operators stop
             // this member as soon as they see the lower storage version.
-            if (stored != null && cluster.isBelow(stored) && member.snapshotPending()) return;
+            if (stored != null && cluster.isBelow(stored) && member.applying().snapshotPending()) return;
             LOG.atInfo()
                     .addKeyValue("cluster-version", cluster.toString())
                     .addKeyValue("storage-version", stored == null ? "3.5.0" : stored.toString())

@@ -38,7 +38,7 @@ final class VersionSurvey {
                 servers.put(each.id(), SemVer.SERVER);
                 gathering.arrived();
             } else {
-                others.versions(each, member.setup().requestTimeoutNanos(), reply -> {
+                others.versions(each, member.setup().timing().requestTimeoutNanos(), reply -> {
                     servers.put(each.id(), versionOf(each, reply));
                     gathering.arrived();
                 });

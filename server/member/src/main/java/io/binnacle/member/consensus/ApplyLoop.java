@@ -1,32 +1,18 @@
 package io.binnacle.member.consensus;
 
-import io.binnacle.api.kv.RaftRequest;
-import io.binnacle.api.wire.ProtoFormatException;
 import io.binnacle.backend.Backend;
 import io.binnacle.backend.Checkpoint;
-import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
 import io.binnacle.io.Waker;
-import io.binnacle.member.apply.Applier;
 import io.binnacle.member.apply.ApplyEvents;
-import io.binnacle.member.apply.ConfChanges;
 import io.binnacle.member.apply.Membership;
-import io.binnacle.member.apply.Quota;
-import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.apply.SemVer;
-import io.binnacle.member.apply.UnreadableEntry;
-import io.binnacle.mvcc.CompactionJob;
 import io.binnacle.mvcc.EventBatch;
-import io.binnacle.mvcc.KvExecutor;
 import io.binnacle.mvcc.MvccStore;
-import io.binnacle.raft.Entry;
 import io.binnacle.raft.Message;
-import io.binnacle.raft.Snapshot;
 import io.binnacle.raft.confchange.ConfChange;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -82,9 +68,6 @@ public final class ApplyLoop implements Agent, ApplyEvents {
          */
         void applied(Message batch, List<ConfChange> changes, Runnable then);
 
-        /** Called while a large entry is being applied, to let time-critical agents on the same thread run. */
-        void turn() throws IOException;
-
         /** The database is over its quota. */
         void quotaExceeded();
 
@@ -93,36 +76,21 @@ public final class ApplyLoop implements Agent, ApplyEvents {
     }
 
     private final Backend backend;
-    private final Quota quota;
-    private final int learnersMax;
+    private final StateMachine machine;
+    private final Replies replies;
     private final SnapshotInstall install;
-    private final PendingCalls pending;
-    private final RequestEnds ends;
     private final Clock clock;
     private final Queue<Message> batches = new SpscVarHandleArrayQueue<>(BATCHES_MAX);
     private final Queue<Runnable> tasks = new MpscVarHandleArrayQueue<>(TASKS_MAX);
     private final AppliedWaits waits = new AppliedWaits();
-    private final List<Answer> answers = new ArrayList<>();
-    /** Responses to membership changes, held until the core has put the changes into effect. */
-    private final List<Answer> changeAnswers = new ArrayList<>();
 
-    private final PhysicalCompactions compactions;
     private final List<EventBatch> changes = new ArrayList<>();
-    private final List<ConfChange> appliedChanges = new ArrayList<>();
-    /** Entries up to this index were applied to the database by an earlier run. */
-    private long appliedBefore;
 
-    private Replica replica;
-    private MvccStore store;
-    private Applier applier;
-    private ConfChanges confChanges;
     private ApplyLoop.@Nullable Upwards upwards;
     private ChangeListener listener = ChangeListener.NONE;
     private Waker compactorWaker = () -> {};
     private @Nullable Snapshots snapshots;
     private @Nullable LeaseKeeper leaseKeeper;
-    private long appliedIndex;
-    private long appliedTerm;
     private boolean dirty = true;
     /** The file state counter behind the published view, or an earlier value. */
     private long fileStates;
@@ -130,62 +98,26 @@ public final class ApplyLoop implements Agent, ApplyEvents {
     private volatile Published published;
     private volatile boolean closed;
 
-    /**
-     * Starts from the restored state; {@code appliedIndex} and {@code appliedTerm} give the position from which the log
-     * is applied.
-     */
+    /** Starts from a restored replica and applies the entries after {@code from}. */
     ApplyLoop(
             Backend backend,
             Replica replica,
-            Quota quota,
-            int learnersMax,
+            Position from,
+            StateMachine.Rules rules,
             SnapshotInstall install,
-            PendingCalls pending,
-            RequestEnds ends,
-            Clock clock,
-            long appliedIndex,
-            long appliedTerm) {
+            Replies replies,
+            Clock clock) {
         this.backend = backend;
-        this.quota = quota;
-        this.learnersMax = learnersMax;
         this.install = install;
-        this.pending = pending;
-        this.ends = ends;
+        this.replies = replies;
         this.clock = clock;
-        this.compactions = new PhysicalCompactions(backend, answer -> tell(answer, clock.nanoTime()));
-        this.appliedBefore = backend.appliedIndex();
-        this.appliedIndex = appliedIndex;
-        this.appliedTerm = appliedTerm;
-        this.replica = replica;
-        this.store = replica.store();
-        this.applier = applierOf(replica);
-        this.confChanges = new ConfChanges(replica.membership(), backend, learnersMax);
-        this.published = new Published(store.view(), replica.auth().view(), appliedIndex, appliedTerm, replica);
+        this.machine = new StateMachine(backend, replica, from, rules, replies, this, clock);
+        this.published = machine.capture();
     }
 
-    private Applier applierOf(Replica of) {
-        of.store().betweenChanges(this::turnOfOthers);
-        return new Applier(
-                of.store(),
-                new KvExecutor(of.store(), of.leases()),
-                of.leases(),
-                of.auth(),
-                of.alarms(),
-                of.membership(),
-                quota,
-                this);
-    }
-
-    /**
-     * Runs inside a transaction, which cannot throw I/O exceptions, so a failure is wrapped here and {@link #doWork}
-     * rethrows the original.
-     */
-    private void turnOfOthers() {
-        try {
-            if (upwards != null) upwards.turn();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+    /** Sets the work that shares this thread and cannot wait for a large entry to end. Call before the loop runs. */
+    void duringLargeEntry(StateMachine.Turn others) {
+        machine.duringLargeEntry(others);
     }
 
     /** Wires up the loop. Call before it runs. */
@@ -212,7 +144,7 @@ public final class ApplyLoop implements Agent, ApplyEvents {
 
     /** The current position. Call only from a task run by {@link #execute}. */
     Position position() {
-        return new Position(appliedIndex, appliedTerm, replica.membership().state());
+        return machine.position();
     }
 
     /**
@@ -220,7 +152,7 @@ public final class ApplyLoop implements Agent, ApplyEvents {
      * Call only from a task run by {@link #execute}.
      */
     boolean databaseIsThere() {
-        return appliedIndex >= appliedBefore;
+        return machine.replayed();
     }
 
     /** Checkpoints the database at the current position. Call only from a task run by {@link #execute}. */
@@ -299,14 +231,12 @@ public final class ApplyLoop implements Agent, ApplyEvents {
             return work + 1;
         }
         if (batch != null) {
-            try {
-                for (Entry entry : batch.entries()) apply(entry);
-            } catch (UncheckedIOException failed) {
-                throw failed.getCause();
-            }
-            install.reached(appliedIndex);
+            machine.applyAll(batch.entries());
+            dirty = true;
+            install.reached(machine.appliedIndex());
             work += batch.entries().size() + 1;
         }
+        MvccStore store = machine.store();
         long began = store.maintenanceDue() ? clock.nanoTime() : 0;
         int maintained = store.maintain();
         if (maintained > 0) {
@@ -314,15 +244,14 @@ public final class ApplyLoop implements Agent, ApplyEvents {
             backend.maintained();
             dirty = true;
         }
-        if (leaseKeeper != null) work += leaseKeeper.doWork(appliedTerm);
+        if (leaseKeeper != null) work += leaseKeeper.doWork(machine.appliedTerm());
         // otherwise an idle member would pin an old state's pages
         if (backend.fileStates() != fileStates) dirty = true;
         if (dirty) publish(maintained > 0);
         answerAll();
-        compactions.commit();
+        replies.compactions().commit();
         if (batch != null && upwards != null) {
-            upwards.applied(batch, List.copyOf(appliedChanges), changeAnswers());
-            appliedChanges.clear();
+            upwards.applied(batch, machine.takeChanges(), replies.takeChangeAnswers());
             if (snapshots != null) snapshots.maybeTrigger(position());
         }
         return work + maintained;
@@ -336,103 +265,35 @@ public final class ApplyLoop implements Agent, ApplyEvents {
     /** Switches to the received database. Readers see the change atomically. */
     private void takeOver(SnapshotInstall.Result result) throws Exception {
         if (result.failure() != null) throw result.failure();
-        Replica old = replica;
-        replica = Check.present(result.replica());
-        replica.auth().keepLogins(old.auth());
-        store = replica.store();
-        applier = applierOf(replica);
-        confChanges = new ConfChanges(replica.membership(), backend, learnersMax);
-        Snapshot snapshot = Check.present(result.batch().snapshot());
-        appliedIndex = snapshot.index();
-        appliedTerm = snapshot.term();
-        appliedBefore = backend.appliedIndex();
-        publish(store.scanDue());
+        Replica old = machine.replace(
+                Check.present(result.replica()), Check.present(result.batch().snapshot()));
+        publish(machine.store().scanDue());
         old.leases().demote(); // callers waiting on its leases will retry
         listener.replaced();
-        compactions.replaced();
-        if (snapshots != null) snapshots.taken(appliedIndex);
+        replies.compactions().replaced();
+        if (snapshots != null) snapshots.taken(machine.appliedIndex());
         answerAll();
-        if (upwards != null) upwards.applied(result.batch(), List.of(), changeAnswers());
-    }
-
-    private void apply(Entry entry) {
-        Check.that(entry.index() == appliedIndex + 1, "entry %d after %d", entry.index(), appliedIndex);
-        appliedIndex = entry.index();
-        appliedTerm = entry.term();
-        dirty = true;
-        boolean first = entry.index() > appliedBefore;
-        if (entry.changesMembership()) {
-            if (first) appliedChanges.add(applyChange(entry));
-        } else if (first && entry.dataBytes() > 0) {
-            applyRequest(entry);
-        }
-        if (first) backend.entryApplied(entry.index(), entry.term());
-    }
-
-    /** Returns a task that responds to the callers whose membership changes were applied. */
-    private Runnable changeAnswers() {
-        List<Answer> now = List.copyOf(changeAnswers);
-        changeAnswers.clear();
-        return () -> now.forEach(Answer::tell);
-    }
-
-    private ConfChange applyChange(Entry entry) {
-        ConfChanges.Applied applied = confChanges.apply(entry.index(), entry.data());
-        Proposal waiting = pending.take(applied.requestId());
-        if (waiting != null) changeAnswers.add(new Answer(waiting, RaftRequest.Kind.NONE, applied.outcome()));
-        return applied.change();
-    }
-
-    private void applyRequest(Entry entry) {
-        RaftRequest request = decode(entry.index(), Check.present(entry.data()));
-        Proposal waiting = pending.take(request.requestId());
-        long began = clock.nanoTime();
-        Applier.Applied applied = applier.apply(entry.index(), request, waiting != null, began);
-        ends.applied(request, applied.outcome(), clock.nanoTime() - began);
-        if (waiting == null) return;
-        Answer answer = new Answer(waiting, request.kind(), applied.outcome());
-        CompactionJob physical = applied.physical();
-        if (physical == null) {
-            answers.add(answer);
-        } else if (!compactions.add(answer, physical)) {
-            answers.add(answer.with(Refusal.TOO_MANY_REQUESTS));
-        }
-    }
-
-    private static RaftRequest decode(long index, Bytes data) {
-        try {
-            return RaftRequest.decode(data);
-        } catch (ProtoFormatException malformed) {
-            throw new UnreadableEntry(index, malformed.getMessage(), malformed);
-        }
+        if (upwards != null) upwards.applied(result.batch(), List.of(), replies.takeChangeAnswers());
     }
 
     private void publish(boolean sliced) {
         dirty = false;
         fileStates = backend.fileStates(); // read before taking the view; the next cycle picks up a missed commit
         Published before = published;
-        published = new Published(store.view(), replica.auth().view(), appliedIndex, appliedTerm, replica);
+        published = machine.capture();
         boolean begun = before.kv().compactRevision() < published.kv().compactRevision();
         before.kv().release();
-        if ((begun || sliced) && store.scanDue()) compactorWaker.wake(); // it reads the view that was just published
+        // it reads the view that was just published
+        if ((begun || sliced) && machine.store().scanDue()) compactorWaker.wake();
         if (!changes.isEmpty()) {
             listener.changed(List.copyOf(changes));
             changes.clear();
         }
     }
 
-    private void tell(Answer answer, long nowNanos) {
-        answer.tell();
-        ends.answered(answer.proposal(), answer.kind(), nowNanos);
-    }
-
     private void answerAll() {
-        if (!answers.isEmpty()) {
-            long now = clock.nanoTime();
-            for (Answer answer : answers) tell(answer, now);
-            answers.clear();
-        }
-        waits.release(appliedIndex);
+        replies.send();
+        waits.release(machine.appliedIndex());
     }
 
     @Override
@@ -461,11 +322,7 @@ public final class ApplyLoop implements Agent, ApplyEvents {
     @Override
     public void onClose() {
         closed = true;
-        for (Answer answer : answers) answer.with(Refusal.STOPPED).tell();
-        for (Answer answer : changeAnswers) answer.with(Refusal.STOPPED).tell();
-        answers.clear();
-        changeAnswers.clear();
-        compactions.close();
+        replies.close();
         waits.close();
         tasks.clear();
         published.kv().release();
@@ -473,11 +330,6 @@ public final class ApplyLoop implements Agent, ApplyEvents {
 
     /** The number of queued work items and pending responses. Apply agent only. */
     int waiting() {
-        return batches.size()
-                + tasks.size()
-                + answers.size()
-                + changeAnswers.size()
-                + compactions.size()
-                + waits.size();
+        return batches.size() + tasks.size() + replies.size() + waits.size();
     }
 }

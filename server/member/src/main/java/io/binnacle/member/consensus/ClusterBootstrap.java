@@ -53,7 +53,7 @@ final class ClusterBootstrap {
      * @throws StartError if the configuration or the other members' responses prevent startup
      */
     Decision decide() throws StartError {
-        return setup.joinsExisting() ? join() : found();
+        return setup.cluster().joinsExisting() ? join() : found();
     }
 
     private Decision found() throws StartError {
@@ -79,28 +79,31 @@ final class ClusterBootstrap {
         checkDistinct();
         TreeMap<Long, Member> founders = new TreeMap<>(Long::compareUnsigned);
         long memberId = NodeId.NONE;
-        for (Map.Entry<String, List<String>> named : setup.initialCluster().entrySet()) {
-            long id = MemberIds.member(named.getValue(), setup.initialClusterToken());
+        for (Map.Entry<String, List<String>> named :
+                setup.cluster().initialCluster().entrySet()) {
+            long id = MemberIds.member(named.getValue(), setup.cluster().initialClusterToken());
             Member founder = new Member(id, named.getValue(), false, named.getKey(), List.of());
             if (id == NodeId.NONE) throw new StartError("cannot use " + Member.hex(id) + " as member id");
             if (founders.put(id, founder) != null) {
                 throw new StartError("member exists with identical ID " + Member.hex(id));
             }
-            if (named.getKey().equals(setup.name())) memberId = id;
+            if (named.getKey().equals(setup.attributes().name())) memberId = id;
         }
         return new Decision(
                 memberId, MemberIds.cluster(List.copyOf(founders.keySet())), List.copyOf(founders.values()), List.of());
     }
 
     private List<String> ownUrls() throws StartError {
-        List<String> own = setup.initialCluster().get(setup.name());
+        List<String> own =
+                setup.cluster().initialCluster().get(setup.attributes().name());
         if (own != null) return own;
-        throw new StartError("couldn't find local name \"" + setup.name() + "\" in the initial cluster configuration");
+        throw new StartError(
+                "couldn't find local name \"" + setup.attributes().name() + "\" in the initial cluster configuration");
     }
 
     private void checkDistinct() throws StartError {
         Set<String> seen = new HashSet<>();
-        for (List<String> urls : setup.initialCluster().values()) {
+        for (List<String> urls : setup.cluster().initialCluster().values()) {
             for (String url : urls) {
                 if (!seen.add(url)) throw new StartError("initial cluster " + clusterText() + " has duplicate url");
             }
@@ -109,12 +112,14 @@ final class ClusterBootstrap {
 
     private String clusterText() {
         List<String> pairs = new ArrayList<>();
-        new TreeMap<>(setup.initialCluster()).forEach((name, urls) -> urls.forEach(url -> pairs.add(name + "=" + url)));
+        new TreeMap<>(setup.cluster().initialCluster())
+                .forEach((name, urls) -> urls.forEach(url -> pairs.add(name + "=" + url)));
         return String.join(",", pairs);
     }
 
     private void checkAdvertised(List<String> ownUrls) throws StartError {
-        List<String> advertised = setup.advertisePeerUrls().stream().sorted().toList();
+        List<String> advertised =
+                setup.cluster().advertisePeerUrls().stream().sorted().toList();
         if (advertised.equals(ownUrls)) return;
         boolean asMany = advertised.size() == ownUrls.size();
         List<String> here = asMany ? remote.resolved(advertised) : advertised;
@@ -142,7 +147,8 @@ final class ClusterBootstrap {
     }
 
     private String entries(List<String> urls) {
-        return setup.name() + "=" + String.join("," + setup.name() + "=", urls);
+        return setup.attributes().name() + "="
+                + String.join("," + setup.attributes().name() + "=", urls);
     }
 
     private static String quoted(List<String> urls) {
@@ -152,8 +158,8 @@ final class ClusterBootstrap {
     /** The peer URLs of all other members, sorted. */
     private List<String> otherUrls() {
         TreeSet<String> urls = new TreeSet<>();
-        setup.initialCluster().forEach((name, theirs) -> {
-            if (!name.equals(setup.name())) urls.addAll(theirs);
+        setup.cluster().initialCluster().forEach((name, theirs) -> {
+            if (!name.equals(setup.attributes().name())) urls.addAll(theirs);
         });
         return List.copyOf(urls);
     }
@@ -169,19 +175,21 @@ final class ClusterBootstrap {
                             + " URLs");
         }
         Map<String, Member> byName = match(found);
-        checkVersions(found.members(), byName.get(setup.name()));
+        checkVersions(found.members(), byName.get(setup.attributes().name()));
         long learners = found.members().stream().filter(Member::learner).count();
-        if (learners > setup.learnersMax()) throw new StartError("membership: too many learner members in cluster");
-        Member self = byName.get(setup.name());
+        if (learners > setup.cluster().learnersMax()) {
+            throw new StartError("membership: too many learner members in cluster");
+        }
+        Member self = byName.get(setup.attributes().name());
         if (self == null) {
-            throw new StartError(
-                    "couldn't find local name \"" + setup.name() + "\" in the initial cluster configuration");
+            throw new StartError("couldn't find local name \""
+                    + setup.attributes().name() + "\" in the initial cluster configuration");
         }
         return new Decision(self.id(), found.clusterId(), List.of(), found.members());
     }
 
     private Map<String, Member> match(RemoteCluster.Found found) throws StartError {
-        if (found.members().size() != setup.initialCluster().size()) {
+        if (found.members().size() != setup.cluster().initialCluster().size()) {
             throw new StartError("error validating peerURLs " + text(found) + ": member count is unequal");
         }
         Map<String, Member> byName = new TreeMap<>();
@@ -196,7 +204,7 @@ final class ClusterBootstrap {
         }
         if (others.isEmpty()) return byName; // DNS can be slow, so resolve only URLs that differ textually
         Map<List<String>, String> names = new HashMap<>();
-        setup.initialCluster().forEach((name, urls) -> {
+        setup.cluster().initialCluster().forEach((name, urls) -> {
             if (!byName.containsKey(name)) names.put(remote.resolved(urls), name);
         });
         for (Member member : others) {
@@ -213,7 +221,8 @@ final class ClusterBootstrap {
 
     private @Nullable String nameOf(Member member) {
         Set<String> urls = Set.copyOf(member.peerUrls());
-        for (Map.Entry<String, List<String>> named : setup.initialCluster().entrySet()) {
+        for (Map.Entry<String, List<String>> named :
+                setup.cluster().initialCluster().entrySet()) {
             if (Set.copyOf(named.getValue()).equals(urls)) return named.getKey();
         }
         return null;

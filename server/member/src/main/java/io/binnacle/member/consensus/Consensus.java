@@ -4,7 +4,6 @@ import io.binnacle.base.Check;
 import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
 import io.binnacle.io.Waker;
-import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.raft.ConfState;
 import io.binnacle.raft.EntrySlice;
@@ -19,13 +18,10 @@ import io.binnacle.raft.confchange.ConfChange;
 import io.binnacle.raft.confchange.ConfChangeType;
 import io.binnacle.raft.core.RaftNode;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.function.Consumer;
 import org.jctools.queues.varhandle.MpscVarHandleArrayQueue;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The agent that drives the consensus core. It drains all pending input into the core, takes one {@code Ready}, and
@@ -44,8 +40,6 @@ public final class Consensus implements Agent {
     /** Maximum peer messages processed before checking for ticks again. */
     private static final int MESSAGES_PER_TURN = 1024;
 
-    private static final Logger LOG = LoggerFactory.getLogger("raft"); // same logger as the Raft core
-
     private final RaftNode raft;
     private final MemoryStorage log;
     private final LogWriter logWriter;
@@ -58,6 +52,8 @@ public final class Consensus implements Agent {
     private final Peers peers;
     private final Transport transport;
     private final SnapshotTransfers transfers;
+    private final Outbound outbound;
+    private final LeaderView leader;
     private final Pace pace;
     private final Clock clock;
     private final KeptLog kept;
@@ -76,17 +72,9 @@ public final class Consensus implements Agent {
      */
     private final ArrayDeque<Message> installing = new ArrayDeque<>();
 
-    private Consumer<Leadership> leadershipListener = leadership -> {};
-    private volatile Leadership leadership = Leadership.NONE;
     private volatile long committed;
-    /**
-     * The applied index from which the local state includes every write acknowledged by any member;
-     * {@link Long#MAX_VALUE} if that requires a quorum check.
-     */
-    private volatile long localReadsFrom = Long.MAX_VALUE;
 
     private volatile boolean closed;
-    private volatile long leaderChanges;
 
     private record Fetched(long low, EntrySlice entries, boolean gone) {}
 
@@ -111,33 +99,35 @@ public final class Consensus implements Agent {
         this.logWriter = logWriter;
         this.apply = apply;
         this.pending = pending;
-        this.proposals = new ProposalQueue(raft, pending, transport, clock, setup, ends);
-        this.reads = new ReadBarriers(raft, clock, ends.counts(), setup.requestTimeoutNanos());
-        this.heartbeats = new HeartbeatWatch(clock, setup.tickNanos(), ends.counts());
+        this.proposals = new ProposalQueue(raft, pending, transport, clock, setup.timing(), ends);
+        this.reads = new ReadBarriers(raft, clock, ends.counts(), setup.timing().requestTimeoutNanos());
+        this.heartbeats = new HeartbeatWatch(clock, setup.timing().tickNanos(), ends.counts());
         this.fromPeers = fromPeers;
         this.peers = peers;
         this.transport = transport;
-        this.kept = new KeptLog(raft, log, clock, setup);
+        this.kept = new KeptLog(raft, log, clock, setup.log());
         this.transfers = new SnapshotTransfers(raft, apply, transport, clock, waker, ends.counts(), kept);
+        this.outbound = new Outbound(raft.id(), transport, transfers, heartbeats);
+        this.leader = new LeaderView(raft.id());
         this.clock = clock;
-        this.pace = new Pace(clock, setup, raft.id());
-        this.timeoutNanos = setup.requestTimeoutNanos();
+        this.pace = new Pace(clock, setup.timing(), raft.id());
+        this.timeoutNanos = setup.timing().requestTimeoutNanos();
         this.applyLagMax = limits.applyLag();
         this.stored = new MpscVarHandleArrayQueue<>(limits.logBatches());
         this.committed = raft.committed();
         publishLeadership();
     }
 
-    /** Sets the leadership listener, which runs on this agent's thread. Call before this agent runs. */
-    void connect(Consumer<Leadership> listener) {
-        this.leadershipListener = listener;
+    /** Adds a leadership listener, which runs on this agent's thread. Call before this agent runs. */
+    void onLeadership(Consumer<Leadership> listener) {
+        leader.listen(listener);
     }
 
     // Callable from any thread.
 
     /** The current leadership state. */
     public Leadership leadership() {
-        return leadership;
+        return leader.leadership();
     }
 
     /** The highest index known to be committed. */
@@ -147,7 +137,7 @@ public final class Consensus implements Agent {
 
     /** The number of leader changes observed. */
     public long leaderChanges() {
-        return leaderChanges;
+        return leader.leaderChanges();
     }
 
     /** The number of this member's proposals in flight. */
@@ -170,7 +160,7 @@ public final class Consensus implements Agent {
      * been deposed without noticing.
      */
     boolean leadsSurely() {
-        return leadership.local() && pace.isSure();
+        return leadership().local() && pace.isSure();
     }
 
     /**
@@ -178,7 +168,7 @@ public final class Consensus implements Agent {
      * and no other member can have acknowledged a write that is not yet applied here.
      */
     boolean readsLocally() {
-        return apply.published().appliedIndex() >= localReadsFrom;
+        return apply.published().appliedIndex() >= leader.localReadsFrom();
     }
 
     /** Tracks how much of the log other members need. */
@@ -298,7 +288,8 @@ public final class Consensus implements Agent {
     private int takeStored() {
         int work = 0;
         for (Message batch = stored.poll(); batch != null; batch = stored.poll()) {
-            send(batch.responses()); // the acknowledged data is durable even if a snapshot is not yet installed
+            // the acknowledged data is durable even if a snapshot is not yet installed
+            outbound.send(batch.responses());
             if (batch.snapshot() != null) {
                 installing.add(batch);
                 if (installing.size() == 1) apply(batch);
@@ -406,7 +397,7 @@ public final class Consensus implements Agent {
         int ticks = pace.take(peers);
         if (ticks == 0) return 0;
         for (int done = 0; done < ticks; done++) raft.tick();
-        pace.clearDoubt(leadership.local(), reads);
+        pace.clearDoubt(leadership().local(), reads);
         long now = clock.nanoTime();
         proposals.expire(now);
         reads.expire(now);
@@ -426,12 +417,12 @@ public final class Consensus implements Agent {
         committed = raft.committed();
         // A learner that learns of its promotion before this member does may respond to clients for everything the
         // messages below commit.
-        if (leadership.leadsAlone() && peers.count() > 0) localReadsFrom = committed;
+        if (peers.count() > 0) leader.deferLocalReads(committed);
         for (ReadState answer : ready.readStates()) {
             ReadBarriers.Released released = reads.answered(answer);
             if (released != null) release(released);
         }
-        List<Message> candidacy = candidacy(ready.messages());
+        List<Message> candidacy = Outbound.candidacy(ready.messages());
         for (Message message : ready.messages()) {
             if (message.to() == NodeId.APPEND_THREAD) {
                 Message batch = candidacy.isEmpty() ? message : message.andThen(candidacy);
@@ -441,27 +432,12 @@ public final class Consensus implements Agent {
             }
         }
         if (candidacy.isEmpty()) {
-            send(ready.messages());
+            outbound.send(ready.messages());
         } else {
-            send(ready.messages().stream()
+            outbound.send(ready.messages().stream()
                     .filter(message -> message.type() != MessageType.VOTE)
                     .toList());
         }
-    }
-
-    /**
-     * Selects the vote requests. A vote request advertises the end of the log and implies the member's own vote, so it
-     * is held until both are durable. Otherwise, after a power loss, the member could campaign again in the same term
-     * with a shorter log and count votes granted for the longer one.
-     */
-    private static List<Message> candidacy(List<Message> messages) {
-        List<Message> candidacy = List.of();
-        for (Message message : messages) {
-            if (message.type() != MessageType.VOTE) continue;
-            if (candidacy.isEmpty()) candidacy = new ArrayList<>();
-            candidacy.add(message);
-        }
-        return candidacy;
     }
 
     private void apply(Message batch) {
@@ -474,23 +450,6 @@ public final class Consensus implements Agent {
 
     private void hand(Message batch) {
         Check.that(apply.offer(batch), "the apply loop has no room");
-    }
-
-    /** Sends the messages addressed to other members; the rest are routed separately. */
-    private void send(List<Message> messages) {
-        List<Message> toOthers = null;
-        for (Message message : messages) {
-            long to = message.to();
-            if (to == raft.id() || NodeId.isLocalAgent(to) || to == NodeId.NONE) continue;
-            if (message.type() == MessageType.SNAP) {
-                transfers.begin(message);
-                continue;
-            }
-            if (message.type() == MessageType.HEARTBEAT) heartbeats.sent(to);
-            if (toOthers == null) toOthers = new ArrayList<>(messages.size());
-            toOthers.add(message);
-        }
-        if (toOthers != null) transport.send(toOthers);
     }
 
     private void release(ReadBarriers.Released released) {
@@ -513,30 +472,10 @@ public final class Consensus implements Agent {
     private void publishLeadership() {
         Leadership now = new Leadership(
                 raft.leader(), raft.role() == Role.LEADER, raft.term(), isSoleVoter() && raft.leadsWithCommit());
-        Leadership before = leadership;
+        Leadership before = leadership();
         if (now.equals(before)) return;
-        if (!now.leadsAlone()) {
-            localReadsFrom = Long.MAX_VALUE;
-        }
-        // others may already have applied it and responded
-        else if (!before.leadsAlone()) {
-            localReadsFrom = raft.committed();
-        }
-        if (now.leader() != before.leader()) {
-            if (before.leader() != NodeId.NONE) sayOfLeader("lost", before.leader(), now.term());
-            if (now.leader() != NodeId.NONE) {
-                long seen = leaderChanges + 1; // this agent is the only writer
-                leaderChanges = seen;
-                sayOfLeader("elected", now.leader(), now.term());
-            }
-        }
         if (now.local() && (!before.local() || now.term() != before.term())) proposals.elected();
         if (now.local() != before.local()) heartbeats.forget();
-        leadership = now;
-        leadershipListener.accept(now);
-    }
-
-    private void sayOfLeader(String what, long leader, long term) {
-        LOG.info("raft.node: {} {} leader {} at term {}", Member.hex(raft.id()), what, Member.hex(leader), term);
+        leader.publish(now, raft.committed());
     }
 }

@@ -36,17 +36,17 @@ final class KeptLog {
 
     private volatile long firstIndex;
 
-    KeptLog(RaftNode raft, MemoryStorage log, Clock clock, MemberSetup setup) {
-        this(raft, log, clock, setup, BYTES_MIN);
+    KeptLog(RaftNode raft, MemoryStorage log, Clock clock, MemberSetup.Log retention) {
+        this(raft, log, clock, retention, BYTES_MIN);
     }
 
-    KeptLog(RaftNode raft, MemoryStorage log, Clock clock, MemberSetup setup, long bytesMin) {
+    KeptLog(RaftNode raft, MemoryStorage log, Clock clock, MemberSetup.Log retention, long bytesMin) {
         this.bytesMin = bytesMin;
         this.raft = raft;
         this.log = log;
         this.clock = clock;
-        this.catchupEntries = setup.catchupEntries();
-        this.trimEntries = Math.min(TRIM_ENTRIES_MAX, setup.snapshotCount());
+        this.catchupEntries = retention.catchupEntries();
+        this.trimEntries = Math.min(TRIM_ENTRIES_MAX, retention.snapshotCount());
         this.firstIndex = log.firstIndex();
     }
 

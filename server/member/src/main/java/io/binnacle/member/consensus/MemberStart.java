@@ -1,7 +1,6 @@
 package io.binnacle.member.consensus;
 
 import io.binnacle.api.etcdserverpb.Metadata;
-import io.binnacle.api.raftpb.Entry;
 import io.binnacle.api.raftpb.HardState;
 import io.binnacle.api.raftpb.WalSnapshot;
 import io.binnacle.backend.Backend;
@@ -13,27 +12,12 @@ import io.binnacle.bolt.BoltException;
 import io.binnacle.io.Clock;
 import io.binnacle.io.Disk;
 import io.binnacle.member.apply.Member;
-import io.binnacle.member.apply.MemberCounts;
-import io.binnacle.member.apply.Membership;
-import io.binnacle.member.apply.Quota;
 import io.binnacle.member.apply.SemVer;
-import io.binnacle.member.apply.SlowRequests;
-import io.binnacle.mvcc.StoredKeys;
-import io.binnacle.raft.MemoryStorage;
-import io.binnacle.raft.Peer;
-import io.binnacle.raft.RaftConfig;
-import io.binnacle.raft.RaftLimits;
-import io.binnacle.raft.RaftOptions;
-import io.binnacle.raft.Snapshot;
-import io.binnacle.raft.SnapshotMeta;
-import io.binnacle.raft.core.RaftNode;
-import io.binnacle.wal.SnapFiles;
 import io.binnacle.wal.Wal;
 import io.binnacle.wal.WalContents;
 import io.binnacle.wal.WalException;
 import io.binnacle.wal.WalReading;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -64,23 +48,9 @@ public final class MemberStart {
         this.world = world;
         this.disk = world.disk();
         this.clock = world.clock();
-        this.directory = new DataDirectory(disk, setup.dataDir(), setup.walDir());
+        this.directory =
+                new DataDirectory(disk, setup.storage().dataDir(), setup.log().walDir());
         this.bootstrap = new ClusterBootstrap(setup, world.remote());
-    }
-
-    /**
-     * The opened or newly created log and the ids stored in it.
-     *
-     * @param founders the members to write into an empty log; none if the log has entries or will be replicated from
-     *     other members
-     * @param known the members of the cluster being joined
-     */
-    private record OpenLog(
-            Wal wal, WalSnapshot at, long memberId, long clusterId, List<Member> founders, List<Member> known) {
-
-        boolean founded() {
-            return !founders.isEmpty();
-        }
     }
 
     /**
@@ -103,7 +73,7 @@ public final class MemberStart {
             bringUpTo(at, backend);
             checkStorageVersion(backend, hadDatabase);
             OpenLog log = decision == null ? openLog(at, backend) : newLog(decision, backend);
-            LocalMember member = assemble(backend, log);
+            LocalMember member = new MemberAssembly(setup, world, directory, backend, log).assemble();
             done = true;
             return member;
         } finally {
@@ -187,7 +157,7 @@ public final class MemberStart {
                     .log("restarting local member");
             return new OpenLog(wal, at, metadata.getNodeID(), metadata.getClusterID(), List.of(), List.of());
         }
-        ClusterBootstrap.Decision again = setup.joinsExisting() ? bootstrap.decide() : bootstrap.founders();
+        ClusterBootstrap.Decision again = setup.cluster().joinsExisting() ? bootstrap.decide() : bootstrap.founders();
         checkSame(metadata, again);
         logStarting(again);
         return new OpenLog(wal, at, metadata.getNodeID(), metadata.getClusterID(), again.founders(), again.known());
@@ -213,7 +183,7 @@ public final class MemberStart {
             return opened(Wal.open(disk, directory.wal(), at, consistentIndex, world.log()));
         } catch (WalException refused) {
             if (refused.kind() != WalException.Kind.ENTRIES_MISSING) throw refused;
-            if (setup.forceNewCluster()) { // etcd's message, which its tools and users' alerts match on
+            if (setup.cluster().forceNewCluster()) { // etcd's message, which its tools and users' alerts match on
                 LOG.atError()
                         .addKeyValue("adjusted-commit-index", consistentIndex)
                         .log("adjusted commit index is ahead of the last WAL entry");
@@ -273,202 +243,6 @@ public final class MemberStart {
         logStarting(decision);
         return new OpenLog(
                 wal, NO_SNAPSHOT, decision.memberId(), decision.clusterId(), decision.founders(), decision.known());
-    }
-
-    private LocalMember assemble(Backend backend, OpenLog log) throws IOException {
-        MemberCounts counts = new MemberCounts();
-        SlowRequests slow = new SlowRequests(counts);
-        Replica replica = Replica.restore(
-                backend,
-                setup,
-                StoredKeys.read(backend, world.readAhead(), world.limits().store()),
-                counts,
-                world.limits().store());
-        LostPromotions.makeGood(
-                replica.membership(), backend, log.at(), log.wal().contents().entries());
-        Membership.State members = replica.membership().state();
-        if (backend.appliedIndex() == 0) backend.entryApplied(0, 0);
-        LOG.atInfo().addKeyValue("current-rev", replica.store().revision()).log("kvstore restored");
-
-        Quota quota = new Quota(backend, setup.quotaBytes());
-        PendingCalls pending = new PendingCalls();
-        SnapFiles snapFiles = new SnapFiles(disk, directory.snap());
-        LogWriter logWriter = new LogWriter(
-                log.wal(),
-                snapFiles,
-                log.at().index(),
-                counts,
-                clock,
-                world.limits().logBatches());
-        Fetching fetching = new Fetching(logWriter);
-        MemoryStorage memory = storage(members, log, backend, fetching);
-        // Do not redeliver entries that are already in the database, up to the log's commit index.
-        long applied = Math.max(
-                log.at().index(),
-                Math.min(
-                        backend.consistentIndex(),
-                        memory.initialState().hardState().commit()));
-        SnapshotInstall install = new SnapshotInstall(backend, directory, setup, world, counts);
-        RequestEnds ends = new RequestEnds(counts, slow, setup.requestTimeoutNanos());
-        ApplyLoop apply = new ApplyLoop(
-                backend,
-                replica,
-                quota,
-                setup.learnersMax(),
-                install,
-                pending,
-                ends,
-                clock,
-                applied,
-                applied == 0 ? 0 : memory.term(applied));
-        Snapshots snapshots = new Snapshots(
-                backend,
-                logWriter,
-                world.coreWaker(),
-                setup.snapshotCount(),
-                log.at().index());
-        if (isLeavingItsRelease(members, backend)) snapshots.force();
-
-        RaftNode raft = new RaftNode(
-                new RaftConfig(
-                        log.memberId(),
-                        applied,
-                        setup.electionTicks(),
-                        1,
-                        RaftLimits.etcd(),
-                        RaftOptions.production(setup.preVote())),
-                memory,
-                world.random(),
-                world.raftLogger());
-        if (log.founded()) {
-            raft.bootstrap(log.founders().stream()
-                    .map(each -> new Peer(each.id(), each.toJson()))
-                    .toList());
-        }
-        Transport transport = world.transports().open(log.memberId(), log.clusterId());
-        SelfRemoval selfRemoval = new SelfRemoval(log.memberId(), clock);
-        PeerInbox fromPeers = new PeerInbox(
-                log.memberId(),
-                id -> apply.published().membership().removed().contains(id),
-                world.coreWaker(),
-                selfRemoval::refused,
-                install);
-        transport.connect(fromPeers);
-        List<Member> known = new ArrayList<>(log.known());
-        known.addAll(log.founders());
-        known.addAll(
-                members.members().isEmpty()
-                        ? StartState.named(log.wal().contents().entries())
-                        : members.members());
-        Peers peers = new Peers(log.memberId(), transport, known);
-        Consensus consensus = new Consensus(
-                raft,
-                memory,
-                logWriter,
-                apply,
-                pending,
-                fromPeers,
-                peers,
-                transport,
-                clock,
-                world.coreWaker(),
-                setup,
-                ends,
-                world.limits());
-        fetching.consensus = consensus;
-        MemberParts parts = new MemberParts(
-                clock,
-                backend,
-                quota,
-                apply,
-                logWriter,
-                consensus,
-                snapshots,
-                transport,
-                selfRemoval,
-                new ReplicaCompactor(apply, clock, world.coreWaker()),
-                log.wal().pipeline(),
-                new LogPurge(clock, directory.wal(), disk, snapFiles, setup.snapshotsMax(), setup.walsMax()),
-                counts,
-                slow,
-                install);
-        LocalMember member = new LocalMember(
-                log.memberId(),
-                log.clusterId(),
-                setup,
-                parts,
-                world.coreWaker(),
-                clock.wallMillis(),
-                world.meanwhile());
-        if (!log.founded()) campaignAtOnce(raft); // a bootstrapping member must first apply its own addition
-        return member;
-    }
-
-    /**
-     * Whether the directory is being downgraded. The member may have stopped before writing the snapshot that the older
-     * release needs.
-     */
-    private static boolean isLeavingItsRelease(Membership.State members, Backend backend) {
-        SemVer stored = StorageVersion.of(backend);
-        return stored != null
-                && members.clusterVersion() != null
-                && members.clusterVersion().isBelow(stored);
-    }
-
-    private MemoryStorage storage(Membership.State members, OpenLog log, Backend backend, Fetching fetching)
-            throws IOException {
-        WalContents contents = log.wal().contents();
-        MemoryStorage storage = new MemoryStorage(Integer.MAX_VALUE, setup.logBytesMax(), fetching);
-        HardState saved = contents.state();
-        List<Entry> entries = contents.entries();
-        long commit = saved == null ? 0 : saved.commit();
-        if (setup.forceNewCluster() && !log.founded()) {
-            ForcedCluster forced =
-                    ForcedCluster.of(log.memberId(), log.clusterId(), log.at(), contents, backend.consistentIndex());
-            log.wal().append(null, forced.added());
-            log.wal().flush();
-            entries = forced.entries();
-            commit = forced.commit();
-        }
-        SnapshotMeta meta = new SnapshotMeta(
-                StartState.confStateOf(members), log.at().index(), log.at().term());
-        storage.applySnapshot(new Snapshot(meta, null));
-        storage.append(LogWriter.entriesOf(entries));
-        // Entries in the database are committed even if the log does not say so, because a commit index update alone is
-        // not synced. Without this, a leader that needs a follower to confirm the commit could not send that follower a
-        // snapshot, as the database would be ahead of any index the snapshot may use.
-        long held = backend.consistentIndex();
-        if (held > commit && held <= storage.lastIndex() && storage.term(held) == backend.consistentTerm()) {
-            commit = held;
-            // Persisted with the next sync; a snapshot above the log's commit index would be ignored.
-            if (saved != null) log.wal().append(new HardState(saved.term(), saved.vote(), commit), List.of());
-        }
-        if (saved != null) storage.setHardState(new io.binnacle.raft.HardState(saved.term(), saved.vote(), commit));
-        return storage;
-    }
-
-    /** A sole voter need not wait for an election timeout. */
-    private static void campaignAtOnce(RaftNode raft) {
-        List<Long> voters = raft.confState().voters();
-        if (voters.size() == 1 && voters.getFirst() == raft.id()) raft.campaign();
-    }
-
-    /** Reads entries back through the log writer. If a read cannot be queued, the core retries. */
-    private static final class Fetching implements MemoryStorage.Fetcher {
-        private final LogWriter logWriter;
-        private @Nullable Consensus consensus;
-
-        Fetching(LogWriter logWriter) {
-            this.logWriter = logWriter;
-        }
-
-        @Override
-        public void fetch(long low, long high, long maxBytes) {
-            Consensus to = Check.present(consensus);
-            if (!logWriter.offer(new LogWriter.ReadTask(low, high, maxBytes, entries -> to.fetched(low, entries)))) {
-                to.notFetched(low);
-            }
-        }
     }
 
     private static void closeQuietly(String what, @Nullable AutoCloseable opened) {

@@ -14,7 +14,7 @@ import java.util.random.RandomGenerator;
  * A member's environment, real or simulated.
  *
  * @param random randomizes election timeouts
- * @param coreWaker wakes the core agents' thread
+ * @param coreWaker wakes every thread that runs a core agent
  * @param backend database configuration
  * @param log WAL configuration
  * @param offload runs full scans of a received database
@@ -22,8 +22,6 @@ import java.util.random.RandomGenerator;
  * @param transports creates the transport to other members
  * @param remote queries the cluster being joined
  * @param limits limits reached only under heavy load
- * @param meanwhile runs on the core thread in the middle of a large entry, before the other agents do; lets a simulator
- *     advance time
  */
 public record MemberWorld(
         Disk disk,
@@ -37,8 +35,7 @@ public record MemberWorld(
         ReadAhead readAhead,
         TransportFactory transports,
         RemoteCluster remote,
-        MemberLimits limits,
-        Runnable meanwhile) {
+        MemberLimits limits) {
 
     /** Uses the production limits. */
     public MemberWorld(
@@ -65,7 +62,6 @@ public record MemberWorld(
                 readAhead,
                 transports,
                 remote,
-                MemberLimits.DEFAULT,
-                () -> {});
+                MemberLimits.DEFAULT);
     }
 }

@@ -35,13 +35,13 @@ final class Pace {
     /** Whether a quorum check is in flight. Cleared by whichever agent delivers the result. */
     private volatile boolean asking;
 
-    Pace(Clock clock, MemberSetup setup, long self) {
+    Pace(Clock clock, MemberSetup.Timing timing, long self) {
         this.hexId = Member.hex(self);
         this.clock = clock;
-        this.tickNanos = setup.tickNanos();
-        this.electionTicks = setup.electionTicks();
+        this.tickNanos = timing.tickNanos();
+        this.electionTicks = timing.electionTicks();
         this.startedNanos = clock.nanoTime();
-        this.advance = setup.tickAdvance();
+        this.advance = timing.tickAdvance();
         this.nextNanos = startedNanos + tickNanos;
         this.tickedNanos = startedNanos;
     }

@@ -44,15 +44,15 @@ final class ProposalQueue {
             PendingCalls pending,
             Transport transport,
             Clock clock,
-            MemberSetup setup,
+            MemberSetup.Timing timing,
             RequestEnds ends) {
         this.raft = raft;
         this.pending = pending;
         this.transport = transport;
         this.clock = clock;
         this.ends = ends;
-        this.timeoutNanos = setup.requestTimeoutNanos();
-        this.electionNanos = setup.electionNanos();
+        this.timeoutNanos = timing.requestTimeoutNanos();
+        this.electionNanos = timing.electionNanos();
         this.changes = new MemberChanges(
                 raft, new Succession(raft, transport, timeoutNanos), pending, ends, timeoutNanos, this::timeout);
     }

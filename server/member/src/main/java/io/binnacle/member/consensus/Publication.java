@@ -40,8 +40,8 @@ final class Publication implements Agent {
     Publication(LocalMember member) {
         this.member = member;
         this.attributes = Attributes.newBuilder()
-                .setName(member.setup().name())
-                .addAllClientUrls(member.setup().advertiseClientUrls())
+                .setName(member.setup().attributes().name())
+                .addAllClientUrls(member.setup().attributes().advertiseClientUrls())
                 .build();
     }
 
@@ -122,7 +122,7 @@ final class Publication implements Agent {
                 .addKeyValue("local-member-id", Member.hex(member.id()))
                 .addKeyValue("error", why.toString())
                 .log("failed to publish local member to cluster through raft");
-        notBeforeNanos = member.clock().nanoTime() + member.setup().electionNanos();
+        notBeforeNanos = member.clock().nanoTime() + member.setup().timing().electionNanos();
         due = true;
     }
 

@@ -11,7 +11,6 @@ import io.binnacle.member.apply.Membership;
 import io.binnacle.mvcc.CompactionEnd;
 import io.binnacle.mvcc.MvccConfig;
 import io.binnacle.mvcc.MvccStore;
-import io.binnacle.mvcc.StoreLimits;
 import io.binnacle.mvcc.StoredKeys;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
@@ -33,13 +32,16 @@ public record Replica(MvccStore store, Leases leases, AuthStore auth, Alarms ala
      * @param keys this database's keys, already loaded
      * @throws IOException if a record cannot be read
      */
-    static Replica restore(Backend backend, MemberSetup setup, StoredKeys keys, MemberCounts counts, StoreLimits limits)
+    static Replica restore(Backend backend, MemberSetup setup, StoredKeys keys, MemberCounts counts)
             throws IOException {
         // first, because restoring keys attaches them to leases
         Leases leases = Leases.restore(backend, leaseTtlSecondsMin(setup), counts);
         MvccConfig config = new MvccConfig(
-                        setup.compactionBatch(), setup.compactionPauseNanos(), counts.store, end -> log(end, backend))
-                .with(limits);
+                        setup.storage().compactionBatch(),
+                        setup.storage().compactionPauseNanos(),
+                        counts.store,
+                        end -> log(end, backend))
+                .with(keys.limits());
         MvccStore store = MvccStore.restore(backend, config, (key, lease) -> leases.attach(lease, key), keys);
         return new Replica(
                 store,
@@ -71,7 +73,7 @@ public record Replica(MvccStore store, Leases leases, AuthStore auth, Alarms ala
     }
 
     private static long leaseTtlSecondsMin(MemberSetup setup) {
-        long nanos = setup.electionNanos() * 3 / 2;
+        long nanos = setup.timing().electionNanos() * 3 / 2;
         return (nanos + TimeUnit.SECONDS.toNanos(1) - 1) / TimeUnit.SECONDS.toNanos(1);
     }
 }

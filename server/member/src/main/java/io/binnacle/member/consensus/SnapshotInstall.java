@@ -105,7 +105,7 @@ final class SnapshotInstall {
                 throw new IOException("database file (" + file + " index " + reached
                         + ") does not match with snapshot (index " + snapshot.index() + ")");
             }
-            Replica replica = Replica.restore(backend, setup, keys, counts, limits);
+            Replica replica = Replica.restore(backend, setup, keys, counts);
             LOG.atInfo()
                     .addKeyValue("incoming-leader-snapshot-index", snapshot.index())
                     .addKeyValue("current-rev", replica.store().revision())

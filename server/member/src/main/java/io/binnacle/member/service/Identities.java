@@ -77,7 +77,7 @@ public final class Identities {
         if (isKnown(call)) {
             then.run();
         } else {
-            lookAgain(call, call.loop().nanoTime() + member.setup().requestTimeoutNanos(), then);
+            lookAgain(call, call.loop().nanoTime() + member.setup().timing().requestTimeoutNanos(), then);
         }
     }
 

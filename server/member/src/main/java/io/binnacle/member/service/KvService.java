@@ -153,7 +153,7 @@ public final class KvService {
             return;
         }
         services.reply(call, revision, ranges);
-        LongAnswer.attend(services.member(), call, ranges);
+        LongAnswer.attend(services.member()::hold, call, ranges);
     }
 
     private CallReceiver rangeStream(Call call) {

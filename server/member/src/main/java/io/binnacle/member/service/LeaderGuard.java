@@ -30,7 +30,7 @@ final class LeaderGuard {
     }
 
     private void schedule() {
-        call.loop().schedule(this::check, services.member().setup().electionNanos());
+        call.loop().schedule(this::check, services.member().setup().timing().electionNanos());
     }
 
     private void check() {

@@ -1,10 +1,10 @@
 package io.binnacle.member.service;
 
-import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.Published;
 import io.binnacle.mvcc.RangeBody;
 import io.binnacle.rpc.Call;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Manages a large response while the client reads it. Once a second the response moves to the latest view, so that it
@@ -17,21 +17,21 @@ final class LongAnswer {
     /** How long a client may tie up shared resources. */
     static final long KEPT_NANOS_MAX = TimeUnit.MINUTES.toNanos(10);
 
-    private final LocalMember member;
+    private final Supplier<Published> hold;
     private final Call call;
     private final RangeBody body;
     private long keepsSinceNanos;
 
-    private LongAnswer(LocalMember member, Call call, RangeBody body) {
-        this.member = member;
+    private LongAnswer(Supplier<Published> hold, Call call, RangeBody body) {
+        this.hold = hold;
         this.call = call;
         this.body = body;
         this.keepsSinceNanos = call.loop().nanoTime();
     }
 
     /** Starts managing a response that was passed to the transport. */
-    static void attend(LocalMember member, Call call, RangeBody body) {
-        new LongAnswer(member, call, body).later();
+    static void attend(Supplier<Published> hold, Call call, RangeBody body) {
+        new LongAnswer(hold, call, body).later();
     }
 
     private void later() {
@@ -47,7 +47,7 @@ final class LongAnswer {
     }
 
     private boolean goesOnFromNewest() {
-        Published newest = member.hold();
+        Published newest = hold.get();
         try {
             return body.moveTo(newest.kv());
         } finally {

@@ -159,8 +159,8 @@ public final class MaintenanceService {
                 .setRaftTerm(now.appliedTerm())
                 .setRaftAppliedIndex(now.appliedIndex())
                 .setIsLearner(services.isLearner())
-                .setStorageVersion(member.storageVersion().toString())
-                .setDbSizeQuota(member.setup().quotaBytes())
+                .setStorageVersion(member.database().storageVersion().toString())
+                .setDbSizeQuota(member.setup().storage().quotaBytes())
                 .setDowngradeInfo(DowngradeInfo.newBuilder()
                         .setEnabled(cluster.downgrade().enabled())
                         .setTargetVersion(cluster.downgrade().target()));
@@ -177,7 +177,7 @@ public final class MaintenanceService {
     private void defragment(Call call, DefragmentRequest request) {
         if (!services.administers(call)) return;
         // commit earlier writes first so that their space is accounted for
-        boolean taken = services.member().checkpoint(held -> {
+        boolean taken = services.member().database().checkpoint(held -> {
             held.close();
             defragment(call);
         });
@@ -187,7 +187,7 @@ public final class MaintenanceService {
     private void defragment(Call call) {
         defragmenting.accept(true);
         LOG.info("starting defragment");
-        DefragmentJob job = services.member().defragment();
+        DefragmentJob job = services.member().database().defragment();
         job.onSettled(() -> call.loop().execute(() -> {
             LOG.info("finished defragment");
             defragmenting.accept(false);
@@ -204,6 +204,7 @@ public final class MaintenanceService {
         if (!services.administers(call)) return;
         inTurn(call, end -> {
             boolean taken = services.member()
+                    .database()
                     .checkpoint(held -> offload.run(call.loop().elsewhere(() -> {
                         try {
                             answerHash(call, held);
@@ -261,7 +262,7 @@ public final class MaintenanceService {
                 call,
                 end -> offload.run(call.loop().elsewhere(() -> {
                     try {
-                        HashAnswer answer = services.member().hash(request.getRevision(), call::wanted);
+                        HashAnswer answer = services.member().database().hash(request.getRevision(), call::wanted);
                         if (answer != null) call.loop().execute(() -> answerHashKv(call, answer));
                     } finally {
                         end.run();
@@ -303,7 +304,7 @@ public final class MaintenanceService {
                     "transferee-member-id",
                     target);
             long started = member.clock().nanoTime();
-            if (target != member.id()) member.transferLeadership(target);
+            if (target != member.id()) member.raft().transferLeadership(target);
             awaitLeader(call, target, leadership.leader(), started);
         }
     }
@@ -321,7 +322,7 @@ public final class MaintenanceService {
             call.loop()
                     .schedule(
                             () -> awaitLeader(call, target, before, startedNanos),
-                            member.setup().tickNanos());
+                            member.setup().timing().tickNanos());
         }
     }
 

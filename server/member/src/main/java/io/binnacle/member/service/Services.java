@@ -275,7 +275,7 @@ public final class Services {
      * Unauthenticated callers do not raise the alarm, since it blocks writes for everyone.
      */
     boolean hasRoom(Call call, long costBytes) {
-        if (member.quota().admits(costBytes)) return true;
+        if (member.database().quota().admits(costBytes)) return true;
         Identity who = identities.of(call);
         if (who == null || strangers.isOne(who)) {
             refuse(call, Refusal.NO_SPACE);

@@ -71,8 +71,9 @@ final class SnapshotCall implements CallReceiver {
 
     private void hold() {
         if (!services.administers(call)) return;
-        version = services.member().storageVersion().toString();
-        boolean taken = services.member().checkpoint(held -> call.loop().execute(() -> begin(held)));
+        version = services.member().database().storageVersion().toString();
+        boolean taken =
+                services.member().database().checkpoint(held -> call.loop().execute(() -> begin(held)));
         if (!taken) Services.refuse(call, Refusal.TOO_MANY_REQUESTS);
     }
 

@@ -74,7 +74,8 @@ class PeerAnswersTest {
         for (int put = 0; put < REVISION_ASKED; put++) {
             propose(Kind.PUT, new Put(LEASED, Bytes.utf8("v"), LEASE, false, false, false).encoded());
         }
-        sim.run(() -> member.storageVersion().minor() == 7 && member.leases().primary());
+        sim.run(() -> member.database().storageVersion().minor() == 7
+                && member.leases().primary());
         self = member.membership().members().getFirst();
     }
 

@@ -29,7 +29,7 @@ class ClosedMemberTest {
     private static void assertRefused(LocalMember member) {
         assertTimeoutPreemptively(
                 Duration.ofSeconds(20),
-                () -> assertThatThrownBy(() -> member.hash(0))
+                () -> assertThatThrownBy(() -> member.database().hash(0))
                         .isInstanceOf(MemberClosed.class)
                         .hasMessage("the member is closed"));
     }

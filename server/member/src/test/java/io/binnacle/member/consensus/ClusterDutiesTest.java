@@ -133,8 +133,11 @@ class ClusterDutiesTest {
         group.until(
                 "storage " + version,
                 () -> group.running().stream()
-                        .allMatch(node ->
-                                node.member().storageVersion().toString().equals(version)));
+                        .allMatch(node -> node.member()
+                                .database()
+                                .storageVersion()
+                                .toString()
+                                .equals(version)));
     }
 
     private SimGroup.Node follower() {
@@ -279,7 +282,7 @@ class ClusterDutiesTest {
         awaitVersion("3.6.0");
         group.pass(10_000);
 
-        assertThat(slow.member().storageVersion()).hasToString("3.7.0");
+        assertThat(slow.member().database().storageVersion()).hasToString("3.7.0");
         slow.stallCommits(false);
         awaitStorage("3.6.0");
     }
@@ -304,9 +307,9 @@ class ClusterDutiesTest {
         ends.start();
         group.until(
                 "the storage version falls",
-                () -> ends.member().storageVersion().toString().equals("3.6.0"));
+                () -> ends.member().database().storageVersion().toString().equals("3.6.0"));
 
-        assertThat(WalReading.validSnapshots(ends.disk, ends.setup.walDir())
+        assertThat(WalReading.validSnapshots(ends.disk, ends.setup.log().walDir())
                         .getLast()
                         .index())
                 .isGreaterThanOrEqualTo(lowered);

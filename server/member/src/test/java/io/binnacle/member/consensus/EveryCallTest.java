@@ -170,12 +170,13 @@ class EveryCallTest {
                                 .toByteArray());
             case 5 -> {
                 Member self = group.describe(node);
-                member.proposeConfChange(
-                        ConfChangeType.UPDATE_NODE,
-                        self.id(),
-                        new Member(self.id(), self.peerUrls(), false, "", List.of()).toJson(),
-                        member.clock().nanoTime() + TimeUnit.SECONDS.toNanos(5 + group.random.nextInt(20)),
-                        _ -> call.answers++);
+                member.raft()
+                        .proposeConfChange(
+                                ConfChangeType.UPDATE_NODE,
+                                self.id(),
+                                new Member(self.id(), self.peerUrls(), false, "", List.of()).toJson(),
+                                member.clock().nanoTime() + TimeUnit.SECONDS.toNanos(5 + group.random.nextInt(20)),
+                                _ -> call.answers++);
             }
             default -> member.readBarrier(call);
         }

@@ -143,7 +143,7 @@ class ExpiredLeaseTest {
 
         assertThat(replies).containsExactly(new Reply.Refused<>(Refusal.TIMEOUT));
         assertThat(time.nanos() - expiredNanos)
-                .isGreaterThanOrEqualTo(member.setup().requestTimeoutNanos());
+                .isGreaterThanOrEqualTo(member.setup().timing().requestTimeoutNanos());
         life.stop();
     }
 

@@ -119,7 +119,7 @@ class GroupTest {
 
             assertThat(group.time.nanos() - beganNanos)
                     .as("seed %d, round %d", seed, round)
-                    .isLessThan(away.setup.requestTimeoutNanos() / 2);
+                    .isLessThan(away.setup.timing().requestTimeoutNanos() / 2);
         }
         assertThat(group.network.snapshots()).isGreaterThan(10);
     }
@@ -141,7 +141,9 @@ class GroupTest {
         long beganNanos = group.time.nanos();
         group.until("ready", starts.member()::isReady);
 
-        assertThat(group.time.nanos() - beganNanos).as("seed %d", seed).isLessThan(starts.setup.electionNanos());
+        assertThat(group.time.nanos() - beganNanos)
+                .as("seed %d", seed)
+                .isLessThan(starts.setup.timing().electionNanos());
     }
 
     @Test
@@ -350,7 +352,7 @@ class GroupTest {
         SimGroup.Node leader = group.awaitLeader();
         SimGroup.Node next = follower();
 
-        leader.member().transferLeadership(next.member().id());
+        leader.member().raft().transferLeadership(next.member().id());
         group.until("it leads", () -> next.member().consensus().leadership().local());
 
         putEach(9);
@@ -385,29 +387,23 @@ class GroupTest {
 
     static MemberSetup limited(MemberSetup from, long snapshotCount, long catchupEntries, long logBytesMax) {
         return new MemberSetup(
-                from.name(),
-                from.dataDir(),
-                from.walDir(),
-                from.initialCluster(),
-                from.initialClusterToken(),
-                from.joinsExisting(),
-                from.advertisePeerUrls(),
-                from.advertiseClientUrls(),
-                from.tickNanos(),
-                from.electionTicks(),
-                from.preVote(),
-                from.tickAdvance(),
-                from.requestTimeoutNanos(),
-                snapshotCount,
-                catchupEntries,
-                from.snapshotsMax(),
-                from.walsMax(),
-                from.quotaBytes(),
-                from.compactionBatch(),
-                from.compactionPauseNanos(),
-                from.learnersMax(),
-                false,
-                logBytesMax);
+                from.attributes(),
+                new MemberSetup.Cluster(
+                        from.cluster().advertisePeerUrls(),
+                        from.cluster().initialCluster(),
+                        from.cluster().initialClusterToken(),
+                        from.cluster().joinsExisting(),
+                        from.cluster().learnersMax(),
+                        false),
+                from.timing(),
+                new MemberSetup.Log(
+                        from.log().walDir(),
+                        snapshotCount,
+                        from.log().snapshotsMax(),
+                        catchupEntries,
+                        from.log().walsMax(),
+                        logBytesMax),
+                from.storage());
     }
 
     private SimGroup.Node follower(SimGroup.Node... butNot) {

@@ -48,7 +48,12 @@ class LatecomerTest {
                 log,
                 new Random(1),
                 RaftLogger.SILENT);
-        kept = new KeptLog(raft, log, new SimClock(time, 0), SimGroup.setup("m1", List.of("m1"), false), BYTES_MIN);
+        kept = new KeptLog(
+                raft,
+                log,
+                new SimClock(time, 0),
+                SimGroup.setup("m1", List.of("m1"), false).log(),
+                BYTES_MIN);
         raft.campaign();
         settle();
     }

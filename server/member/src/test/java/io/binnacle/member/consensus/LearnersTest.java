@@ -107,7 +107,7 @@ class LearnersTest {
             SimGroup.Put put = node.put("k", "v");
             old.until("it is written", put::done);
             old.pass(1000); // snapshots are taken
-            node.member().onApply(() -> {
+            node.member().applying().onApply(() -> {
                 node.member().backend().put(Bucket.MEMBERS, Bytes.utf8(Member.hex(ID)), record);
                 node.member().backend().maintained();
             });
@@ -126,28 +126,16 @@ class LearnersTest {
 
     private static MemberSetup forced(MemberSetup from) {
         return new MemberSetup(
-                from.name(),
-                from.dataDir(),
-                from.walDir(),
-                from.initialCluster(),
-                from.initialClusterToken(),
-                from.joinsExisting(),
-                from.advertisePeerUrls(),
-                from.advertiseClientUrls(),
-                from.tickNanos(),
-                from.electionTicks(),
-                from.preVote(),
-                from.tickAdvance(),
-                from.requestTimeoutNanos(),
-                from.snapshotCount(),
-                from.catchupEntries(),
-                from.snapshotsMax(),
-                from.walsMax(),
-                from.quotaBytes(),
-                from.compactionBatch(),
-                from.compactionPauseNanos(),
-                from.learnersMax(),
-                true,
-                from.logBytesMax());
+                from.attributes(),
+                new MemberSetup.Cluster(
+                        from.cluster().advertisePeerUrls(),
+                        from.cluster().initialCluster(),
+                        from.cluster().initialClusterToken(),
+                        from.cluster().joinsExisting(),
+                        from.cluster().learnersMax(),
+                        true),
+                from.timing(),
+                from.log(),
+                from.storage());
     }
 }

@@ -125,6 +125,7 @@ class MemberChangesTest {
         };
 
         survivor.member()
+                .raft()
                 .proposeConfChange(
                         ConfChangeType.REMOVE_NODE,
                         other.id(),
@@ -158,6 +159,7 @@ class MemberChangesTest {
     private void update(SimGroup.Node node, long patienceNanos) {
         Member self = group.describe(node);
         node.member()
+                .raft()
                 .proposeConfChange(
                         ConfChangeType.UPDATE_NODE,
                         self.id(),

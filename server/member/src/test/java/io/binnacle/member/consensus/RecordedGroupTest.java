@@ -164,29 +164,11 @@ class RecordedGroupTest {
     private LocalMember start(Path data, boolean forced) throws Exception {
         SimClock clock = new SimClock(time, 1_700_000_000_000L + time.nanos() / 1_000_000);
         MemberSetup setup = new MemberSetup(
-                "a",
-                data,
-                data.resolve("member/wal"),
-                Map.of(),
-                "etcd-cluster",
-                false,
-                List.of(),
-                List.of("http://127.0.0.1:12001"),
-                TimeUnit.MILLISECONDS.toNanos(100),
-                10,
-                true,
-                true,
-                TimeUnit.SECONDS.toNanos(7),
-                10_000,
-                5_000,
-                5,
-                5,
-                -1,
-                1000,
-                0,
-                1,
-                forced,
-                256L << 20);
+                new MemberSetup.Attributes("a", List.of("http://127.0.0.1:12001")),
+                new MemberSetup.Cluster(List.of(), Map.of(), "etcd-cluster", false, 1, forced),
+                new MemberSetup.Timing(TimeUnit.MILLISECONDS.toNanos(100), true, 10, true, TimeUnit.SECONDS.toNanos(7)),
+                new MemberSetup.Log(data.resolve("member/wal"), 10_000, 5, 5_000, 5, 256L << 20),
+                new MemberSetup.Storage(data, -1, 1000, 0));
         List<SimScheduler.Handle> handles = new ArrayList<>();
         BackendConfig backend = BackendConfig.defaults(
                         () -> handles.forEach(SimScheduler.Handle::wake),
@@ -210,7 +192,9 @@ class RecordedGroupTest {
                 .start();
         agents.clear();
         agents.addAll(List.of(
-                new AgentGroup("core", member.coreAgents()), member.backend().committer(), member.compactor()));
+                new AgentGroup("core", member.agents().onOneThread()),
+                member.backend().committer(),
+                member.agents().compactor()));
         for (Agent agent : agents) handles.add(scheduler.add(agent, clock));
         running.addAll(handles);
         member.publish();
@@ -221,7 +205,7 @@ class RecordedGroupTest {
         running.forEach(SimScheduler.Handle::remove);
         running.clear();
         for (Agent agent : agents) agent.onClose();
-        member.segmentPipeline().onClose();
+        member.agents().segmentPipeline().onClose();
         member.close();
     }
 }

@@ -144,8 +144,8 @@ final class SimGroup {
                     remote);
             LocalMember made = new MemberStart(setup, world).start();
             member = made;
-            made.onRemoved(() -> removed = true);
-            made.changeListener(new ApplyLoop.ChangeListener() {
+            made.agents().onRemoved(() -> removed = true);
+            made.agents().changeListener(new ApplyLoop.ChangeListener() {
                 @Override
                 public void changed(List<EventBatch> batches) {
                     // only replacements are counted
@@ -156,15 +156,19 @@ final class SimGroup {
                     replaced++;
                 }
             });
-            List<Agent> agentsOfCore = new ArrayList<>(made.coreAgents());
+            List<Agent> agentsOfCore = new ArrayList<>(made.agents().onOneThread());
             agentsOfCore.addAll(duties.apply(made));
             Agent together = new AgentGroup("core " + name, agentsOfCore);
-            agents = List.of(together, made.backend().committer(), made.compactor(), made.logFiles());
+            agents = List.of(
+                    together,
+                    made.backend().committer(),
+                    made.agents().compactor(),
+                    made.agents().logFiles());
             for (Agent agent : agents) handles.add(scheduler.add(agent, clock));
             core.target = handles.get(0);
             committer.target = handles.get(1);
-            made.wakeCompactorBy(handles.get(2));
-            made.segmentPipeline().wakenBy(handles.get(3));
+            made.agents().wakeCompactorBy(handles.get(2));
+            made.agents().segmentPipeline().wakenBy(handles.get(3));
             made.publish();
         }
 
@@ -317,7 +321,7 @@ final class SimGroup {
     /** Changes the membership through a member and waits for the outcome. */
     Outcome change(Node through, ConfChangeType type, long id, @Nullable Bytes context) {
         List<Outcome> outcomes = new ArrayList<>();
-        through.member().proposeConfChange(type, id, context, Long.MAX_VALUE, outcomes::add);
+        through.member().raft().proposeConfChange(type, id, context, Long.MAX_VALUE, outcomes::add);
         until("change of the membership", () -> !outcomes.isEmpty());
         return outcomes.getFirst();
     }
@@ -351,29 +355,11 @@ final class SimGroup {
         Map<String, List<String>> cluster = new TreeMap<>();
         for (String each : names) cluster.put(each, List.of(url(each)));
         return new MemberSetup(
-                name,
-                DATA,
-                DATA.resolve("member/wal"),
-                cluster,
-                "etcd-cluster",
-                joins,
-                List.of(url(name)),
-                List.of("http://127.0.0.1:2379"),
-                TimeUnit.MILLISECONDS.toNanos(100),
-                10,
-                true,
-                true,
-                TimeUnit.SECONDS.toNanos(7),
-                50,
-                20,
-                2,
-                2,
-                -1,
-                1000,
-                0,
-                1,
-                false,
-                256L << 20);
+                new MemberSetup.Attributes(name, List.of("http://127.0.0.1:2379")),
+                new MemberSetup.Cluster(List.of(url(name)), cluster, "etcd-cluster", joins, 1, false),
+                new MemberSetup.Timing(TimeUnit.MILLISECONDS.toNanos(100), true, 10, true, TimeUnit.SECONDS.toNanos(7)),
+                new MemberSetup.Log(DATA.resolve("member/wal"), 50, 2, 20, 2, 256L << 20),
+                new MemberSetup.Storage(DATA, -1, 1000, 0));
     }
 
     /** Creates and starts founding members with these names. */

@@ -47,29 +47,11 @@ public final class SimMember {
     public static MemberSetup setup(long snapshotCount, long quotaBytes) {
         List<String> peers = List.of(PEER_URL);
         return new MemberSetup(
-                "m1",
-                DATA,
-                DATA.resolve("member/wal"),
-                Map.of("m1", peers),
-                "etcd-cluster",
-                false,
-                peers,
-                List.of("http://127.0.0.1:12001"),
-                TimeUnit.MILLISECONDS.toNanos(100),
-                10,
-                true,
-                true,
-                TimeUnit.SECONDS.toNanos(7),
-                snapshotCount,
-                5,
-                2,
-                2,
-                quotaBytes,
-                1000,
-                0,
-                1,
-                false,
-                256L << 20);
+                new MemberSetup.Attributes("m1", List.of("http://127.0.0.1:12001")),
+                new MemberSetup.Cluster(peers, Map.of("m1", peers), "etcd-cluster", false, 1, false),
+                new MemberSetup.Timing(TimeUnit.MILLISECONDS.toNanos(100), true, 10, true, TimeUnit.SECONDS.toNanos(7)),
+                new MemberSetup.Log(DATA.resolve("member/wal"), snapshotCount, 2, 5, 2, 256L << 20),
+                new MemberSetup.Storage(DATA, quotaBytes, 1000, 0));
     }
 
     /** Starts the member and lets it run until it has published itself. */
@@ -100,8 +82,11 @@ public final class SimMember {
                 RemoteCluster.NONE);
         LocalMember made = new MemberStart(setup, world).start();
         member = made;
-        agents.addAll(made.coreAgents());
-        agents.addAll(List.of(made.backend().committer(), made.compactor(), made.logFiles()));
+        agents.addAll(made.agents().onOneThread());
+        agents.addAll(List.of(
+                made.backend().committer(),
+                made.agents().compactor(),
+                made.agents().logFiles()));
         return made;
     }
 

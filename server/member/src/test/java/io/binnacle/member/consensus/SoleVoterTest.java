@@ -40,7 +40,7 @@ class SoleVoterTest {
         // The member appends its own removal while still leader, as happens when the other member cannot take over in
         // time.
         old.execute(() -> old.raft().proposeConfChange(new ConfChange(77, true, ConfChangeType.REMOVE_NODE, id, null)));
-        leaves.member().wakeCore();
+        leaves.member().agents().wakeCore();
         group.until("its removal is in the log", () -> old.raft().lastIndex() > last);
         SimGroup.Put put = leaves.put("k", "new");
         group.until(
@@ -80,7 +80,7 @@ class SoleVoterTest {
         assertThat(alone.read("k").done).as("with a learner beside it").isTrue();
 
         Bytes promotion = Bytes.utf8("{\"id\":" + id + ",\"peerURLs\":null,\"isPromote\":true}");
-        alone.member().proposeConfChange(ConfChangeType.ADD_NODE, id, promotion, Long.MAX_VALUE, outcome -> {});
+        alone.member().raft().proposeConfChange(ConfChangeType.ADD_NODE, id, promotion, Long.MAX_VALUE, outcome -> {});
         withoutApply(
                 alone, "the other has a vote", () -> !group.describe(joined).learner());
         SimGroup.Put put = joined.put("k", "new");
@@ -96,7 +96,7 @@ class SoleVoterTest {
     /** Runs everything except one member's apply loop, and leaves that member's core stalled. */
     private void withoutApply(SimGroup.Node node, String what, BooleanSupplier done) {
         node.handles.getFirst().stall(true);
-        List<Agent> agents = node.member().coreAgents();
+        List<Agent> agents = node.member().agents().onOneThread();
         group.until(what, () -> {
             try {
                 agents.get(0).doWork();

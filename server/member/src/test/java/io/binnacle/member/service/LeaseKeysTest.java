@@ -108,7 +108,7 @@ class LeaseKeysTest {
                         .body()
                         .asByteBuffer())
                 .getToken();
-        sim.run(member::isCaughtUp);
+        sim.run(member.applying()::isCaughtUp);
         propose(
                 Kind.PUT,
                 PutRequest.newBuilder()
@@ -116,7 +116,7 @@ class LeaseKeysTest {
                         .setLease(7)
                         .build(),
                 new Identity("root", member.published().auth().revision()));
-        sim.run(() -> !member.isCaughtUp()); // committed but not yet applied
+        sim.run(() -> !member.applying().isCaughtUp()); // committed but not yet applied
 
         FakeExchange exchange = new FakeExchange(
                 "POST",

@@ -1,0 +1,77 @@
+package io.binnacle.member.consensus;
+
+import io.binnacle.member.apply.Member;
+import io.binnacle.raft.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What the consensus agent publishes about leadership. Only that agent updates it; any thread may read it. */
+final class LeaderView {
+
+    private static final Logger LOG = LoggerFactory.getLogger("raft"); // same logger as the Raft core
+
+    private final long self;
+    private final List<Consumer<Leadership>> listeners = new ArrayList<>();
+    private volatile Leadership leadership = Leadership.NONE;
+
+    /**
+     * The applied index from which the local state includes every write acknowledged by any member;
+     * {@link Long#MAX_VALUE} if that requires a quorum check.
+     */
+    private volatile long localReadsFrom = Long.MAX_VALUE;
+
+    private volatile long leaderChanges;
+
+    LeaderView(long self) {
+        this.self = self;
+    }
+
+    /** Adds a listener, which runs on the consensus agent. Call before that agent runs. */
+    void listen(Consumer<Leadership> listener) {
+        listeners.add(listener);
+    }
+
+    Leadership leadership() {
+        return leadership;
+    }
+
+    long leaderChanges() {
+        return leaderChanges;
+    }
+
+    long localReadsFrom() {
+        return localReadsFrom;
+    }
+
+    /** Makes a sole voter's local reads wait until this index is applied. */
+    void deferLocalReads(long index) {
+        if (leadership.leadsAlone()) localReadsFrom = index;
+    }
+
+    /** Publishes a changed leadership; {@code committed} is the core's commit index. */
+    void publish(Leadership now, long committed) {
+        Leadership before = leadership;
+        if (!now.leadsAlone()) {
+            localReadsFrom = Long.MAX_VALUE;
+        } else if (!before.leadsAlone()) {
+            localReadsFrom = committed; // others may already have applied it and responded
+        }
+        if (now.leader() != before.leader()) {
+            if (before.leader() != NodeId.NONE) log("lost", before.leader(), now.term());
+            if (now.leader() != NodeId.NONE) {
+                long seen = leaderChanges + 1; // there is only one writer
+                leaderChanges = seen;
+                log("elected", now.leader(), now.term());
+            }
+        }
+        leadership = now;
+        for (Consumer<Leadership> listener : listeners) listener.accept(now);
+    }
+
+    private void log(String what, long leader, long term) {
+        LOG.info("raft.node: {} {} leader {} at term {}", Member.hex(self), what, Member.hex(leader), term);
+    }
+}

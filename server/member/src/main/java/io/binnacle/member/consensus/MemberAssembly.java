@@ -1,0 +1,263 @@
+package io.binnacle.member.consensus;
+
+import io.binnacle.api.raftpb.Entry;
+import io.binnacle.api.raftpb.HardState;
+import io.binnacle.backend.Backend;
+import io.binnacle.base.Check;
+import io.binnacle.io.Clock;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.apply.MemberCounts;
+import io.binnacle.member.apply.Membership;
+import io.binnacle.member.apply.Quota;
+import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.apply.SlowRequests;
+import io.binnacle.mvcc.StoredKeys;
+import io.binnacle.raft.MemoryStorage;
+import io.binnacle.raft.Peer;
+import io.binnacle.raft.RaftConfig;
+import io.binnacle.raft.RaftLimits;
+import io.binnacle.raft.RaftOptions;
+import io.binnacle.raft.Snapshot;
+import io.binnacle.raft.SnapshotMeta;
+import io.binnacle.raft.core.RaftNode;
+import io.binnacle.wal.SnapFiles;
+import io.binnacle.wal.WalContents;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Builds a member's state and agents from its open database and log. Each instance is used once. */
+final class MemberAssembly {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MemberAssembly.class);
+
+    private final MemberSetup setup;
+    private final MemberWorld world;
+    private final DataDirectory directory;
+    private final Backend backend;
+    private final OpenLog log;
+    private final Clock clock;
+    private final MemberCounts counts = new MemberCounts();
+    private final SlowRequests slow = new SlowRequests(counts);
+    private final PendingCalls pending = new PendingCalls();
+    private final RequestEnds ends;
+    private final Quota quota;
+    private final SnapFiles snapFiles;
+    private final LogWriter logWriter;
+    private final SnapshotInstall install;
+    private final SelfRemoval selfRemoval;
+
+    MemberAssembly(MemberSetup setup, MemberWorld world, DataDirectory directory, Backend backend, OpenLog log) {
+        this.setup = setup;
+        this.world = world;
+        this.directory = directory;
+        this.backend = backend;
+        this.log = log;
+        this.clock = world.clock();
+        this.ends = new RequestEnds(counts, slow, setup.timing().requestTimeoutNanos());
+        this.quota = new Quota(backend, setup.storage().quotaBytes());
+        this.snapFiles = new SnapFiles(world.disk(), directory.snap());
+        this.logWriter = new LogWriter(
+                log.wal(),
+                snapFiles,
+                log.at().index(),
+                counts,
+                clock,
+                world.limits().logBatches());
+        this.install = new SnapshotInstall(backend, directory, setup, world, counts);
+        this.selfRemoval = new SelfRemoval(log.memberId(), clock);
+    }
+
+    LocalMember assemble() throws IOException {
+        Replica replica = restoreReplica();
+        Membership.State members = replica.membership().state();
+        Fetching fetching = new Fetching(logWriter);
+        MemoryStorage memory = storage(members, fetching);
+        ApplyLoop.Position from = startPosition(memory, members);
+        StateMachine.Rules rules = new StateMachine.Rules(quota, setup.cluster().learnersMax());
+        ApplyLoop apply = new ApplyLoop(
+                backend, replica, from, rules, install, new Replies(backend, pending, ends, clock), clock);
+        Snapshots snapshots = new Snapshots(
+                backend,
+                logWriter,
+                world.coreWaker(),
+                setup.log().snapshotCount(),
+                log.at().index());
+        if (isLeavingItsRelease(members, backend)) snapshots.force();
+
+        RaftNode raft = raftNode(memory, from.index());
+        Transport transport = world.transports().open(log.memberId(), log.clusterId());
+        Consensus consensus = consensus(raft, memory, apply, transport);
+        fetching.consensus = consensus;
+        MemberParts parts = parts(apply, consensus, snapshots, transport);
+        LocalMember member = new LocalMember(log.memberId(), log.clusterId(), setup, parts, world.coreWaker());
+        if (!log.founded()) campaignAtOnce(raft); // a bootstrapping member must first apply its own addition
+        return member;
+    }
+
+    private Replica restoreReplica() throws IOException {
+        StoredKeys keys =
+                StoredKeys.read(backend, world.readAhead(), world.limits().store());
+        Replica replica = Replica.restore(backend, setup, keys, counts);
+        LostPromotions.makeGood(
+                replica.membership(), backend, log.at(), log.wal().contents().entries());
+        if (backend.appliedIndex() == 0) backend.entryApplied(0, 0);
+        LOG.atInfo().addKeyValue("current-rev", replica.store().revision()).log("kvstore restored");
+        return replica;
+    }
+
+    /** Skips the entries that are already in the database, up to the log's commit index. */
+    private ApplyLoop.Position startPosition(MemoryStorage memory, Membership.State members) {
+        long commit = memory.initialState().hardState().commit();
+        long applied = Math.max(log.at().index(), Math.min(backend.consistentIndex(), commit));
+        return new ApplyLoop.Position(applied, applied == 0 ? 0 : memory.term(applied), members);
+    }
+
+    private RaftNode raftNode(MemoryStorage memory, long applied) {
+        RaftConfig config = new RaftConfig(
+                log.memberId(),
+                applied,
+                setup.timing().electionTicks(),
+                1,
+                RaftLimits.etcd(),
+                RaftOptions.production(setup.timing().preVote()));
+        RaftNode raft = new RaftNode(config, memory, world.random(), world.raftLogger());
+        if (log.founded()) {
+            raft.bootstrap(log.founders().stream()
+                    .map(each -> new Peer(each.id(), each.toJson()))
+                    .toList());
+        }
+        return raft;
+    }
+
+    private Consensus consensus(RaftNode raft, MemoryStorage memory, ApplyLoop apply, Transport transport) {
+        PeerInbox fromPeers = new PeerInbox(
+                log.memberId(),
+                id -> apply.published().membership().removed().contains(id),
+                world.coreWaker(),
+                selfRemoval::refused,
+                install);
+        transport.connect(fromPeers);
+        Peers peers = new Peers(
+                log.memberId(), transport, knownMembers(apply.published().membership()));
+        return new Consensus(
+                raft,
+                memory,
+                logWriter,
+                apply,
+                pending,
+                fromPeers,
+                peers,
+                transport,
+                clock,
+                world.coreWaker(),
+                setup,
+                ends,
+                world.limits());
+    }
+
+    private List<Member> knownMembers(Membership.State stored) {
+        List<Member> known = new ArrayList<>(log.known());
+        known.addAll(log.founders());
+        known.addAll(
+                stored.members().isEmpty()
+                        ? StartState.named(log.wal().contents().entries())
+                        : stored.members());
+        return known;
+    }
+
+    private MemberParts parts(ApplyLoop apply, Consensus consensus, Snapshots snapshots, Transport transport) {
+        LogPurge purge = new LogPurge(
+                clock,
+                directory.wal(),
+                world.disk(),
+                snapFiles,
+                setup.log().snapshotsMax(),
+                setup.log().walsMax());
+        return new MemberParts(
+                clock,
+                backend,
+                quota,
+                apply,
+                logWriter,
+                consensus,
+                snapshots,
+                transport,
+                selfRemoval,
+                new ReplicaCompactor(apply, clock, world.coreWaker()),
+                log.wal().pipeline(),
+                purge,
+                counts,
+                slow,
+                install);
+    }
+
+    /**
+     * Whether the directory is being downgraded. The member may have stopped before writing the snapshot that the older
+     * release needs.
+     */
+    private static boolean isLeavingItsRelease(Membership.State members, Backend backend) {
+        SemVer stored = StorageVersion.of(backend);
+        return stored != null
+                && members.clusterVersion() != null
+                && members.clusterVersion().isBelow(stored);
+    }
+
+    private MemoryStorage storage(Membership.State members, Fetching fetching) throws IOException {
+        WalContents contents = log.wal().contents();
+        MemoryStorage storage = new MemoryStorage(Integer.MAX_VALUE, setup.log().logBytesMax(), fetching);
+        HardState saved = contents.state();
+        List<Entry> entries = contents.entries();
+        long commit = saved == null ? 0 : saved.commit();
+        if (setup.cluster().forceNewCluster() && !log.founded()) {
+            ForcedCluster forced =
+                    ForcedCluster.of(log.memberId(), log.clusterId(), log.at(), contents, backend.consistentIndex());
+            log.wal().append(null, forced.added());
+            log.wal().flush();
+            entries = forced.entries();
+            commit = forced.commit();
+        }
+        SnapshotMeta meta = new SnapshotMeta(
+                StartState.confStateOf(members), log.at().index(), log.at().term());
+        storage.applySnapshot(new Snapshot(meta, null));
+        storage.append(LogWriter.entriesOf(entries));
+        // Entries in the database are committed even if the log does not say so, because a commit index update alone is
+        // not synced. Without this, a leader that needs a follower to confirm the commit could not send that follower a
+        // snapshot, as the database would be ahead of any index the snapshot may use.
+        long held = backend.consistentIndex();
+        if (held > commit && held <= storage.lastIndex() && storage.term(held) == backend.consistentTerm()) {
+            commit = held;
+            // Persisted with the next sync; a snapshot above the log's commit index would be ignored.
+            if (saved != null) log.wal().append(new HardState(saved.term(), saved.vote(), commit), List.of());
+        }
+        if (saved != null) storage.setHardState(new io.binnacle.raft.HardState(saved.term(), saved.vote(), commit));
+        return storage;
+    }
+
+    /** A sole voter need not wait for an election timeout. */
+    private static void campaignAtOnce(RaftNode raft) {
+        List<Long> voters = raft.confState().voters();
+        if (voters.size() == 1 && voters.getFirst() == raft.id()) raft.campaign();
+    }
+
+    /** Reads entries back through the log writer. If a read cannot be queued, the core retries. */
+    private static final class Fetching implements MemoryStorage.Fetcher {
+        private final LogWriter logWriter;
+        private @Nullable Consensus consensus;
+
+        Fetching(LogWriter logWriter) {
+            this.logWriter = logWriter;
+        }
+
+        @Override
+        public void fetch(long low, long high, long maxBytes) {
+            Consensus to = Check.present(consensus);
+            if (!logWriter.offer(new LogWriter.ReadTask(low, high, maxBytes, entries -> to.fetched(low, entries)))) {
+                to.notFetched(low);
+            }
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package io.binnacle.member.consensus;
+
+import io.binnacle.backend.DefragmentJob;
+import io.binnacle.base.Check;
+import io.binnacle.io.Offload;
+import io.binnacle.member.apply.Quota;
+import io.binnacle.member.apply.SemVer;
+import io.binnacle.mvcc.HashAnswer;
+import io.binnacle.mvcc.MvccStore;
+import java.nio.file.Path;
+import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Operations on a member's database as a whole: hashes, checkpoints, size and format. Thread-safe. */
+public final class MemberDatabase {
+
+    /** The share of the database's checkpoint limit available to clients; the rest is reserved for the member. */
+    private static final int CLIENT_CHECKPOINTS_MAX = 32;
+
+    private final MemberParts parts;
+    private final Path file;
+    private final ApplyAccess applying;
+    private final Supplier<Published> hold;
+    private final Semaphore clientCheckpoints = new Semaphore(CLIENT_CHECKPOINTS_MAX);
+
+    MemberDatabase(MemberParts parts, Path file, ApplyAccess applying, Supplier<Published> hold) {
+        this.parts = parts;
+        this.file = file;
+        this.applying = applying;
+        this.hold = hold;
+    }
+
+    /** The database size quota. */
+    public Quota quota() {
+        return parts.quota();
+    }
+
+    /** Starts shrinking the database as far as possible. The member keeps serving in the meantime. */
+    public DefragmentJob defragment() {
+        return Defragmentation.begin(parts.backend(), file, parts.clock());
+    }
+
+    /** The storage version in the latest published state. As in etcd, {@code 3.5.0} if none is recorded. */
+    public SemVer storageVersion() {
+        Published now = hold.get();
+        try {
+            SemVer version = StorageVersion.of(now.kv().backend());
+            return version == null ? new SemVer(3, 5, 0) : version;
+        } finally {
+            now.kv().release();
+        }
+    }
+
+    /**
+     * Hashes the keys at a revision, 0 meaning the latest. Scans the whole store, so do not call from an agent or event
+     * loop.
+     */
+    public HashAnswer hash(long revision) {
+        return Check.present(hash(revision, () -> true));
+    }
+
+    /** Cancellable variant: polls {@code wanted} every few milliseconds and returns null once it is false. */
+    public @Nullable HashAnswer hash(long revision, BooleanSupplier wanted) {
+        long began = parts.clock().nanoTime();
+        Published now = hold.get();
+        try {
+            return store().hash(now.kv(), revision, () -> {
+                Offload.pause();
+                return wanted.getAsBoolean();
+            });
+        } finally {
+            now.kv().release();
+            parts.counts().keyHashes.observeNanos(parts.clock().nanoTime() - began);
+        }
+    }
+
+    /**
+     * Takes a database checkpoint for a client and calls back when it has settled; the client must close it. At most
+     * {@value #CLIENT_CHECKPOINTS_MAX} can be open at a time, since each pins pages of the file.
+     *
+     * @return false if too many are open or the queue is full, in which case the callback is not invoked
+     */
+    public boolean checkpoint(Consumer<ClientCheckpoint> then) {
+        if (!clientCheckpoints.tryAcquire()) return false;
+        boolean taken = applying.onApply(() -> {
+            ClientCheckpoint checkpoint =
+                    new ClientCheckpoint(parts.backend().checkpoint(), store().revision(), clientCheckpoints);
+            checkpoint.whenSettled(() -> then.accept(checkpoint));
+        });
+        if (!taken) clientCheckpoints.release();
+        return taken;
+    }
+
+    private MvccStore store() {
+        return parts.apply().published().replica().store();
+    }
+}

@@ -1,0 +1,109 @@
+package io.binnacle.member.consensus;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.io.Waker;
+import io.binnacle.member.apply.Completion;
+import io.binnacle.member.apply.Outcome;
+import io.binnacle.member.apply.Refusal;
+import io.binnacle.raft.confchange.ConfChange;
+import io.binnacle.raft.confchange.ConfChangeType;
+import io.binnacle.raft.core.Status;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Leadership, membership changes and the state of the other members, as seen by Raft. Thread-safe. */
+public final class RaftControl {
+
+    private final Consensus consensus;
+    private final Proposals proposals;
+    private final Transport transport;
+    private final Waker waker;
+
+    RaftControl(Consensus consensus, Proposals proposals, Transport transport, Waker waker) {
+        this.consensus = consensus;
+        this.proposals = proposals;
+        this.transport = transport;
+        this.waker = waker;
+    }
+
+    /**
+     * Proposes a membership change under a new request id. The change is queued while there is no leader or an earlier
+     * change is unapplied; once it is accepted, the normal request timeout applies. The outcome is reported after this
+     * member has applied the change and its core has put it into effect.
+     *
+     * @param nodeId the affected member
+     * @param context the member's description for the entry, null for a removal
+     * @param deadlineNanos deadline on the monotonic clock; {@link Long#MAX_VALUE} for none
+     * @param then called once, on this thread or any agent's
+     */
+    public void proposeConfChange(
+            ConfChangeType type, long nodeId, @Nullable Bytes context, long deadlineNanos, Completion then) {
+        ConfChange change = new ConfChange(proposals.nextId(), true, type, nodeId, context);
+        Proposal proposal = new Proposal(change.id(), Bytes.EMPTY, deadlineNanos, then);
+        if (consensus.propose(proposal, change)) {
+            waker.wake();
+        } else {
+            then.complete(new Outcome.Refused(Refusal.TOO_MANY_REQUESTS));
+        }
+    }
+
+    /**
+     * Asks the leader, local or remote, to transfer leadership to a voter. Check {@link Consensus#leadership} for the
+     * result.
+     */
+    public void transferLeadership(long to) {
+        if (consensus.execute(() -> consensus.raft().transferLeader(to))) waker.wake();
+    }
+
+    /** Reports each member's match index, keyed by id; empty on a non-leader. Calls back on an agent's thread. */
+    public void matches(Consumer<Map<Long, Long>> then) {
+        status(status -> {
+            Map<Long, Long> matches = new HashMap<>();
+            if (status != null) status.members().forEach(member -> matches.put(member.id(), member.match()));
+            then.accept(matches);
+        });
+    }
+
+    /**
+     * Reports the Raft status for operators, or null if the consensus inbox is full. Calls back on an agent's thread.
+     */
+    public void status(Consumer<@Nullable Status> then) {
+        boolean taken = consensus.execute(() -> then.accept(consensus.raft().status()));
+        if (taken) {
+            waker.wake();
+        } else {
+            then.accept(null);
+        }
+    }
+
+    /**
+     * The monotonic time since which a member has been continuously reachable; {@link Transport#INACTIVE} if it is
+     * unreachable.
+     */
+    public long activeSince(long memberId) {
+        return transport.activeSince(memberId);
+    }
+
+    /**
+     * Whether this member is the leader and its agents have not stalled, so it would have noticed being deposed. After
+     * a stall, only a linearizable read can confirm leadership, and one is started automatically.
+     */
+    public boolean leadsSurely() {
+        return consensus.leadsSurely();
+    }
+
+    /**
+     * Adds a listener for every leadership change. It runs on an agent's thread and must not block. Call before the
+     * agents run.
+     */
+    public void onLeadership(Consumer<Leadership> listener) {
+        consensus.onLeadership(listener);
+    }
+
+    /** Closes the connections to other members. Later messages to them are dropped. */
+    public void leaveOthers() {
+        transport.removeAll();
+    }
+}
