@@ -49,19 +49,19 @@ public final class GoDuration {
                         "time: unknown unit " + GoQuote.quote(unit) + " in duration " + GoQuote.quote(text));
             }
             try {
-                nanos = Math.addExact(nanos, times(digits, factor));
+                nanos = Math.addExact(nanos, times(negative ? "-" + digits : digits, factor));
             } catch (ArithmeticException | NumberFormatException tooLong) {
                 throw malformed("invalid duration", text);
             }
             rest = rest.substring(end);
         }
-        return negative ? -nanos : nanos;
+        return nanos;
     }
 
     /** Avoids {@link BigDecimal} for integers, since its first use adds ten milliseconds or more to program startup. */
     private static long times(String digits, long factor) {
         if (digits.indexOf('.') < 0) return Math.multiplyExact(Long.parseLong(digits), factor);
-        return new BigDecimal(digits.startsWith(".") ? "0" + digits : digits)
+        return new BigDecimal(digits)
                 .multiply(BigDecimal.valueOf(factor))
                 .toBigInteger()
                 .longValueExact();
@@ -99,6 +99,7 @@ public final class GoDuration {
     /** Formats a duration, for example as {@code 1m0.5s}, {@code 1.366466ms} or {@code 0s}. */
     public static String format(long nanos) {
         if (nanos == 0) return "0s";
+        if (nanos == Long.MIN_VALUE) return "-2562047h47m16.854775808s"; // cannot be negated
         if (nanos < 0) return "-" + format(-nanos);
         if (nanos < 1_000) return nanos + "ns";
         if (nanos < 1_000_000) return decimal(nanos, 1_000) + "µs";

@@ -8,8 +8,20 @@ public final class GoNumbers {
     public static final class Malformed extends Exception {
         private static final long serialVersionUID = 1;
 
+        private final boolean outOfRange;
+
         Malformed(String message) {
+            this(message, false);
+        }
+
+        private Malformed(String message, boolean outOfRange) {
             super(message);
+            this.outOfRange = outOfRange;
+        }
+
+        /** Whether the text is a well-formed integer that does not fit its type. */
+        public boolean outOfRange() {
+            return outOfRange;
         }
     }
 
@@ -49,12 +61,13 @@ public final class GoNumbers {
         int radix = base == 0 ? 10 : base;
         String rest = digits;
         if (base == 0 && digits.length() > 1 && digits.charAt(0) == '0') {
-            radix = switch (Character.toLowerCase(digits.charAt(1))) {
+            char prefix = Character.toLowerCase(digits.charAt(1));
+            radix = switch (prefix) {
                 case 'x' -> 16;
                 case 'b' -> 2;
                 default -> 8;
             };
-            rest = digits.substring(Character.isDigit(digits.charAt(1)) || digits.charAt(1) == '_' ? 1 : 2);
+            rest = digits.substring(radix != 8 || prefix == 'o' ? 2 : 1);
         }
         if (base == 0 && underscoresMisplaced(digits)) throw invalid(function, whole);
         String plain = base == 0 ? rest.replace("_", "") : rest;
@@ -70,9 +83,9 @@ public final class GoNumbers {
         }
     }
 
-    /** Underscores are allowed only in prefixed numbers, between digits or between the prefix and a digit. */
+    /** Underscores are allowed only between digits or between the prefix and a digit. */
     private static boolean underscoresMisplaced(String digits) {
-        return digits.indexOf('_') >= 0 && (digits.contains("__") || digits.endsWith("_") || digits.charAt(0) != '0');
+        return digits.startsWith("_") || digits.contains("__") || digits.endsWith("_");
     }
 
     private static Malformed invalid(String function, String text) {
@@ -80,6 +93,6 @@ public final class GoNumbers {
     }
 
     private static Malformed outOfRange(String function, String text) {
-        return new Malformed("strconv." + function + ": parsing " + GoQuote.quote(text) + ": value out of range");
+        return new Malformed("strconv." + function + ": parsing " + GoQuote.quote(text) + ": value out of range", true);
     }
 }

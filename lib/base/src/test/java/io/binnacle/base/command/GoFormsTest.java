@@ -94,4 +94,25 @@ final class GoFormsTest {
                     .isEqualTo(nanos);
         }
     }
+
+    @Test
+    void underscoresNeedNoPrefixButOnlyBaseZeroTakesThem() throws Exception {
+        assertThat(GoNumbers.parseInt("1_000", 0)).isEqualTo(1000);
+        assertThatThrownBy(() -> GoNumbers.parseInt("1_000", 10)).hasMessageEndingWith("invalid syntax");
+    }
+
+    @Test
+    void anUnknownCharacterAfterALeadingZeroIsNotAPrefix() {
+        for (String text : new String[] {"0.5", "0e1", "0z7", "0_x7", "0_"}) {
+            assertThatThrownBy(() -> GoNumbers.parseInt(text, 0), text).hasMessageEndingWith("invalid syntax");
+        }
+    }
+
+    @Test
+    void theMostNegativeDurationIsReadAndWritten() throws Exception {
+        assertThat(GoDuration.format(Long.MIN_VALUE)).isEqualTo("-2562047h47m16.854775808s");
+        assertThat(GoDuration.parse("-2562047h47m16.854775808s")).isEqualTo(Long.MIN_VALUE);
+        assertThat(GoDuration.parse("-9223372036854775808ns")).isEqualTo(Long.MIN_VALUE);
+        assertThatThrownBy(() -> GoDuration.parse("9223372036854775808ns")).hasMessageContaining("invalid duration");
+    }
 }

@@ -2,10 +2,10 @@ package io.binnacle.etcd.config;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
+import io.binnacle.base.command.GoDuration;
+import io.binnacle.base.command.GoNumbers.Malformed;
 import io.binnacle.base.pem.CertifiedKey;
 import io.binnacle.base.pem.PemFile;
-import io.binnacle.etcd.flags.FlagValue;
-import io.binnacle.etcd.flags.GoNumbers;
 import io.binnacle.member.consensus.StartError;
 import io.binnacle.member.service.JwtKey;
 import io.binnacle.member.service.JwtTokens;
@@ -100,8 +100,8 @@ public final class AuthTokenFlag {
     private static long ttl(String word) throws StartError {
         if (word.isEmpty()) return JWT_TTL_NANOS;
         try {
-            return GoNumbers.durationNanos(word);
-        } catch (FlagValue.Invalid malformed) {
+            return GoDuration.parse(word);
+        } catch (Malformed malformed) {
             throw invalid("time: invalid duration \"" + word + "\"");
         }
     }

@@ -49,6 +49,11 @@ public record FeatureGates(Map<String, Boolean> set) {
         return new FeatureGates(Map.copyOf(set));
     }
 
+    /** Whether etcd has a gate of this name. */
+    static boolean isKnown(String gate) {
+        return gate.equals("AllAlpha") || gate.equals("AllBeta") || ALPHA.contains(gate) || BETA.contains(gate);
+    }
+
     /** Whether the gate is enabled, explicitly or by default. */
     public boolean isOn(String gate) {
         return set.getOrDefault(gate, BETA.contains(gate));

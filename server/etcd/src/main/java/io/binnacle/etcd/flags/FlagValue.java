@@ -1,5 +1,8 @@
 package io.binnacle.etcd.flags;
 
+import io.binnacle.base.command.GoDuration;
+import io.binnacle.base.command.GoNumbers;
+import io.binnacle.base.command.GoNumbers.Malformed;
 import io.binnacle.base.url.MemberUrl;
 import java.util.Arrays;
 import java.util.List;
@@ -13,51 +16,50 @@ public enum FlagValue {
     /** Any string. */
     TEXT {
         @Override
-        Object read(String word) {
+        Object parse(String word) {
             return word;
         }
     },
     /** 1 0 t f T F true false TRUE FALSE True False. */
     BOOL {
         @Override
-        Object read(String word) throws Invalid {
-            if (TRUE_WORDS.contains(word)) return true;
-            if (FALSE_WORDS.contains(word)) return false;
-            throw new Invalid("parse error");
+        Object parse(String word) throws Malformed {
+            return GoNumbers.parseBool(word);
         }
     },
     /** A signed 64-bit number. */
     INT {
         @Override
-        Object read(String word) throws Invalid {
-            return GoNumbers.signed(word);
+        Object parse(String word) throws Malformed {
+            return GoNumbers.parseInt(word, 0);
         }
     },
     /** An unsigned 64-bit integer, clamped to {@link Long#MAX_VALUE}. */
     UINT {
         @Override
-        Object read(String word) throws Invalid {
-            return GoNumbers.unsigned(word);
+        Object parse(String word) throws Malformed {
+            long value = GoNumbers.parseUint(word, 0);
+            return value < 0 ? Long.MAX_VALUE : value;
         }
     },
     /** An unsigned 32-bit integer, with its own error messages. */
     UINT32 {
         @Override
-        Object read(String word) throws Invalid {
-            return GoNumbers.unsigned32(word);
+        Object parse(String word) throws Malformed {
+            return GoNumbers.parseUint32(word, 0);
         }
     },
     /** A Go duration, in nanoseconds. */
     DURATION {
         @Override
-        Object read(String word) throws Invalid {
-            return GoNumbers.durationNanos(word);
+        Object parse(String word) throws Malformed {
+            return GoDuration.parse(word);
         }
     },
     /** A comma-separated list of URLs, sorted and deduplicated. */
     URLS {
         @Override
-        Object read(String word) throws Invalid {
+        Object parse(String word) throws Invalid {
             if (word.isEmpty()) return List.of();
             TreeSet<String> urls = new TreeSet<>();
             for (String url : word.split(",", -1)) urls.add(checkedUrl(url.strip()));
@@ -67,21 +69,21 @@ public enum FlagValue {
     /** A comma-separated list of strings, sorted and deduplicated. */
     TEXTS {
         @Override
-        Object read(String word) {
+        Object parse(String word) {
             return List.copyOf(new TreeSet<>(Arrays.asList(word.split(",", -1))));
         }
     },
     /** A comma-separated list of strings, in the order given. */
     WORDS {
         @Override
-        Object read(String word) {
+        Object parse(String word) {
             return List.of(word.split(",", -1));
         }
     },
     /** Either "new" or "existing". */
     CLUSTER_STATE {
         @Override
-        Object read(String word) throws Invalid {
+        Object parse(String word) throws Invalid {
             if (!word.equals("new") && !word.equals("existing")) throw new Invalid("invalid value");
             return word;
         }
@@ -89,7 +91,7 @@ public enum FlagValue {
     /** Comma-separated deprecation stages of the v2 store. */
     V2_STAGES {
         @Override
-        Object read(String word) throws Invalid {
+        Object parse(String word) throws Invalid {
             for (String stage : word.split(",", -1)) {
                 if (!List.of("write-only", "write-only-skip-check", "write-only-drop-data", "gone")
                         .contains(stage)) {
@@ -102,7 +104,7 @@ public enum FlagValue {
     /** Either "exit" or "proxy". */
     FALLBACK {
         @Override
-        Object read(String word) throws Invalid {
+        Object parse(String word) throws Invalid {
             if (!word.equals("exit") && !word.equals("proxy")) throw new Invalid("invalid value");
             return word;
         }
@@ -110,7 +112,7 @@ public enum FlagValue {
     /** URLs, or an asterisk for all. */
     ORIGINS {
         @Override
-        Object read(String word) throws Invalid {
+        Object parse(String word) throws Invalid {
             if (word.equals("*")) return List.of(word);
             TreeSet<String> urls = new TreeSet<>();
             for (String url : word.split(",", -1)) urls.add(checkedUrl(url.strip()));
@@ -120,7 +122,7 @@ public enum FlagValue {
     /** Feature gates, {@code Name=bool} separated by commas. */
     GATES {
         @Override
-        Object read(String word) throws Invalid {
+        Object parse(String word) throws Invalid {
             for (String item : word.split(",", -1)) {
                 String gate = item.strip();
                 if (gate.isEmpty()) continue;
@@ -128,11 +130,12 @@ public enum FlagValue {
                 String name = equals < 0 ? gate : gate.substring(0, equals).strip();
                 if (equals < 0) throw new Invalid("missing bool value for " + name);
                 String value = gate.substring(equals + 1).strip();
-                if (!TRUE_WORDS.contains(value) && !FALSE_WORDS.contains(value)) {
-                    throw new Invalid("invalid value of " + gate + ", err: strconv.ParseBool: parsing \"" + value
-                            + "\": invalid syntax");
+                try {
+                    var _ = GoNumbers.parseBool(value);
+                } catch (Malformed wrong) {
+                    throw new Invalid("invalid value of " + gate + ", err: " + wrong.getMessage());
                 }
-                if (!GATE_NAMES.contains(name)) throw new Invalid("unrecognized feature gate: " + name);
+                if (!FeatureGates.isKnown(name)) throw new Invalid("unrecognized feature gate: " + name);
             }
             return word;
         }
@@ -140,7 +143,7 @@ public enum FlagValue {
     /** Parsed like a boolean, then ignored. */
     IGNORED {
         @Override
-        Object read(String word) {
+        Object parse(String word) {
             return word;
         }
     };
@@ -155,28 +158,21 @@ public enum FlagValue {
     }
 
     /** Parses the argument into a String, Boolean, Long or List of String. */
-    abstract Object read(String word) throws Invalid;
+    final Object read(String word) throws Invalid {
+        try {
+            return parse(word);
+        } catch (Malformed wrong) {
+            if (this == UINT32) throw new Invalid(String.valueOf(wrong.getMessage()));
+            throw new Invalid(wrong.outOfRange() ? "value out of range" : "parse error");
+        }
+    }
+
+    abstract Object parse(String word) throws Invalid, Malformed;
 
     /** Whether the flag may appear without a value, meaning true. */
     boolean isBoolean() {
         return this == BOOL || this == IGNORED;
     }
-
-    private static final List<String> TRUE_WORDS = List.of("1", "t", "T", "true", "TRUE", "True");
-    private static final List<String> FALSE_WORDS = List.of("0", "f", "F", "false", "FALSE", "False");
-    /** Shared contract: conformance/feature-gates.tsv. */
-    private static final List<String> GATE_NAMES = List.of(
-            "AllAlpha",
-            "AllBeta",
-            "CompactHashCheck",
-            "FastLeaseKeepAlive",
-            "InitialCorruptCheck",
-            "LeaseCheckpoint",
-            "LeaseCheckpointPersist",
-            "PriorityRequest",
-            "SetMemberLocalAddr",
-            "StopGRPCServiceOnDefrag",
-            "TxnModeWriteWithSharedBuffer");
 
     /** Validates a URL by etcd's rules and returns its printed form. */
     public static String checkedUrl(String text) throws Invalid {
