@@ -73,7 +73,8 @@ public record TlsFlags(
             "TLS_AES_256_GCM_SHA384",
             "TLS_CHACHA20_POLY1305_SHA256");
 
-    private static final String SHORT_FORM = "CHACHA20_POLY1305";
+    private static final Set<String> SHORT_FORMS =
+            Set.of("TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305", "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305");
 
     /** Reads the client TLS flags. */
     static TlsFlags client(Flags flags) throws ConfigError {
@@ -164,7 +165,7 @@ public record TlsFlags(
     /** The first unknown cipher suite; empty if all are known. */
     public String unknownSuite() {
         for (String suite : suites) {
-            if (!SUITES.contains(suite) && !SUITES.contains(suite + "_SHA256")) return suite;
+            if (!SUITES.contains(suite) && !SHORT_FORMS.contains(suite)) return suite;
         }
         return "";
     }
@@ -172,7 +173,7 @@ public record TlsFlags(
     /** The cipher suites, with short names expanded. */
     public List<String> fullSuites() {
         return suites.stream()
-                .map(name -> name.endsWith(SHORT_FORM) ? name + "_SHA256" : name)
+                .map(name -> SHORT_FORMS.contains(name) ? name + "_SHA256" : name)
                 .toList();
     }
 }
