@@ -2,24 +2,25 @@ package io.binnacle.etcdutl;
 
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
+import io.binnacle.io.ForwardingDisk;
+import io.binnacle.io.ForwardingFile;
 import io.binnacle.io.PageSource;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.List;
 
 /**
  * A disk that presents a truncated file as if it were zero-padded to its original length. Nothing is copied or written.
  */
-final class LostEnd implements Disk {
-    private final Disk disk;
+final class LostEnd extends ForwardingDisk {
+
     private final long wholeBytes;
     private volatile boolean missed;
 
     /** Files on this disk appear to have the given size. */
     LostEnd(Disk disk, long wholeBytes) {
-        this.disk = disk;
+        super(disk);
         this.wholeBytes = wholeBytes;
     }
 
@@ -30,14 +31,13 @@ final class LostEnd implements Disk {
 
     @Override
     public DiskFile open(Path path, Open how) throws IOException {
-        return new Whole(disk.open(path, how));
+        return new Whole(super.open(path, how));
     }
 
-    private final class Whole implements DiskFile {
-        private final DiskFile file;
+    private final class Whole extends ForwardingFile {
 
         Whole(DiskFile file) {
-            this.file = file;
+            super(file);
         }
 
         @Override
@@ -48,54 +48,14 @@ final class LostEnd implements Disk {
         @Override
         public int read(long position, ByteBuffer target) throws IOException {
             int wanted = (int) Math.min(target.remaining(), Math.max(0, wholeBytes - position));
-            int read = file.read(position, target);
+            int read = super.read(position, target);
             target.put(new byte[wanted - read]);
             return wanted;
         }
 
         @Override
         public PageSource pages() throws IOException {
-            return new WholePages(file.pages(), file.size());
-        }
-
-        @Override
-        public Path path() {
-            return file.path();
-        }
-
-        @Override
-        public void write(long position, ByteBuffer source) throws IOException {
-            file.write(position, source);
-        }
-
-        @Override
-        public void datasync() throws IOException {
-            file.datasync();
-        }
-
-        @Override
-        public void sync() throws IOException {
-            file.sync();
-        }
-
-        @Override
-        public void truncate(long length) throws IOException {
-            file.truncate(length);
-        }
-
-        @Override
-        public void allocate(long length) throws IOException {
-            file.allocate(length);
-        }
-
-        @Override
-        public boolean tryLock(Lock lock) throws IOException {
-            return file.tryLock(lock);
-        }
-
-        @Override
-        public void close() throws IOException {
-            file.close();
+            return new WholePages(super.pages(), super.size());
         }
     }
 
@@ -137,60 +97,5 @@ final class LostEnd implements Disk {
         public void close() throws IOException {
             pages.close();
         }
-    }
-
-    @Override
-    public boolean exists(Path path) throws IOException {
-        return disk.exists(path);
-    }
-
-    @Override
-    public boolean isDirectory(Path path) throws IOException {
-        return disk.isDirectory(path);
-    }
-
-    @Override
-    public long size(Path path) throws IOException {
-        return disk.size(path);
-    }
-
-    @Override
-    public Object fileKey(Path path) throws IOException {
-        return disk.fileKey(path);
-    }
-
-    @Override
-    public List<String> list(Path directory) throws IOException {
-        return disk.list(directory);
-    }
-
-    @Override
-    public void createDirectories(Path directory) throws IOException {
-        disk.createDirectories(directory);
-    }
-
-    @Override
-    public void chmod(Path path, int mode) throws IOException {
-        disk.chmod(path, mode);
-    }
-
-    @Override
-    public void rename(Path from, Path to) throws IOException {
-        disk.rename(from, to);
-    }
-
-    @Override
-    public void delete(Path path) throws IOException {
-        disk.delete(path);
-    }
-
-    @Override
-    public void deleteTree(Path directory) throws IOException {
-        disk.deleteTree(directory);
-    }
-
-    @Override
-    public void syncDirectory(Path directory) throws IOException {
-        disk.syncDirectory(directory);
     }
 }

@@ -5,11 +5,11 @@ import io.binnacle.base.command.GoDuration;
 import io.binnacle.io.Clock;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
-import io.binnacle.io.PageSource;
+import io.binnacle.io.ForwardingDisk;
+import io.binnacle.io.ForwardingFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
@@ -20,12 +20,11 @@ import org.slf4j.LoggerFactory;
  * A disk that measures write and sync latency of the WAL and snapshot files and logs slow WAL syncs. Database I/O is
  * passed through, since the committer keeps its own metrics. Thread-safe.
  */
-public final class MeteredDisk implements Disk {
+public final class MeteredDisk extends ForwardingDisk {
 
     private static final Logger LOG = LoggerFactory.getLogger(MeteredDisk.class);
     private static final long SYNC_NANOS_EXPECTED = TimeUnit.SECONDS.toNanos(1);
 
-    private final Disk disk;
     private final Clock clock;
     private final Path logDirectory;
     private final Histogram logSyncs = Histogram.doubling(0.001, 14);
@@ -36,7 +35,7 @@ public final class MeteredDisk implements Disk {
 
     /** Files in {@code logDirectory} are counted as WAL files. */
     public MeteredDisk(Disk disk, Clock clock, Path logDirectory) {
-        this.disk = disk;
+        super(disk);
         this.clock = clock;
         this.logDirectory = logDirectory;
     }
@@ -58,7 +57,7 @@ public final class MeteredDisk implements Disk {
 
     @Override
     public DiskFile open(Path path, Open how) throws IOException {
-        DiskFile file = disk.open(path, how);
+        DiskFile file = super.open(path, how);
         if (how == Open.READ) return file;
         if (logDirectory.equals(path.getParent())) return new Metered(file, logSyncs, logWrites);
         String name = String.valueOf(path.getFileName());
@@ -68,13 +67,13 @@ public final class MeteredDisk implements Disk {
     }
 
     /** Measures a file's syncs and, for WAL files, its writes. */
-    private final class Metered implements DiskFile {
-        private final DiskFile file;
+    private final class Metered extends ForwardingFile {
+
         private final Histogram syncs;
         private final @Nullable Histogram writes;
 
         Metered(DiskFile file, Histogram syncs, @Nullable Histogram writes) {
-            this.file = file;
+            super(file);
             this.syncs = syncs;
             this.writes = writes;
         }
@@ -82,12 +81,12 @@ public final class MeteredDisk implements Disk {
         @Override
         public void write(long position, ByteBuffer source) throws IOException {
             if (writes == null) {
-                file.write(position, source);
+                super.write(position, source);
                 return;
             }
             int bytes = source.remaining();
             long began = clock.nanoTime();
-            file.write(position, source);
+            super.write(position, source);
             writes.observeNanos(clock.nanoTime() - began);
             logBytes.add(bytes);
         }
@@ -95,14 +94,14 @@ public final class MeteredDisk implements Disk {
         @Override
         public void datasync() throws IOException {
             long began = clock.nanoTime();
-            file.datasync();
+            super.datasync();
             synced(clock.nanoTime() - began);
         }
 
         @Override
         public void sync() throws IOException {
             long began = clock.nanoTime();
-            file.sync();
+            super.sync();
             synced(clock.nanoTime() - began);
         }
 
@@ -114,100 +113,5 @@ public final class MeteredDisk implements Disk {
                     .addKeyValue("expected-duration", GoDuration.format(SYNC_NANOS_EXPECTED))
                     .log("slow fdatasync");
         }
-
-        @Override
-        public Path path() {
-            return file.path();
-        }
-
-        @Override
-        public long size() throws IOException {
-            return file.size();
-        }
-
-        @Override
-        public int read(long position, ByteBuffer target) throws IOException {
-            return file.read(position, target);
-        }
-
-        @Override
-        public void truncate(long length) throws IOException {
-            file.truncate(length);
-        }
-
-        @Override
-        public void allocate(long length) throws IOException {
-            file.allocate(length);
-        }
-
-        @Override
-        public boolean tryLock(Lock lock) throws IOException {
-            return file.tryLock(lock);
-        }
-
-        @Override
-        public PageSource pages() throws IOException {
-            return file.pages();
-        }
-
-        @Override
-        public void close() throws IOException {
-            file.close();
-        }
-    }
-
-    @Override
-    public boolean exists(Path path) throws IOException {
-        return disk.exists(path);
-    }
-
-    @Override
-    public boolean isDirectory(Path path) throws IOException {
-        return disk.isDirectory(path);
-    }
-
-    @Override
-    public long size(Path path) throws IOException {
-        return disk.size(path);
-    }
-
-    @Override
-    public Object fileKey(Path path) throws IOException {
-        return disk.fileKey(path);
-    }
-
-    @Override
-    public List<String> list(Path directory) throws IOException {
-        return disk.list(directory);
-    }
-
-    @Override
-    public void createDirectories(Path directory) throws IOException {
-        disk.createDirectories(directory);
-    }
-
-    @Override
-    public void chmod(Path path, int mode) throws IOException {
-        disk.chmod(path, mode);
-    }
-
-    @Override
-    public void rename(Path from, Path to) throws IOException {
-        disk.rename(from, to);
-    }
-
-    @Override
-    public void delete(Path path) throws IOException {
-        disk.delete(path);
-    }
-
-    @Override
-    public void deleteTree(Path directory) throws IOException {
-        disk.deleteTree(directory);
-    }
-
-    @Override
-    public void syncDirectory(Path directory) throws IOException {
-        disk.syncDirectory(directory);
     }
 }
