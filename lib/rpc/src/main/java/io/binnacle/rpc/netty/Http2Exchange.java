@@ -226,26 +226,7 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
 
     @Override
     public void readAll(int bytesMax, Consumer<Bytes> whole, Runnable tooLong) {
-        read(new HttpBody() {
-            private final ByteArrayOutputStream collected = new ByteArrayOutputStream();
-            private boolean over;
-
-            @Override
-            public void chunk(Bytes bytes) {
-                if (over) return;
-                over = collected.size() + bytes.length() > bytesMax;
-                if (over) {
-                    tooLong.run();
-                } else {
-                    collected.write(bytes.array(), bytes.offset(), bytes.length());
-                }
-            }
-
-            @Override
-            public void end() {
-                if (!over) whole.accept(Bytes.of(collected.toByteArray()));
-            }
-        });
+        read(new WholeBody(bytesMax, whole, tooLong));
     }
 
     @Override

@@ -23,7 +23,6 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
-import java.io.ByteArrayOutputStream;
 import java.security.cert.X509Certificate;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
@@ -172,27 +171,10 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
 
     @Override
     public void readAll(int bytesMax, Consumer<Bytes> whole, Runnable tooLong) {
-        read(new HttpBody() {
-            private final ByteArrayOutputStream collected = new ByteArrayOutputStream();
-            private boolean over;
-
-            @Override
-            public void chunk(Bytes bytes) {
-                if (over) return;
-                if (collected.size() + bytes.length() > bytesMax) {
-                    over = true;
-                    mustClose = true;
-                    tooLong.run();
-                } else {
-                    collected.write(bytes.array(), bytes.offset(), bytes.length());
-                }
-            }
-
-            @Override
-            public void end() {
-                if (!over) whole.accept(Bytes.of(collected.toByteArray()));
-            }
-        });
+        read(new WholeBody(bytesMax, whole, () -> {
+            mustClose = true;
+            tooLong.run();
+        }));
     }
 
     @Override

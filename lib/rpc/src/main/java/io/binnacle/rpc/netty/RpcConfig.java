@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
  * @param headReadNanos the timeout for reading the client's preface and each HTTP/1 request head
  * @param bodySilenceNanos how long an expected HTTP/1 request body may stall before the request is aborted; 0 for no
  *     timeout
- * @param connectionsMax the maximum number of open connections per listener; further ones wait in the kernel; 0 for no
- *     limit
+ * @param connectionsMax the maximum number of open connections per server, across all its listeners; further ones wait
+ *     in the kernel; 0 for no limit
  * @param queueBytesHigh the number of queued bytes at which a call becomes unwritable
  * @param queueBytesLow the number at which it becomes writable again
  */
