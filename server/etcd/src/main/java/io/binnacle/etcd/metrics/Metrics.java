@@ -2,10 +2,7 @@ package io.binnacle.etcd.metrics;
 
 import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.etcd.flags.FeatureGates;
-import io.binnacle.member.apply.Member;
-import io.binnacle.member.apply.Membership;
 import io.binnacle.member.apply.Refusal;
-import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.cluster.PeerHttp;
 import io.binnacle.member.cluster.Reconfiguration;
 import io.binnacle.member.consensus.LocalMember;
@@ -15,7 +12,6 @@ import io.binnacle.mvcc.watch.WatchHub;
 import io.binnacle.rpc.RpcObserver;
 import java.util.Comparator;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -51,67 +47,13 @@ public final class Metrics {
 
     public Metrics(ServerConfig config, LocalMember member) {
         rpc = new RpcSeries(config.extensiveMetrics());
-        series.read(
-                "etcd_server_has_leader",
-                "gauge",
-                "Whether or not a leader exists. 1 is existence, 0 is not.",
-                () -> member.consensus().leadership().leader() == 0 ? 0 : 1);
-        series.read(
-                "etcd_server_is_leader",
-                "gauge",
-                "Whether or not this member is a leader. 1 if is, 0 otherwise.",
-                () -> member.consensus().leadership().local() ? 1 : 0);
-        series.read(
-                "etcd_server_is_learner",
-                "gauge",
-                "Whether or not this member is a learner. 1 if is, 0 otherwise.",
-                () -> isLearner(member) ? 1 : 0);
-        series.read(
-                "etcd_server_leader_changes_seen_total",
-                "counter",
-                "The number of leader changes seen.",
-                () -> member.consensus().leaderChanges());
-        series.read(
-                "etcd_server_proposals_committed_total",
-                "gauge",
-                "The total number of consensus proposals committed.",
-                () -> member.consensus().committed());
-        series.read(
-                "etcd_server_proposals_applied_total",
-                "gauge",
-                "The total number of consensus proposals applied.",
-                () -> member.published().appliedIndex());
-        series.read(
-                "etcd_server_proposals_pending",
-                "gauge",
-                "The current number of pending proposals to commit.",
-                () -> member.consensus().pendingProposals());
+        ClusterSeries.consensus(series, member);
         series.read(
                 "etcd_server_quota_backend_bytes",
                 "gauge",
                 "Current backend storage quota size in bytes.",
                 config::quotaBytes);
-        series.constant(
-                "etcd_server_version",
-                "Which version is running. 1 for 'server_version' label with current version.",
-                "server_version=\"" + SemVer.SERVER + "\"",
-                1);
-        series.constant(
-                "etcd_server_id",
-                "Server or member ID in hexadecimal format. 1 for 'server_id' label with current ID.",
-                "server_id=\"" + Member.hex(member.id()) + "\"",
-                1);
-        series.family(out -> {
-            SemVer version = member.membership().clusterVersion();
-            if (version == null) return;
-            Series.head(
-                    out,
-                    "etcd_cluster_version",
-                    "gauge",
-                    "Which version is running. 1 for 'cluster_version' label with current cluster version");
-            Series.line(out, "etcd_cluster_version", "cluster_version=\"" + version.majorMinor() + "\"", 1);
-        });
-        series.family(out -> knownPeers(out, member));
+        ClusterSeries.identity(series, member);
         series.read(
                 "etcd_debugging_auth_revision",
                 "gauge",
@@ -190,44 +132,27 @@ public final class Metrics {
         String name = "etcd_server_healthcheck";
         Series.head(out, name, "gauge", "The result of each kind of healthcheck.");
         healthChecks.forEach((check, counts) -> Series.line(out, name, check.labels(), counts.good ? 1 : 0));
-        Series.head(out, name + "s_total", "counter", "The total number of each kind of healthcheck.");
+        String total = "etcd_server_healthchecks_total";
+        Series.head(out, total, "counter", "The total number of each kind of healthcheck.");
         healthChecks.forEach((check, counts) -> {
-            if (counts.failed.sum() > 0) {
-                Series.line(out, name + "s_total", check.labels("error"), (double) counts.failed.sum());
-            }
-            if (counts.passed.sum() > 0) {
-                Series.line(out, name + "s_total", check.labels("success"), (double) counts.passed.sum());
-            }
+            if (counts.failed.sum() > 0) Series.line(out, total, check.labels("error"), (double) counts.failed.sum());
+            if (counts.passed.sum() > 0) Series.line(out, total, check.labels("success"), (double) counts.passed.sum());
         });
     }
 
     /** One scrape is always in flight when this series is read, and scrapes never fail. */
     private void scrapes() {
-        String name = "promhttp_metric_handler_requests";
-        series.read(name + "_in_flight", "gauge", "Current number of scrapes being served.", () -> 1);
+        String name = "promhttp_metric_handler_requests_total";
+        series.read(
+                "promhttp_metric_handler_requests_in_flight",
+                "gauge",
+                "Current number of scrapes being served.",
+                () -> 1);
         series.family(out -> {
-            Series.head(out, name + "_total", "counter", "Total number of scrapes by HTTP status code.");
-            Series.line(out, name + "_total", "code=\"200\"", (double) scrapes.sum());
-            for (String code : new String[] {"500", "503"}) {
-                Series.line(out, name + "_total", "code=\"" + code + "\"", 0);
-            }
+            Series.head(out, name, "counter", "Total number of scrapes by HTTP status code.");
+            Series.line(out, name, "code=\"200\"", (double) scrapes.sum());
+            for (String code : new String[] {"500", "503"}) Series.line(out, name, "code=\"" + code + "\"", 0);
         });
-    }
-
-    /** One series per member, including this one. A removed member keeps its series, with value 0. */
-    private static void knownPeers(StringBuilder out, LocalMember member) {
-        Map<Long, Integer> known = new TreeMap<>(Long::compareUnsigned);
-        Membership.State cluster = member.membership();
-        cluster.removed().forEach(id -> known.put(id, 0));
-        cluster.members().forEach(each -> known.put(each.id(), 1));
-        Series.head(out, "etcd_network_known_peers", "gauge", "The current number of known peers.");
-        String local = "Local=\"" + Member.hex(member.id()) + "\",Remote=\"";
-        known.forEach((id, now) -> Series.line(out, "etcd_network_known_peers", local + Member.hex(id) + "\"", now));
-    }
-
-    private static boolean isLearner(LocalMember member) {
-        Member self = member.membership().member(member.id());
-        return self != null && self.learner();
     }
 
     /** Registers the promotion outcome counters. Call before the first scrape. */

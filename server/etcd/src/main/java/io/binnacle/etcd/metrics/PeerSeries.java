@@ -129,10 +129,22 @@ public final class PeerSeries implements PeerEvents, Series.Family {
 
     @Override
     public void write(StringBuilder out) {
-        values(out, "active_peers", "gauge", "The current number of active peer connections.", local, "Remote", active);
+        traffic(out);
+        snapshots(out);
+    }
+
+    private void traffic(StringBuilder out) {
         values(
                 out,
-                "disconnected_peers_total",
+                "etcd_network_active_peers",
+                "gauge",
+                "The current number of active peer connections.",
+                local,
+                "Remote",
+                active);
+        values(
+                out,
+                "etcd_network_disconnected_peers_total",
                 "counter",
                 "The total number of disconnected peers.",
                 local,
@@ -140,7 +152,7 @@ public final class PeerSeries implements PeerEvents, Series.Family {
                 disconnected);
         values(
                 out,
-                "peer_sent_bytes_total",
+                "etcd_network_peer_sent_bytes_total",
                 "counter",
                 "The total number of bytes sent to peers.",
                 "",
@@ -148,7 +160,7 @@ public final class PeerSeries implements PeerEvents, Series.Family {
                 sentBytes);
         values(
                 out,
-                "peer_received_bytes_total",
+                "etcd_network_peer_received_bytes_total",
                 "counter",
                 "The total number of bytes received from peers.",
                 "",
@@ -156,7 +168,7 @@ public final class PeerSeries implements PeerEvents, Series.Family {
                 receivedBytes);
         values(
                 out,
-                "peer_sent_failures_total",
+                "etcd_network_peer_sent_failures_total",
                 "counter",
                 "The total number of send failures from peers.",
                 "",
@@ -164,16 +176,19 @@ public final class PeerSeries implements PeerEvents, Series.Family {
                 sendFailures);
         values(
                 out,
-                "peer_received_failures_total",
+                "etcd_network_peer_received_failures_total",
                 "counter",
                 "The total number of receive failures from peers.",
                 "",
                 "From",
                 receiveFailures);
         histograms(out, ROUND_TRIP, ROUND_TRIP_HELP, "To", roundTrips);
+    }
+
+    private void snapshots(StringBuilder out) {
         values(
                 out,
-                "snapshot_send_inflights_total",
+                "etcd_network_snapshot_send_inflights_total",
                 "gauge",
                 "Total number of inflight snapshot sends",
                 "",
@@ -181,7 +196,7 @@ public final class PeerSeries implements PeerEvents, Series.Family {
                 snapshotsSending);
         values(
                 out,
-                "snapshot_send_success",
+                "etcd_network_snapshot_send_success",
                 "counter",
                 "Total number of successful snapshot sends",
                 "",
@@ -189,7 +204,7 @@ public final class PeerSeries implements PeerEvents, Series.Family {
                 snapshotsSent);
         values(
                 out,
-                "snapshot_send_failures",
+                "etcd_network_snapshot_send_failures",
                 "counter",
                 "Total number of snapshot send failures",
                 "",
@@ -198,7 +213,7 @@ public final class PeerSeries implements PeerEvents, Series.Family {
         histograms(out, SEND, SEND_HELP, "To", snapshotSends);
         values(
                 out,
-                "snapshot_receive_inflights_total",
+                "etcd_network_snapshot_receive_inflights_total",
                 "gauge",
                 "Total number of inflight snapshot receives",
                 "",
@@ -206,7 +221,7 @@ public final class PeerSeries implements PeerEvents, Series.Family {
                 snapshotsReceiving);
         values(
                 out,
-                "snapshot_receive_success",
+                "etcd_network_snapshot_receive_success",
                 "counter",
                 "Total number of successful snapshot receives",
                 "",
@@ -214,7 +229,7 @@ public final class PeerSeries implements PeerEvents, Series.Family {
                 snapshotsReceived);
         values(
                 out,
-                "snapshot_receive_failures",
+                "etcd_network_snapshot_receive_failures",
                 "counter",
                 "Total number of snapshot receive failures",
                 "",
@@ -226,14 +241,14 @@ public final class PeerSeries implements PeerEvents, Series.Family {
     /** Omits a family that has no values yet, as etcd's metrics library does. */
     private static <K> void values(
             StringBuilder out,
-            String shortName,
+            String name,
             String type,
             String help,
             String before,
             String labelName,
             Map<K, LongAdder> family) {
         if (family.isEmpty()) return;
-        String name = "etcd_network_" + shortName;
+
         Series.head(out, name, type, help);
         Map<String, LongAdder> sorted = new TreeMap<>();
         family.forEach((key, value) -> sorted.put(label(labelName, key), value));

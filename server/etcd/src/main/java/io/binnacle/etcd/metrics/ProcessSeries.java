@@ -24,6 +24,7 @@ public final class ProcessSeries {
     public static void add(Series series) {
         process(series);
         runtime(series);
+        memory(series);
         jvm(series);
     }
 
@@ -83,7 +84,6 @@ public final class ProcessSeries {
 
     /** Registers JVM values under the equivalent Go metric names. */
     private static void runtime(Series series) {
-        MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
         var threads = ManagementFactory.getThreadMXBean();
         List<GarbageCollectorMXBean> collectors = ManagementFactory.getGarbageCollectorMXBeans();
         series.constant(
@@ -108,59 +108,61 @@ public final class ProcessSeries {
                     .mapToLong(one -> Math.max(0, one.getCollectionCount()))
                     .sum());
         });
-        heap(
-                series,
-                "alloc_bytes",
+    }
+
+    /** Registers the JVM's memory use under the names of Go's memory statistics. */
+    private static void memory(Series series) {
+        MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
+        List<GarbageCollectorMXBean> collectors = ManagementFactory.getGarbageCollectorMXBeans();
+        series.read(
+                "go_memstats_alloc_bytes",
+                "gauge",
                 "Number of bytes allocated in heap and currently in use.",
                 () -> memory.getHeapMemoryUsage().getUsed());
-        heap(
-                series,
-                "heap_alloc_bytes",
+        series.read(
+                "go_memstats_heap_alloc_bytes",
+                "gauge",
                 "Number of heap bytes allocated and currently in use.",
                 () -> memory.getHeapMemoryUsage().getUsed());
-        heap(
-                series,
-                "heap_inuse_bytes",
+        series.read(
+                "go_memstats_heap_inuse_bytes",
+                "gauge",
                 "Number of heap bytes that are in use.",
                 () -> memory.getHeapMemoryUsage().getUsed());
-        heap(
-                series,
-                "heap_idle_bytes",
+        series.read(
+                "go_memstats_heap_idle_bytes",
+                "gauge",
                 "Number of heap bytes waiting to be used.",
                 () -> memory.getHeapMemoryUsage().getCommitted()
                         - memory.getHeapMemoryUsage().getUsed());
-        heap(
-                series,
-                "heap_sys_bytes",
+        series.read(
+                "go_memstats_heap_sys_bytes",
+                "gauge",
                 "Number of heap bytes obtained from system.",
                 () -> memory.getHeapMemoryUsage().getCommitted());
-        heap(
-                series,
-                "sys_bytes",
+        series.read(
+                "go_memstats_sys_bytes",
+                "gauge",
                 "Number of bytes obtained from system.",
                 () -> memory.getHeapMemoryUsage().getCommitted()
                         + memory.getNonHeapMemoryUsage().getCommitted());
-        heap(
-                series,
-                "other_sys_bytes",
+        series.read(
+                "go_memstats_other_sys_bytes",
+                "gauge",
                 "Number of bytes used for other system allocations.",
                 () -> memory.getNonHeapMemoryUsage().getCommitted());
-        heap(
-                series,
-                "last_gc_time_seconds",
+        series.read(
+                "go_memstats_last_gc_time_seconds",
+                "gauge",
                 "Number of seconds since 1970 of last garbage collection.",
                 () -> lastCollectionSeconds(collectors));
-        if (threads instanceof com.sun.management.ThreadMXBean more) {
+        if (ManagementFactory.getThreadMXBean() instanceof com.sun.management.ThreadMXBean more) {
             series.read(
                     "go_memstats_alloc_bytes_total",
                     "counter",
                     "Total number of bytes allocated in heap until now, even if released already.",
                     more::getTotalThreadAllocatedBytes);
         }
-    }
-
-    private static void heap(Series series, String name, String help, java.util.function.DoubleSupplier value) {
-        series.read("go_memstats_" + name, "gauge", help, value);
     }
 
     private static double collectionSeconds(List<GarbageCollectorMXBean> collectors) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class Series {
 
     /** A metric family, such as a histogram or a labelled value. */
-    interface Family {
+    public interface Family {
         /** Appends all lines. */
         void write(StringBuilder out);
     }

@@ -20,6 +20,7 @@ final class StoreSeries {
         keys(series, member);
         compactions(series, member.counts().store);
         database(series, member);
+        snapshots(series, member.counts());
         leases(series, member.counts());
         series.family(out -> alarms(out, member.counts()));
     }
@@ -129,23 +130,26 @@ final class StoreSeries {
                 "gauge",
                 "Whether or not defrag is active on the member. 1 means active, 0 means not.",
                 () -> member.backend().defragmenting() ? 1 : 0);
-        series.histogram(
-                "etcd_disk_backend_snapshot_duration_seconds",
-                "The latency distribution of backend snapshots.",
-                member.counts().snapshots);
-        series.histogram(
-                "etcd_debugging_snap_save_marshalling_duration_seconds",
-                "The marshalling cost distributions of save called by snapshot.",
-                member.counts().snapEncodings);
-        series.histogram(
-                "etcd_debugging_snap_save_total_duration_seconds",
-                "The total latency distributions of save called by snapshot.",
-                member.counts().snapSaves);
         series.read(
                 "binnacle_backend_uncommitted_bytes",
                 "gauge",
                 "Bytes that wait to be written to the database file.",
                 () -> member.backend().uncommittedBytes());
+    }
+
+    private static void snapshots(Series series, MemberCounts counts) {
+        series.histogram(
+                "etcd_disk_backend_snapshot_duration_seconds",
+                "The latency distribution of backend snapshots.",
+                counts.snapshots);
+        series.histogram(
+                "etcd_debugging_snap_save_marshalling_duration_seconds",
+                "The marshalling cost distributions of save called by snapshot.",
+                counts.snapEncodings);
+        series.histogram(
+                "etcd_debugging_snap_save_total_duration_seconds",
+                "The total latency distributions of save called by snapshot.",
+                counts.snapSaves);
     }
 
     private static void leases(Series series, MemberCounts counts) {
@@ -211,21 +215,20 @@ final class StoreSeries {
                 "gauge",
                 "Total number of pending events to be sent.",
                 hub::pending);
-        String loop = "etcd_debugging_server_watch_send_loop_";
         series.histogram(
-                loop + "watch_stream_duration_seconds",
+                "etcd_debugging_server_watch_send_loop_watch_stream_duration_seconds",
                 "The total duration in seconds of running through the send loop watch stream response all events.",
                 counts.sends());
         series.histogram(
-                loop + "watch_stream_duration_per_event_seconds",
+                "etcd_debugging_server_watch_send_loop_watch_stream_duration_per_event_seconds",
                 "The average duration in seconds of running through the send loop watch stream response, per event.",
                 counts.sendsPerEvent());
         series.histogram(
-                loop + "control_stream_duration_seconds",
+                "etcd_debugging_server_watch_send_loop_control_stream_duration_seconds",
                 "The total duration in seconds of running through the send loop control stream response.",
                 counts.answers());
         series.histogram(
-                loop + "progress_duration_seconds",
+                "etcd_debugging_server_watch_send_loop_progress_duration_seconds",
                 "The total duration in seconds of running through the progress loop control stream response.",
                 counts.reports());
     }

@@ -54,7 +54,7 @@ class MetricsTableTest {
 
     private static final Path REFUSED = Path.of("../../docs/compat.md");
 
-    /** Names that compat.md lists as unsupported, with a reason. */
+    /** Names that docs/compat.md lists as unsupported, with a reason. */
     private static List<String> refused() throws Exception {
         String text = Files.readString(REFUSED);
         int from = text.indexOf("## Metrics");

@@ -25,8 +25,8 @@ class PackagedNamesTest {
             Pattern.compile("\\b(?:etcd|grpc|process|go|jvm|binnacle|os|promhttp)_[a-z0-9_]+\\b");
 
     /**
-     * The names in the table, minus those unsupported according to compat.md, plus Binnacle's own. Includes histogram
-     * suffixes.
+     * The names in the table, minus those unsupported according to docs/compat.md, plus Binnacle's own. Includes
+     * histogram suffixes.
      */
     private static Set<String> known() throws Exception {
         Map<String, String> types = new HashMap<>();

@@ -1,0 +1,94 @@
+package io.binnacle.etcd.metrics;
+
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.apply.Membership;
+import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.consensus.LocalMember;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Metrics for a member's place in its cluster. */
+final class ClusterSeries {
+
+    private ClusterSeries() {}
+
+    /** Registers the member's role and its progress through the log. */
+    static void consensus(Series series, LocalMember member) {
+        series.read(
+                "etcd_server_has_leader",
+                "gauge",
+                "Whether or not a leader exists. 1 is existence, 0 is not.",
+                () -> member.consensus().leadership().leader() == 0 ? 0 : 1);
+        series.read(
+                "etcd_server_is_leader",
+                "gauge",
+                "Whether or not this member is a leader. 1 if is, 0 otherwise.",
+                () -> member.consensus().leadership().local() ? 1 : 0);
+        series.read(
+                "etcd_server_is_learner",
+                "gauge",
+                "Whether or not this member is a learner. 1 if is, 0 otherwise.",
+                () -> isLearner(member) ? 1 : 0);
+        series.read(
+                "etcd_server_leader_changes_seen_total",
+                "counter",
+                "The number of leader changes seen.",
+                () -> member.consensus().leaderChanges());
+        series.read(
+                "etcd_server_proposals_committed_total",
+                "gauge",
+                "The total number of consensus proposals committed.",
+                () -> member.consensus().committed());
+        series.read(
+                "etcd_server_proposals_applied_total",
+                "gauge",
+                "The total number of consensus proposals applied.",
+                () -> member.published().appliedIndex());
+        series.read(
+                "etcd_server_proposals_pending",
+                "gauge",
+                "The current number of pending proposals to commit.",
+                () -> member.consensus().pendingProposals());
+    }
+
+    /** Registers the ids and versions of the member and its cluster. */
+    static void identity(Series series, LocalMember member) {
+        series.constant(
+                "etcd_server_version",
+                "Which version is running. 1 for 'server_version' label with current version.",
+                "server_version=\"" + SemVer.SERVER + "\"",
+                1);
+        series.constant(
+                "etcd_server_id",
+                "Server or member ID in hexadecimal format. 1 for 'server_id' label with current ID.",
+                "server_id=\"" + Member.hex(member.id()) + "\"",
+                1);
+        series.family(out -> {
+            SemVer version = member.membership().clusterVersion();
+            if (version == null) return;
+            Series.head(
+                    out,
+                    "etcd_cluster_version",
+                    "gauge",
+                    "Which version is running. 1 for 'cluster_version' label with current cluster version");
+            Series.line(out, "etcd_cluster_version", "cluster_version=\"" + version.majorMinor() + "\"", 1);
+        });
+        series.family(out -> knownPeers(out, member));
+    }
+
+    /** One series per member, including this one. A removed member keeps its series, with value 0. */
+    private static void knownPeers(StringBuilder out, LocalMember member) {
+        Map<Long, Integer> known = new TreeMap<>(Long::compareUnsigned);
+        Membership.State cluster = member.membership();
+        cluster.removed().forEach(id -> known.put(id, 0));
+        cluster.members().forEach(each -> known.put(each.id(), 1));
+        Series.head(out, "etcd_network_known_peers", "gauge", "The current number of known peers.");
+        String local = "Local=\"" + Member.hex(member.id()) + "\",Remote=\"";
+        known.forEach((id, now) -> Series.line(out, "etcd_network_known_peers", local + Member.hex(id) + "\"", now));
+    }
+
+    private static boolean isLearner(LocalMember member) {
+        Member self = member.membership().member(member.id());
+        return self != null && self.learner();
+    }
+}
