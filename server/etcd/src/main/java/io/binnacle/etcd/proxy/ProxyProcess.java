@@ -144,25 +144,29 @@ final class ProxyProcess implements AutoCloseable {
         LOG.atInfo().addKeyValue("address", listen).log("listening for gRPC proxy client requests");
         tls.announce();
         clients.encrypt();
-        String metricsUrl = flags.string("metrics-addr");
-        if (!metricsUrl.isEmpty()) {
-            if (!metricsUrl.contains("://")) throw new ConfigError("cannot parse \"" + metricsUrl + "\"");
-            String address = metricsUrl.substring(metricsUrl.indexOf("://") + 3);
-            ClientListeners apart = ClientListeners.bind(
-                    List.of(url(Addresses.isSecure(metricsUrl), address)),
-                    () -> RpcServer.builder(loops).http(http),
-                    tls,
-                    this::bind,
-                    NO_CERTIFICATE);
-            apart.encrypt();
-            apart.serveQuietly();
-            LOG.atInfo().addKeyValue("address", metricsUrl).log("gRPC proxy listening for metrics");
-        }
+        serveMetrics(http, tls);
         clients.serveQuietly();
         proxy.start();
         LOG.atInfo()
                 .addKeyValue("address", Addresses.text(clients.firstAddress()))
                 .log("started gRPC proxy");
+    }
+
+    /** Serves the HTTP endpoints on {@code --metrics-addr} too, if it is set. */
+    private void serveMetrics(ClientHttp http, TlsSide tls) throws StartError, IOException, ConfigError {
+        String metricsUrl = flags.string("metrics-addr");
+        if (metricsUrl.isEmpty()) return;
+        if (!metricsUrl.contains("://")) throw new ConfigError("cannot parse \"" + metricsUrl + "\"");
+        String address = metricsUrl.substring(metricsUrl.indexOf("://") + 3);
+        ClientListeners apart = ClientListeners.bind(
+                List.of(url(Addresses.isSecure(metricsUrl), address)),
+                () -> RpcServer.builder(loops).http(http),
+                tls,
+                this::bind,
+                NO_CERTIFICATE);
+        apart.encrypt();
+        apart.serveQuietly();
+        LOG.atInfo().addKeyValue("address", metricsUrl).log("gRPC proxy listening for metrics");
     }
 
     /**
