@@ -57,15 +57,18 @@ class JsonApiFuzzTest {
     private static final List<String> BODIES = List.of(
             "{\"key\":\"Zm9v\",\"value\":\"YmFy\",\"lease\":\"7\",\"prev_kv\":true}",
             "{\"key\":\"AA==\",\"range_end\":\"AA==\",\"limit\":2,\"sort_order\":\"DESCEND\",\"sortTarget\":\"MOD\"}",
-            "{\"compare\":[{\"result\":\"EQUAL\",\"target\":\"VERSION\",\"key\":\"Zm9v\",\"version\":\"0\"}],\"success\":[{\"request_put\":"
-                + "{\"key\":\"Zm9v\",\"value\":\"YQ==\"}}],\"failure\":[{\"requestTxn\":{\"success\":[{\"request_range\":{\"key\":\"Zm9v\"}}]}}]}",
-            "{\"create_request\":{\"key\":\"Zm9v\",\"start_revision\":\"1\",\"filters\":[\"NOPUT\"]}}{\"progress_request\":{}}\n"
-                + "{\"cancel_request\":{}}",
+            "{\"compare\":[{\"result\":\"EQUAL\",\"target\":\"VERSION\",\"key\":\"Zm9v\",\"version\":\"0\"}],"
+                    + "\"success\":[{\"request_put\":{\"key\":\"Zm9v\",\"value\":\"YQ==\"}}],"
+                    + "\"failure\":[{\"requestTxn\":{\"success\":[{\"request_range\":{\"key\":\"Zm9v\"}}]}}]}",
+            "{\"create_request\":{\"key\":\"Zm9v\",\"start_revision\":\"1\",\"filters\":[\"NOPUT\"]}}"
+                    + "{\"progress_request\":{}}\n"
+                    + "{\"cancel_request\":{}}",
             "{\"ID\":\"7\",\"TTL\":\"100\",\"keys\":true}{\"ID\":\"8\"}",
             "{\"revision\":\"3\",\"physical\":true}",
             "{\"name\":\"bGs=\",\"lease\":\"7\",\"value\":\"eA==\"}",
             "{\"leader\":{\"name\":\"ZWw=\",\"key\":\"ZWwv\",\"rev\":\"2\",\"lease\":\"7\"},\"value\":\"eA==\"}",
-            "{\"name\":\"u\",\"password\":\"p\",\"options\":{\"no_password\":true},\"role\":\"r\",\"user\":\"u\",\"perm\":{\"permType\":\"READ\",\"key\":\"YQ==\"}}",
+            "{\"name\":\"u\",\"password\":\"p\",\"options\":{\"no_password\":true},\"role\":\"r\",\"user\":\"u\","
+                    + "\"perm\":{\"permType\":\"READ\",\"key\":\"YQ==\"}}",
             "{\"peerURLs\":[\"x\"],\"isLearner\":true,\"ID\":\"5\"}",
             "{\"action\":\"GET\",\"memberID\":\"5\",\"alarm\":\"NONE\",\"version\":\"3.6\",\"targetID\":\"1\"}",
             "{}",

@@ -89,23 +89,7 @@ class HttpTableTest {
         };
         if (row[5].equals("503")) http.raise(AlarmType.CORRUPT, true);
         return switch (row[2]) {
-            case "*" ->
-                switch (row[5]) {
-                    case "421" ->
-                        ask(
-                                http.client(List.of("--host-whitelist=good")),
-                                "GET",
-                                "/version",
-                                Metadata.of("Host", "evil"),
-                                "");
-                    case "as handler" -> {
-                        FakeExchange answer = ask(client, "GET", "/version", Metadata.of("Origin", "http://x"), "");
-                        assertThat(answer.answered.get("access-control-allow-origin"))
-                                .isEqualTo("*");
-                        yield answer;
-                    }
-                    default -> ask(client, "OPTIONS", "/version", Metadata.EMPTY, "");
-                };
+            case "*" -> askAccessControl(client, row[5]);
             case "/v3beta/*" -> {
                 FakeExchange answer = ask(client, "PUT", "/v3beta/kv/range", Metadata.EMPTY, "");
                 assertThat(answer.status).isEqualTo(501);
@@ -150,6 +134,20 @@ class HttpTableTest {
                 }
                 yield answer;
             }
+        };
+    }
+
+    /** Sends the request for a rule that holds on every path. */
+    private FakeExchange askAccessControl(HttpHandler client, String status) throws Exception {
+        return switch (status) {
+            case "421" ->
+                ask(http.client(List.of("--host-whitelist=good")), "GET", "/version", Metadata.of("Host", "evil"), "");
+            case "as handler" -> {
+                FakeExchange answer = ask(client, "GET", "/version", Metadata.of("Origin", "http://x"), "");
+                assertThat(answer.answered.get("access-control-allow-origin")).isEqualTo("*");
+                yield answer;
+            }
+            default -> ask(client, "OPTIONS", "/version", Metadata.EMPTY, "");
         };
     }
 

@@ -54,9 +54,8 @@ class JsonLinesTest {
         String line = line("raft", log -> log.info("became leader"));
 
         assertThat(line)
-                .matches(
-                        "(?s)\\{\"level\":\"info\",\"ts\":\"[^\"]+\",\"logger\":\"raft\",\"caller\":\"[^\"]+\",\"msg\":\"became"
-                            + " leader\"}\n");
+                .matches("(?s)\\{\"level\":\"info\",\"ts\":\"[^\"]+\",\"logger\":\"raft\","
+                        + "\"caller\":\"[^\"]+\",\"msg\":\"became leader\"}\n");
     }
 
     @Test

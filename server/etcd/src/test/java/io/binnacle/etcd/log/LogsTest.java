@@ -193,6 +193,21 @@ class LogsTest {
     }
 
     @Test
+    void aFileThatCannotBeRenamedKeepsEveryLineAndIsTriedAgain() throws Exception {
+        Path file = directory.resolve("e".repeat(250) + ".log"); // with a timestamp, the name is too long even for root
+        try (RotatingFile rotating = RotatingFile.open(file, new LogRotation(100, 0, 0, false, false))) {
+            for (int line = 0; line < 3; line++) rotating.write(new byte[60]);
+            assertThat(file).hasSize(180);
+
+            Path moved = Files.move(file, directory.resolve("moved"));
+            rotating.write(new byte[60]);
+
+            assertThat(moved).hasSize(180);
+            assertThat(file).hasSize(60);
+        }
+    }
+
+    @Test
     void oldFilesBeyondTheNumberAreRemovedAndTheOthersCompressed() throws Exception {
         Path file = directory.resolve("etcd.log");
         for (int day = 1; day <= 3; day++) {
