@@ -17,15 +17,16 @@ import org.junit.jupiter.api.io.TempDir;
 class FullDatabaseTest {
 
     private static final long QUOTA = 4_000_000;
-    private static final String VALUE = Base64.getEncoder().encodeToString(new byte[30_000]);
 
     /** Puts until the database is out of space and returns the number of puts. */
-    private static int fill(int port) throws Exception {
+    private static int fill(int port, int valueBytes) throws Exception {
+        String put =
+                "{\"key\":\"YQ==\",\"value\":\"" + Base64.getEncoder().encodeToString(new byte[valueBytes]) + "\"}";
         int puts = 0;
-        JsonNode answer = MemberUnderTest.ask(port, "kv/put", "{\"key\":\"YQ==\",\"value\":\"" + VALUE + "\"}");
+        JsonNode answer = MemberUnderTest.ask(port, "kv/put", put);
         while (answer.has("header")) {
             puts++;
-            answer = MemberUnderTest.ask(port, "kv/put", "{\"key\":\"YQ==\",\"value\":\"" + VALUE + "\"}");
+            answer = MemberUnderTest.ask(port, "kv/put", put);
         }
         assertThat(answer.path("message").asText()).isEqualTo("etcdserver: mvcc: database space exceeded");
         return puts;
@@ -36,7 +37,7 @@ class FullDatabaseTest {
         int port = MemberUnderTest.freePort();
         try (EmbeddedMember _ = MemberUnderTest.start(directory, 0, port, "--quota-backend-bytes=" + QUOTA)) {
             for (int round = 0; round < 5; round++) {
-                assertThat(fill(port)).as("puts in round %d", round).isGreaterThan(90);
+                assertThat(fill(port, 30_000)).as("puts in round %d", round).isGreaterThan(90);
                 String revision = MemberUnderTest.ask(port, "kv/range", "{\"key\":\"YQ==\",\"keys_only\":true}")
                         .at("/header/revision")
                         .asText();
@@ -53,6 +54,16 @@ class FullDatabaseTest {
                             .get("dbSize")
                             .asLong())
                     .isLessThan(QUOTA * 5 / 4);
+        }
+    }
+
+    /** etcd takes 57 to 59. Each put is committed separately, as with a slow client, which rewrites the most pages. */
+    @Test
+    void valuesOfOneMebibyteFillMostOfTheQuota(@TempDir Path directory) throws Exception {
+        int port = MemberUnderTest.freePort();
+        try (EmbeddedMember _ = MemberUnderTest.start(
+                directory, 0, port, "--quota-backend-bytes=" + (64 << 20), "--backend-batch-limit=1")) {
+            assertThat(fill(port, 1 << 20)).isBetween(55, 64);
         }
     }
 }

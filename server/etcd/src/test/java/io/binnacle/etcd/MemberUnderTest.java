@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 public final class MemberUnderTest {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
+    private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private MemberUnderTest() {}
 
@@ -56,9 +57,16 @@ public final class MemberUnderTest {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + clientPort + "/v3/" + path))
                 .POST(HttpRequest.BodyPublishers.ofString(body))
                 .build();
-        return JsonMapper.builder()
-                .build()
-                .readTree(
-                        HTTP.send(request, HttpResponse.BodyHandlers.ofString()).body());
+        return JSON.readTree(
+                HTTP.send(request, HttpResponse.BodyHandlers.ofString()).body());
+    }
+
+    /** Waits until the cluster has a version, without which no member can join. */
+    static void awaitClusterVersion(int clientPort) throws Exception {
+        HttpRequest version = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + clientPort + "/version"))
+                .build();
+        while (HTTP.send(version, HttpResponse.BodyHandlers.ofString()).body().contains("not_decided")) {
+            Thread.onSpinWait();
+        }
     }
 }
