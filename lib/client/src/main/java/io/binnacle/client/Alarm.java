@@ -15,7 +15,16 @@ final class Alarm implements AutoCloseable {
     private final ScheduledFuture<?> due;
 
     Alarm(long nanos, Runnable then) {
-        due = TIMER.scheduleWithFixedDelay(then, nanos, AGAIN_NANOS, TimeUnit.NANOSECONDS);
+        Thread.UncaughtExceptionHandler owner = Thread.currentThread().getUncaughtExceptionHandler();
+        // the timer would hide it and stop repeating
+        Runnable reporting = () -> {
+            try {
+                then.run();
+            } catch (RuntimeException | Error failed) {
+                owner.uncaughtException(Thread.currentThread(), failed);
+            }
+        };
+        due = TIMER.scheduleWithFixedDelay(reporting, nanos, AGAIN_NANOS, TimeUnit.NANOSECONDS);
     }
 
     private static ScheduledThreadPoolExecutor timer() {

@@ -247,12 +247,19 @@ public final class Channel implements AutoCloseable {
             } catch (IOException e) {
                 why = Dialer.trouble(endpoint, e);
             } catch (IllegalArgumentException e) { // invalid host or path
+                // or the endpoint would never be dialed again
                 why = "transport: Error while dialing: " + e.getMessage();
+            } catch (RuntimeException | Error unexpected) {
+                var _ = entered(null, "transport: Error while dialing: " + unexpected);
+                throw unexpected;
             }
             if (entered(made, why)) {
                 Connection mine = Objects.requireNonNull(made);
-                mine.run();
-                left(mine);
+                try {
+                    mine.run();
+                } finally {
+                    left(mine);
+                }
             }
         }
 

@@ -1,5 +1,6 @@
 package io.binnacle.etcd;
 
+import io.binnacle.base.Threads;
 import io.binnacle.etcd.log.Logs;
 import io.binnacle.io.Signal;
 import java.util.Optional;
@@ -17,7 +18,9 @@ final class Ending {
     /** Installs the shutdown hook. */
     static Ending prepared() {
         Ending ending = new Ending();
-        Runtime.getRuntime().addShutdownHook(new Thread(ending::run, "shutdown"));
+        Runtime.getRuntime()
+                .addShutdownHook(
+                        Threads.platform("shutdown", Logs::failedAtExit).unstarted(ending::run));
         return ending;
     }
 

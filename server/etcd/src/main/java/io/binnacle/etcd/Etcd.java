@@ -1,6 +1,7 @@
 package io.binnacle.etcd;
 
 import io.binnacle.base.Release;
+import io.binnacle.base.Threads;
 import io.binnacle.base.command.ShownLine;
 import io.binnacle.etcd.config.DiscoveryFlags;
 import io.binnacle.etcd.config.LogFlags;
@@ -61,8 +62,19 @@ public final class Etcd {
         Ending ending = Ending.prepared();
         lookUpNamesAnew();
         setUp(LogSettings.BUILT_IN);
+        Thread.setDefaultUncaughtExceptionHandler(Threads.handler(LOG::error)); // for the threads of libraries
+        Thread.currentThread().setUncaughtExceptionHandler(Threads.handler(Etcd::crashed));
         int code = run(Arrays.asList(arguments), System.getenv(), ending);
         if (code >= 0) System.exit(code);
+    }
+
+    /** Ends the process, which the agents' threads would otherwise keep alive without serving anyone. */
+    private static void crashed(String message, Throwable cause) {
+        try {
+            Logs.failedAtExit(message, cause);
+        } finally {
+            Runtime.getRuntime().halt(1);
+        }
     }
 
     /** Starts the member. Returns an exit code, or -1 if it is running. */
@@ -276,7 +288,8 @@ public final class Etcd {
             Signal.heedIgnored();
             Server server = Server.start(
                     config, commandLine, why -> Runtime.getRuntime().halt(1), () -> {
-                        new Thread(() -> System.exit(0), "removed").start(); // an agent cannot wait for itself to stop
+                        // an agent cannot wait for itself to stop
+                        Threads.platform("removed", Etcd::crashed).start(() -> System.exit(0));
                     });
             ending.closing(signal -> {
                 signal.ifPresent(which -> LOG.atInfo()

@@ -1,5 +1,6 @@
 package io.binnacle.etcd;
 
+import io.binnacle.base.Threads;
 import io.binnacle.base.command.ShownLine;
 import io.binnacle.etcd.flags.ConfigError;
 import io.binnacle.etcd.flags.EtcdFlags;
@@ -14,12 +15,17 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A member embedded in another program. Takes etcd's flags and ignores environment variables. Thread-safe; logs to the
  * host program's log.
  */
 public final class InProcessMember implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(InProcessMember.class);
+
     private final Server server;
     private final CompletableFuture<Void> ready;
 
@@ -56,13 +62,16 @@ public final class InProcessMember implements AutoCloseable {
                     why -> ready.completeExceptionally(new IOException(why)),
                     () -> {});
             InProcessMember member = new InProcessMember(server, ready);
-            Thread waiting = new Thread(member::await, "embedded");
-            waiting.setDaemon(true);
-            waiting.start();
+            Threads.platform("embedded", member::failed).daemon().start(member::await);
             return member;
         } catch (FlagError | ConfigError | StartError refused) {
             throw new IOException(refused.getMessage(), refused);
         }
+    }
+
+    private void failed(String message, Throwable cause) {
+        LOG.error(message, cause);
+        ready.completeExceptionally(new IOException(message, cause));
     }
 
     private void await() {
@@ -71,7 +80,8 @@ public final class InProcessMember implements AutoCloseable {
             ready.complete(null);
         } catch (StartError refused) {
             ready.completeExceptionally(new IOException(refused.getMessage(), refused));
-        } catch (InterruptedException e) {
+        } catch (InterruptedException interrupted) {
+            ready.completeExceptionally(interrupted);
             Thread.currentThread().interrupt();
         }
     }

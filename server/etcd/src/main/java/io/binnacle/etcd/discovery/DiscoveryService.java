@@ -1,6 +1,7 @@
 package io.binnacle.etcd.discovery;
 
 import io.binnacle.base.Release;
+import io.binnacle.base.Threads;
 import io.binnacle.client.ChannelSettings;
 import io.binnacle.client.Endpoint;
 import io.binnacle.etcd.config.DiscoveryFlags;
@@ -13,9 +14,13 @@ import java.security.GeneralSecurityException;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Fetches the cluster's initial members from the configured discovery service. */
 public final class DiscoveryService {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DiscoveryService.class);
 
     /** Error message prefix used when the service rejects a member. */
     public static final String REFUSED = "failed to join discovery cluster ";
@@ -55,7 +60,7 @@ public final class DiscoveryService {
                 ChannelSettings.keepaliveMillis(flags.keepaliveNanos()),
                 millis(flags.keepaliveTimeoutNanos()),
                 false,
-                work -> Thread.ofPlatform().daemon().name("discovery").unstarted(work));
+                Threads.platform("discovery", LOG::error).daemon().factory());
     }
 
     private static int millis(long nanos) {

@@ -147,4 +147,10 @@ public final class Logs {
             return passes ? FilterReply.NEUTRAL : FilterReply.DENY;
         }
     }
+
+    /** Logs a failure and waits until it is written, for threads that run while the process exits. */
+    public static void failedAtExit(String message, Throwable cause) {
+        LoggerFactory.getLogger(Logs.class).error(message, cause);
+        flush();
+    }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.etcd.log;
 
+import io.binnacle.base.Threads;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
@@ -51,7 +52,10 @@ final class Outlet {
      */
     static Outlet open(LineOutput output, LongFunction<byte[]> missingLine) {
         Outlet outlet = new Outlet(output, missingLine);
-        Thread.ofPlatform().name("log").daemon().start(outlet::writeAll);
+        // The log cannot carry the news of its own failure.
+        Threads.platform("log", (message, cause) -> System.err.println(message + ": " + cause))
+                .daemon()
+                .start(outlet::writeAll);
         return outlet;
     }
 

@@ -1,8 +1,10 @@
 package io.binnacle.etcd.log;
 
+import io.binnacle.base.Threads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;
@@ -24,6 +26,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A log file that is rotated to a timestamped name, {@code base-2006-01-02T15-04-05.000.ext}, before it exceeds its
@@ -31,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * background thread.
  */
 final class RotatingFile implements LineOutput {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RotatingFile.class);
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH-mm-ss.SSS");
     private static final FileAttribute<Set<PosixFilePermission>> OWN =
@@ -92,7 +98,7 @@ final class RotatingFile implements LineOutput {
         }
         boolean nothingToDo = rotation.backupsMax() == 0 && rotation.daysMax() == 0 && !rotation.compress();
         if (nothingToDo || (tidier != null && tidier.isAlive())) return;
-        tidier = Thread.ofPlatform().name("log-rotation").daemon().start(this::tidyQuietly);
+        tidier = Threads.platform("log-rotation", LOG::error).daemon().start(this::tidyOrFail);
     }
 
     /** Waits for the last rotation's removal and compression of old files to finish. */
@@ -101,12 +107,12 @@ final class RotatingFile implements LineOutput {
         if (running != null) running.join();
     }
 
-    /** A failure leaves the old files in place for the next rotation to retry. There is nowhere to log it. */
-    private void tidyQuietly() {
+    /** A failure leaves the old files in place for the next rotation to retry. */
+    private void tidyOrFail() {
         try {
             tidy();
-        } catch (IOException _) {
-            return;
+        } catch (IOException failed) {
+            throw new UncheckedIOException("cannot remove or compress old log files", failed);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.binnacle.etcd.proxy;
 
+import io.binnacle.base.Threads;
 import io.binnacle.base.command.Command;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.FlagValues;
@@ -54,7 +55,9 @@ public final class ProxyCommand {
                 Logs.setUp(new LogSettings("debug", List.of("stderr"), false, null), JournalSocket.SYSTEM);
             }
             ProxyProcess proxy = ProxyProcess.start(flags, ShownLine.of(call.line()));
-            Runtime.getRuntime().addShutdownHook(new Thread(proxy::close, "proxy"));
+            Runtime.getRuntime()
+                    .addShutdownHook(
+                            Threads.platform("proxy", Logs::failedAtExit).unstarted(proxy::close));
             ready.run();
             new CountDownLatch(1).await(); // until a signal terminates the process
         } catch (ConfigError | LogError | StartError | IOException | GeneralSecurityException refused) {

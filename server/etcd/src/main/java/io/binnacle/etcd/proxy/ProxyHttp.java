@@ -1,6 +1,7 @@
 package io.binnacle.etcd.proxy;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Threads;
 import io.binnacle.etcd.http.PlainAnswers;
 import io.binnacle.etcd.metrics.MetricsHttp;
 import io.binnacle.io.Offload;
@@ -40,13 +41,17 @@ final class ProxyHttp {
                 .build();
     }
 
-    private static void health(HttpExchange exchange, Upstream through) {
-        Thread.ofVirtual().name("health").start(() -> {
+    /** Answers with the result of a read, or with 500 if the check itself fails. */
+    static void health(HttpExchange exchange, Upstream through) {
+        Threads.virtual("health", LOG::error).start(() -> {
+            Runnable outcome = () -> PlainAnswers.text(exchange, 500, "Internal Server Error\n");
             try {
                 String trouble = GrpcProxy.trouble(through);
-                exchange.loop().execute(() -> answer(exchange, trouble));
+                outcome = () -> answer(exchange, trouble);
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
+            } finally {
+                exchange.loop().execute(outcome);
             }
         });
     }

@@ -1,6 +1,7 @@
 package io.binnacle.etcd.proxy;
 
 import io.binnacle.base.Release;
+import io.binnacle.base.Threads;
 import io.binnacle.base.command.FlagValues;
 import io.binnacle.base.pem.HostNames;
 import io.binnacle.client.ChannelSettings;
@@ -299,7 +300,7 @@ final class ProxyProcess implements AutoCloseable {
                 ChannelSettings.keepaliveMillis(flags.nanos("dial-keepalive-time")),
                 Math.max(1, millis(flags.nanos("dial-keepalive-timeout"))),
                 flags.bool("permit-without-stream"),
-                work -> Thread.ofVirtual().name("upstream").unstarted(work));
+                Threads.virtual("upstream", LOG::error).factory());
         return new Upstream(settings, Math.clamp(flags.number("max-send-bytes"), 1, Integer.MAX_VALUE));
     }
 

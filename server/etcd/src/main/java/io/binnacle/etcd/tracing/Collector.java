@@ -1,6 +1,7 @@
 package io.binnacle.etcd.tracing;
 
 import io.binnacle.base.Check;
+import io.binnacle.base.Threads;
 import io.binnacle.client.Call;
 import io.binnacle.client.Channel;
 import io.binnacle.client.ChannelSettings;
@@ -60,7 +61,7 @@ final class Collector implements SpanExporter {
                 KEEPALIVE_MILLIS,
                 KEEPALIVE_MILLIS,
                 false,
-                work -> Thread.ofPlatform().daemon().name("tracing").unstarted(work)));
+                Threads.platform("tracing", LOG::error).daemon().factory()));
     }
 
     /** Whether the last export attempt failed. */

@@ -3,8 +3,10 @@ package io.binnacle.etcd.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.etcd.ThreadDeaths;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -204,6 +206,19 @@ class LogsTest {
 
             assertThat(moved).hasSize(180);
             assertThat(file).hasSize(60);
+        }
+    }
+
+    @Test
+    void anOldFileThatCannotBeRemovedIsReported() throws Exception {
+        Files.createDirectories(directory.resolve("etcd-2020-01-01T00-00-00.000.log/occupied"));
+        try (ThreadDeaths deaths = new ThreadDeaths("log-rotation");
+                RotatingFile rotating =
+                        RotatingFile.open(directory.resolve("etcd.log"), new LogRotation(100, 0, 1, false, false))) {
+            rotating.write(new byte[60]);
+            rotating.write(new byte[60]);
+
+            assertThat(deaths.reported()).hasCauseInstanceOf(DirectoryNotEmptyException.class);
         }
     }
 

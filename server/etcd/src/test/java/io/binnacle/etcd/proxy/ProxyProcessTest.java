@@ -2,7 +2,13 @@ package io.binnacle.etcd.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.client.ChannelSettings;
+import io.binnacle.client.Endpoint;
 import io.binnacle.etcd.MemberUnderTest;
+import io.binnacle.etcd.ThreadDeaths;
+import io.binnacle.proxy.grpc.Upstream;
+import io.binnacle.rpc.FakeExchange;
+import io.binnacle.rpc.Metadata;
 import io.binnacle.server.boot.EmbeddedMember;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -13,6 +19,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,7 +65,7 @@ class ProxyProcessTest {
                         "--listen-client-urls=https://127.0.0.1:" + client,
                         "--auto-tls",
                         "--advertise-client-urls=https://127.0.0.1:" + client);
-                SlowStart way = new SlowStart(client, SLOWNESS_MILLIS)) {
+                Forwarder way = new Forwarder(client, SLOWNESS_MILLIS)) {
             assertThat(member.ready()).isCompleted();
 
             HttpResponse<String> health = firstHealth("https://127.0.0.1:" + way.port());
@@ -72,5 +79,22 @@ class ProxyProcessTest {
     void aProxyWithoutMembersStartsAsWell() throws Exception {
         assertThat(firstHealth("127.0.0.1:" + MemberUnderTest.freePort()).statusCode())
                 .isEqualTo(503);
+    }
+
+    @Test
+    void aHealthCheckThatDiesIsAnsweredAndReported() throws Exception {
+        ThreadFactory exhausted = _ -> {
+            throw new OutOfMemoryError(ThreadDeaths.FAULT);
+        };
+        List<Endpoint> nobody = List.of(Endpoint.of("127.0.0.1:" + MemberUnderTest.freePort()));
+        FakeExchange exchange = new FakeExchange("GET", "/health", Metadata.EMPTY);
+        try (ThreadDeaths deaths = new ThreadDeaths("health");
+                Upstream broken = new Upstream(
+                        new ChannelSettings(nobody, null, false, "", "test", 100, 0, 1, false, exhausted), 100)) {
+            ProxyHttp.health(exchange, broken);
+
+            assertThat(deaths.reported()).hasMessage(ThreadDeaths.FAULT);
+            assertThat(exchange.status).isEqualTo(500);
+        }
     }
 }

@@ -17,6 +17,7 @@ import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.client.Call;
 import io.binnacle.etcd.MemberUnderTest;
+import io.binnacle.etcd.proxy.Forwarder;
 import io.binnacle.server.boot.EmbeddedMember;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,12 +47,11 @@ class LeasingKvTest {
     private static final long WRITING_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
 
     private EmbeddedMember member;
-    private String endpoint;
+    private int port;
 
     @BeforeEach
     void start(@TempDir Path directory) throws Exception {
-        int port = MemberUnderTest.freePort();
-        endpoint = "127.0.0.1:" + port;
+        port = MemberUnderTest.freePort();
         member = MemberUnderTest.start(directory, MemberUnderTest.freePort(), port);
     }
 
@@ -61,7 +61,11 @@ class LeasingKvTest {
     }
 
     private ProxyUnderTest proxy() throws Exception {
-        ProxyUnderTest proxy = new ProxyUnderTest(SETTINGS, List.of(endpoint));
+        return proxy(port);
+    }
+
+    private static ProxyUnderTest proxy(int memberPort) throws Exception {
+        ProxyUnderTest proxy = new ProxyUnderTest(SETTINGS, List.of("127.0.0.1:" + memberPort));
         proxy.proxy().start();
         return proxy;
     }
@@ -99,7 +103,8 @@ class LeasingKvTest {
 
     @Test
     void whatIsHeldIsReadWithoutTheCluster() throws Exception {
-        try (ProxyUnderTest proxy = proxy()) {
+        try (Forwarder network = new Forwarder(port, 0);
+                ProxyUnderTest proxy = proxy(network.port())) {
             assertThat(PutResponse.parseFrom(ask(proxy, "KV/Put", put("k", "1")))
                             .getHeader()
                             .getRevision())
@@ -112,6 +117,7 @@ class LeasingKvTest {
             readUntilHeld(proxy, "k");
             readUntilHeld(proxy, "missing");
 
+            network.cut(); // or the member would wait for the proxy's streams to end
             member.close();
 
             assertThat(read(proxy, "k")).isEqualTo("2");

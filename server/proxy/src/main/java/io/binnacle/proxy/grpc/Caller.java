@@ -1,13 +1,18 @@
 package io.binnacle.proxy.grpc;
 
+import io.binnacle.base.Threads;
 import io.binnacle.rpc.Call;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The context of an upstream call: the metadata to forward, the deadline and the cancellation state. Thread-safe. */
 final class Caller {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Caller.class);
 
     /** No deadline. */
     static final long FOREVER = Long.MAX_VALUE;
@@ -78,6 +83,6 @@ final class Caller {
     /** Marks the caller as gone. The upstream call is cancelled on another thread, since that may block. */
     synchronized void leave() {
         gone = true;
-        if (onward != null) Thread.ofVirtual().name("cancel").start(onward::cancel);
+        if (onward != null) Threads.virtual("cancel", LOG::error).start(onward::cancel);
     }
 }

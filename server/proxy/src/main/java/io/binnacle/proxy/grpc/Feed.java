@@ -5,6 +5,7 @@ import io.binnacle.api.etcdserverpb.WatchProgressRequest;
 import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Threads;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Status;
 import java.util.LinkedHashSet;
@@ -100,7 +101,7 @@ final class Feed implements Runnable {
      */
     void ask() {
         Onward call = present;
-        if (call != null) Thread.ofVirtual().name("progress").start(() -> ask(call));
+        if (call != null) Threads.virtual("progress", LOG::error).start(() -> ask(call));
     }
 
     private static void ask(Onward call) {

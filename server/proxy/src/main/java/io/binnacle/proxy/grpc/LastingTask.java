@@ -1,5 +1,6 @@
 package io.binnacle.proxy.grpc;
 
+import io.binnacle.base.Threads;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,7 +19,7 @@ record LastingTask(String name, Runnable task, long pauseNanos) implements Runna
 
     /** Starts a task on its own thread. */
     static void start(String name, Runnable task) {
-        Thread.ofVirtual().name(name).start(new LastingTask(name, task, PAUSE_NANOS));
+        Threads.virtual(name, LOG::error).start(new LastingTask(name, task, PAUSE_NANOS));
     }
 
     @Override

@@ -1,14 +1,19 @@
 package io.binnacle.proxy.grpc;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Threads;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallHandler;
 import io.binnacle.rpc.CallReceiver;
 import io.binnacle.rpc.MessageBody;
 import io.binnacle.rpc.Status;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Handles unary calls, each on a virtual thread that may block on the cluster. */
 final class Relay implements CallHandler {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Relay.class);
 
     /** Produces the response to a request. */
     @FunctionalInterface
@@ -36,7 +41,7 @@ final class Relay implements CallHandler {
             @Override
             public void message(Bytes request) {
                 if (budget.take(request.length())) {
-                    Thread.ofVirtual().name("relay").start(() -> answer(call, caller, request));
+                    Threads.virtual("relay", LOG::error).start(() -> answer(call, caller, request));
                 } else {
                     call.finish(Refused.TOO_MANY);
                 }

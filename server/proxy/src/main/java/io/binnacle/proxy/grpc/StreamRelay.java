@@ -1,6 +1,7 @@
 package io.binnacle.proxy.grpc;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Threads;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallHandler;
 import io.binnacle.rpc.CallReceiver;
@@ -8,12 +9,16 @@ import io.binnacle.rpc.Status;
 import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Forwards a stream unchanged, message by message. The event loop receives the client's messages, one virtual thread
  * sends them to the member, and another relays the responses as fast as the client reads them.
  */
 final class StreamRelay implements CallReceiver {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StreamRelay.class);
 
     private final Upstream upstream;
     private final Semaphore slots;
@@ -43,7 +48,7 @@ final class StreamRelay implements CallReceiver {
         return call -> {
             StreamRelay relay = new StreamRelay(upstream, slots, call, clientStreams);
             if (slots.tryAcquire()) {
-                Thread.ofVirtual().name("relay-requests").start(relay::sendAll);
+                Threads.virtual("relay-requests", LOG::error).start(relay::sendAll);
             } else {
                 relay.outbox.finish(Refused.TOO_MANY);
             }
@@ -79,7 +84,7 @@ final class StreamRelay implements CallReceiver {
         boolean begun = false;
         try {
             Onward onward = upstream.open(call.path(), caller);
-            Thread.ofVirtual().name("relay-replies").start(() -> receiveAll(onward));
+            Threads.virtual("relay-replies", LOG::error).start(() -> receiveAll(onward));
             begun = true;
             for (Optional<Bytes> next = requests.take(); next.isPresent(); next = requests.take()) {
                 onward.send(next.get(), false);
@@ -91,7 +96,7 @@ final class StreamRelay implements CallReceiver {
             caller.leave();
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-        } catch (RuntimeException unexpected) {
+        } catch (RuntimeException | Error unexpected) {
             caller.leave(); // the upstream call's status then ends the stream
             throw unexpected;
         } finally {

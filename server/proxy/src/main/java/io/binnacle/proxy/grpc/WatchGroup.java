@@ -5,6 +5,7 @@ import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Threads;
 import io.binnacle.rpc.Status;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -12,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The watchers of one range, which share one {@link Feed} where possible. A watcher that starts behind that feed or
@@ -19,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * never held while blocking.
  */
 final class WatchGroup {
+
+    private static final Logger LOG = LoggerFactory.getLogger(WatchGroup.class);
 
     private final Upstream upstream;
     private final Keyspace keys;
@@ -100,7 +105,7 @@ final class WatchGroup {
 
     private void begin(Feed feed) {
         feeds.add(feed);
-        Thread.ofVirtual().name("feed").start(feed);
+        Threads.virtual("feed", LOG::error).start(feed);
     }
 
     /** Removes a watcher and returns the header for the response to its client. */

@@ -1,5 +1,6 @@
 package io.binnacle.proxy.tcp;
 
+import io.binnacle.base.Threads;
 import io.binnacle.base.command.GoDuration;
 import io.binnacle.client.TcpDialer;
 import java.io.IOException;
@@ -40,10 +41,10 @@ final class TcpProxy implements AutoCloseable {
                         "endpoints",
                         endpoints.all().stream().map(Endpoint::address).toList())
                 .log("ready to proxy client requests");
-        Thread.ofVirtual().name("retry").start(this::retry);
+        Threads.virtual("retry", LOG::error).start(this::retry);
         while (true) { // until the socket closes
             Socket client = listener.accept();
-            Thread.ofVirtual().name("client").start(() -> serve(client));
+            Threads.virtual("client", LOG::error).start(() -> serve(client));
         }
     }
 
@@ -58,10 +59,13 @@ final class TcpProxy implements AutoCloseable {
             Socket server = dial();
             if (server == null) return;
             try (server) {
-                Thread back = Thread.ofVirtual().name("answers").start(() -> {
-                    pass(server, client);
-                    shut(client);
-                    shut(server);
+                Thread back = Threads.virtual("answers", LOG::error).start(() -> {
+                    try {
+                        pass(server, client);
+                    } finally {
+                        shut(client);
+                        shut(server);
+                    }
                 });
                 pass(client, server);
                 shut(server);
@@ -130,7 +134,9 @@ final class TcpProxy implements AutoCloseable {
                 Thread.currentThread().interrupt();
                 return;
             }
-            for (Endpoint endpoint : endpoints.inactive()) Thread.ofVirtual().start(() -> tryAgain(endpoint));
+            for (Endpoint endpoint : endpoints.inactive()) {
+                Threads.virtual("probe", LOG::error).start(() -> tryAgain(endpoint));
+            }
         }
     }
 

@@ -6,22 +6,25 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 /** A proxy to a local port that delays every new connection, simulating a busy or distant server. */
-final class SlowStart implements AutoCloseable {
+public final class Forwarder implements AutoCloseable {
 
     private final ServerSocket socket = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+    private final List<Socket> accepted = new CopyOnWriteArrayList<>();
     private final int target;
     private final long silenceMillis;
 
-    SlowStart(int target, long silenceMillis) throws IOException {
+    public Forwarder(int target, long silenceMillis) throws IOException {
         this.target = target;
         this.silenceMillis = silenceMillis;
         Thread.ofPlatform().daemon().name("way").start(this::accept);
     }
 
-    int port() {
+    public int port() {
         return socket.getLocalPort();
     }
 
@@ -29,6 +32,7 @@ final class SlowStart implements AutoCloseable {
         try {
             while (true) {
                 Socket near = socket.accept();
+                accepted.add(near);
                 Thread.ofVirtual().start(() -> join(near));
             }
         } catch (IOException _) {
@@ -61,6 +65,12 @@ final class SlowStart implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        cut();
+    }
+
+    /** Closes all connections and refuses new ones. */
+    public void cut() throws IOException {
         socket.close();
+        for (Socket near : accepted) near.close();
     }
 }
