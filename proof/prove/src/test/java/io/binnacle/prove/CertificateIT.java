@@ -68,26 +68,10 @@ final class CertificateIT {
         Map<String, String> expected = run(etcd, certificates, Files.createDirectory(temp.resolve("etcd")));
         Map<String, String> actual = run(ours, certificates, Files.createDirectory(temp.resolve("ours")));
 
-        expected.replaceAll((name, outcome) -> {
-            String mine = String.valueOf(actual.get(name));
-            return isSame(outcome, mine) ? mine : outcome;
-        });
-        long equal = expected.entrySet().stream()
-                .filter(each -> each.getValue().equals(actual.get(each.getKey())))
-                .count();
-        System.out.println("certificates: " + equal + " of " + expected.size() + " equal");
-        assertThat(actual).isEqualTo(expected);
+        assertThat(actual).containsExactlyInAnyOrderEntriesOf(expected);
         assertThat(expected.values())
                 .as("what is refused is refused for its reason")
                 .anyMatch(line -> line.contains("unknown authority"));
-    }
-
-    /** If a server closes while its client is still sending, the OS may drop the alert that the server sent. */
-    private static boolean isSame(String one, String other) {
-        String droppable = "^(closed|alert \\w+) \\|";
-        boolean dropped = one.startsWith("closed |") || other.startsWith("closed |");
-        return one.equals(other)
-                || (dropped && one.replaceFirst(droppable, "").equals(other.replaceFirst(droppable, "")));
     }
 
     private Map<String, String> run(ServerCommand command, TestCertificates certificates, Path directory)
@@ -129,7 +113,7 @@ final class CertificateIT {
     private void run(ServerProcess server, String name, Case each, int port, String side) {
         int before = refusals(server, side).size();
         String outcome = each.act.apply(port);
-        boolean served = outcome.matches(".*(200|404|agreed)")
+        boolean served = outcome.matches(".*(200|404)")
                 || (side.equals("peer") && server.setup().flags().contains("--peer-auto-tls"));
         if (!served) {
             Waiting.until(
@@ -211,6 +195,14 @@ final class CertificateIT {
                 mutual,
                 members));
 
+        beds.addAll(revocationBeds(certificates));
+        beds.addAll(nameBeds(certificates));
+        beds.addAll(protocolBeds(certificates));
+        return beds;
+    }
+
+    private static List<Bed> revocationBeds(TestCertificates certificates) {
+        List<Bed> beds = new ArrayList<>();
         String list = certificates.file("revoked.crl").toString();
         beds.add(new Bed(
                 "revocations",
@@ -233,7 +225,11 @@ final class CertificateIT {
                         "--peer-crl-file=" + certificates.file("none.crl")),
                 shown(certificates, "good"),
                 shown(certificates, "server")));
+        return beds;
+    }
 
+    private static List<Bed> nameBeds(TestCertificates certificates) {
+        List<Bed> beds = new ArrayList<>();
         beds.add(new Bed(
                 "names",
                 flags(
@@ -256,7 +252,11 @@ final class CertificateIT {
                         "--peer-cert-allowed-hostname=localhost,127.0.0.1"),
                 shown(certificates, "good"),
                 shown(certificates, "server", "good", "elsewhere", "by-name")));
+        return beds;
+    }
 
+    private static List<Bed> protocolBeds(TestCertificates certificates) {
+        List<Bed> beds = new ArrayList<>();
         List<Case> limited = List.of(
                 probe("TLS 1.3", TlsProbe.with(null).versions("TLSv1.3")),
                 probe(

@@ -1,5 +1,7 @@
 package io.binnacle.prove;
 
+import java.net.SocketException;
+import javax.net.ssl.SSLException;
 import io.binnacle.rpc.CertificateMaker.Made;
 import java.io.IOException;
 import java.io.InputStream;
@@ -47,7 +49,6 @@ record TlsProbe(
         String serverName,
         boolean trusting) {
     private static final Pattern ALERT = Pattern.compile("fatal alert: (\\w+)");
-    private static final int ALERT_MILLIS_MAX = 400; // how long a rejection may lag the client's last message
     private static final int ANSWER_MILLIS_MAX = 10_000;
 
     static TlsProbe with(@Nullable Made certificate) {
@@ -76,39 +77,29 @@ record TlsProbe(
 
     /** Requests {@code /version}. */
     String ask(InetAddress host, int port) {
-        try (Socket plain = new Socket()) {
+        try (PatientSocket plain = new PatientSocket()) {
             plain.connect(new InetSocketAddress(host, port), ANSWER_MILLIS_MAX);
-            try (SSLSocket socket =
-                    (SSLSocket) context().getSocketFactory().createSocket(plain, host.getHostAddress(), port, true)) {
-                socket.setSoTimeout(ANSWER_MILLIS_MAX);
-                socket.setSSLParameters(parameters(socket));
+            plain.setSoTimeout(ANSWER_MILLIS_MAX);
+            SSLSocket socket = (SSLSocket) context().getSocketFactory().createSocket(plain, host.getHostAddress(), port, false);
+            socket.setSSLParameters(parameters(socket));
+            try {
                 socket.startHandshake();
-                String protocol = socket.getApplicationProtocol();
-                return (protocol.isEmpty() ? "" : protocol + " ") + answer(socket);
+                return answer(socket);
+            } catch (SSLException | SocketException failed) {
+                if (!trusting) plain.awaitEnd();
+                return worded(failed);
             }
-        } catch (IOException failed) {
-            return worded(failed);
-        } catch (GeneralSecurityException broken) {
+        } catch (IOException | GeneralSecurityException broken) {
             throw new IllegalStateException(broken);
         }
     }
 
     private static String answer(SSLSocket socket) throws IOException {
-        socket.setSoTimeout(ALERT_MILLIS_MAX);
-        InputStream in = socket.getInputStream();
-        try {
-            return "read " + in.read();
-        } catch (SocketTimeoutException notRefused) {
-            socket.setSoTimeout(ANSWER_MILLIS_MAX);
-        }
-        if (socket.getApplicationProtocol().equals("h2")) return "agreed";
-        socket.getOutputStream()
-                .write("GET /version HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n"
-                        .getBytes(StandardCharsets.US_ASCII));
-        // Read only the start of the status line, because etcd peers sometimes close such a connection five seconds
-        // late.
-        String text = new String(in.readNBytes(12), StandardCharsets.ISO_8859_1);
-        return text.startsWith("HTTP/1.1 ") ? text.substring(9) : "answer: " + text;
+        String protocol = socket.getApplicationProtocol();
+        socket.getOutputStream().write("GET /version HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+        // Read only the start of the status line: etcd's peer port sometimes closes five seconds late.
+        String text = new String(socket.getInputStream().readNBytes(12), StandardCharsets.ISO_8859_1);
+        return text.isEmpty() ? "closed" : (protocol + " " + text).strip();
     }
 
     private static String worded(IOException failed) {
@@ -140,7 +131,7 @@ record TlsProbe(
             socket.connect(new InetSocketAddress(host, port), ANSWER_MILLIS_MAX);
             socket.setSoTimeout(ANSWER_MILLIS_MAX);
             socket.getOutputStream().write(bytes);
-            byte[] answer = socket.getInputStream().readAllBytes();
+            byte[] answer = socket.getInputStream().readNBytes(7); // the length of an alert record
             if (answer.length == 0) return "no answer";
             return answer[0] == 21 && answer.length == 7 ? "alert " + answer[6] : "answer " + answer.length;
         } catch (IOException failed) {
