@@ -1,5 +1,6 @@
 package io.binnacle.bolt;
 
+import io.binnacle.base.SharedFolder;
 import static org.assertj.core.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -24,19 +25,7 @@ final class Golden {
 
     /** The {@code golden/etcd} directory. If it is missing, the test is skipped, or fails in CI. */
     static Path etcd() {
-        Path folder = shared().resolve("golden").resolve("etcd");
-        boolean present = Files.isDirectory(folder);
-        if (!present && "true".equals(System.getenv("CI"))) fail("golden data is absent: " + folder);
-        assumeTrue(present, "skipped: no golden data at " + folder);
-        return folder;
-    }
-
-    private static Path shared() {
-        String given = System.getProperty("shared.dir", System.getenv("BINNACLE_SHARED"));
-        if (given != null) return Path.of(given).toAbsolutePath();
-        @Nullable Path at = Path.of("").toAbsolutePath();
-        while (at != null && !Files.exists(at.resolve(".git")) && !Files.exists(at.resolve(".ci"))) at = at.getParent();
-        return (at == null ? Path.of("").toAbsolutePath() : at).resolveSibling("shared");
+        return SharedFolder.file("golden/etcd");
     }
 
     /** Reads a file, decompressing it if only {@code name.gz} exists. */

@@ -1,5 +1,6 @@
 package io.binnacle.mvcc;
 
+import io.binnacle.base.SharedFolder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;

@@ -1,5 +1,6 @@
 package io.binnacle.wal;
 
+import io.binnacle.base.SharedFolder;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.binnacle.io.Disk;
@@ -28,25 +29,7 @@ public final class GoldenDirectory {
      * The directory of golden etcd data. If it is missing, the test is skipped, or fails where the data is required.
      */
     public static Path root() {
-        Path shared = shared();
-        Path golden = shared.resolve("golden/etcd");
-        if (!Files.isDirectory(golden)) {
-            if ("true".equals(System.getenv("CI"))) throw new IllegalStateException("golden data is absent: " + golden);
-            Assumptions.abort("skipped: no golden data in " + golden);
-        }
-        return golden;
-    }
-
-    private static Path shared() {
-        String named = System.getProperty("shared.dir", System.getenv("BINNACLE_SHARED"));
-        if (named != null) return Path.of(named);
-        Path at = Path.of("").toAbsolutePath();
-        for (Path up = at; up != null; up = up.getParent()) {
-            if (Files.exists(up.resolve(".git")) || Files.exists(up.resolve(".ci"))) {
-                return up.resolve("../shared").normalize();
-            }
-        }
-        return at.resolve("../shared");
+        return SharedFolder.file("golden/etcd");
     }
 
     /** Names of all data directories. */

@@ -1,5 +1,6 @@
 package io.binnacle.api;
 
+import io.binnacle.base.SharedFolder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Descriptors.Descriptor;

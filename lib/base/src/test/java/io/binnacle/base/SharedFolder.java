@@ -32,10 +32,25 @@ public final class SharedFolder {
         return file;
     }
 
-    private static void absent(String line) {
+    /** Skips the test with this message, or fails it in CI. */
+    public static void absent(String line) {
         if ("true".equals(System.getenv("CI"))) throw new AssertionError(line);
         System.out.println("skipped: " + line);
         abort(line);
+    }
+
+    /** The repository root: the nearest enclosing directory that contains {@code .git} or {@code .ci}. */
+    public static Path repository() {
+        try {
+            @Nullable Path at = Path.of("").toRealPath();
+            while (at != null && !Files.exists(at.resolve(".git")) && !Files.exists(at.resolve(".ci"))) {
+                at = at.getParent();
+            }
+            if (at == null) throw new AssertionError("the tests run outside of the repository");
+            return at;
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 
     private static Path folder() {
@@ -43,16 +58,7 @@ public final class SharedFolder {
         if (!property.isEmpty()) return Path.of(property);
         String environment = System.getenv("BINNACLE_SHARED");
         if (environment != null) return Path.of(environment);
-        try {
-            @Nullable Path at = Path.of("").toRealPath();
-            while (at != null && !Files.exists(at.resolve(".git")) && !Files.exists(at.resolve(".ci"))) {
-                at = at.getParent();
-            }
-            if (at == null) throw new AssertionError("the tests run outside of the repository");
-            return at.resolveSibling("shared");
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        return repository().resolveSibling("shared");
     }
 
     /** Reads a JSON document from the directory. */

@@ -33,6 +33,48 @@ import org.junit.jupiter.api.io.TempDir;
 final class HostileInputIT {
     private static final Duration RUN_MAX = Duration.ofSeconds(60);
     private static final int ROUNDS = Integer.getInteger("test.count", 60);
+        private static final List<String> GET_FLAGS = List.of(
+                "--limit",
+                "--rev",
+                "--prefix",
+                "--hex",
+                "-w",
+                "--command-timeout",
+                "--debug",
+                "--order",
+                "--consistency",
+                "--keys-only",
+                "--max-mod-rev",
+                "--endpoints",
+                "--dial-timeout",
+                "--max-recv-bytes",
+                "-x",
+                "--",
+                "-",
+                "--stream",
+                "--help");
+        private static final List<String> FLAG_VALUES = List.of(
+                "",
+                "0",
+                "-1",
+                "1",
+                "0x10",
+                "1e3",
+                "9223372036854775808",
+                "true",
+                "yes",
+                "5s",
+                "5",
+                "1h1",
+                "ASCEND",
+                "l",
+                "json",
+                "\"",
+                "a,b",
+                "key",
+                "\u00e9",
+                "=",
+                " ");
     private static final List<String> FORMS = List.of("simple", "json", "fields", "protobuf", "table", "bogus");
 
     private final long seed = Long.getLong("test.seed", System.nanoTime());
@@ -202,55 +244,13 @@ final class HostileInputIT {
     @Test
     void wrongTypesAndFlagsInAnyPlaceAreAnsweredTheSame(@TempDir Path temp) throws Exception {
         Needs.fullRun();
-        List<String> flags = List.of(
-                "--limit",
-                "--rev",
-                "--prefix",
-                "--hex",
-                "-w",
-                "--command-timeout",
-                "--debug",
-                "--order",
-                "--consistency",
-                "--keys-only",
-                "--max-mod-rev",
-                "--endpoints",
-                "--dial-timeout",
-                "--max-recv-bytes",
-                "-x",
-                "--",
-                "-",
-                "--stream",
-                "--help");
-        List<String> values = List.of(
-                "",
-                "0",
-                "-1",
-                "1",
-                "0x10",
-                "1e3",
-                "9223372036854775808",
-                "true",
-                "yes",
-                "5s",
-                "5",
-                "1h1",
-                "ASCEND",
-                "l",
-                "json",
-                "\"",
-                "a,b",
-                "key",
-                "\u00e9",
-                "=",
-                " ");
         beside(temp, (ours, theirs) -> {
             same(ours, theirs, "put", "key", "value");
             for (int round = 0; round < 2 * ROUNDS; round++) {
                 List<String> words = new ArrayList<>(List.of("get", "key"));
                 for (int i = random.nextInt(4); i >= 0; i--) {
-                    String flag = flags.get(random.nextInt(flags.size()));
-                    String value = values.get(random.nextInt(values.size()));
+                    String flag = GET_FLAGS.get(random.nextInt(GET_FLAGS.size()));
+                    String value = FLAG_VALUES.get(random.nextInt(FLAG_VALUES.size()));
                     switch (random.nextInt(3)) {
                         case 0 -> words.add(flag);
                         case 1 -> words.add(flag + "=" + value);
@@ -258,8 +258,7 @@ final class HostileInputIT {
                     }
                 }
                 if (random.nextInt(3) == 0) Collections.rotate(words, random.nextInt(words.size()));
-                // With no server responding the result is a deadline error, which either tool may hit at any point; the
-                // deadline is merely kept short.
+                // Skip flags whose output depends on timing.
                 if (words.stream().noneMatch(w -> w.startsWith("--endpoints") || w.startsWith("--debug"))) {
                     same(ours, theirs, new byte[0], words);
                 }

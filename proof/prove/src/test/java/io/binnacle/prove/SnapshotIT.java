@@ -181,6 +181,33 @@ final class SnapshotIT {
     void threeMembersWithNewNamesBeginWithOneSnapshot(@TempDir Path temp) throws Exception {
         Needs.longRun();
         RealEtcd etcd = Needs.etcd37();
+List<ServerSetup> setups = restoreThree(etcd, temp);
+        try (ServerProcess one = ServerProcess.launch(Needs.ourServer(), setups.get(0));
+                ServerProcess two = ServerProcess.launch(etcd.server(), setups.get(1));
+                ServerProcess three = ServerProcess.launch(Needs.ourServer(), setups.get(2))) {
+            List<String> endpoints = new ArrayList<>();
+            for (ServerProcess server : List.of(one, two, three)) {
+                server.requireReady(Duration.ofMinutes(2));
+                endpoints.add(server.setup().clientAddress());
+            }
+            Run ctl = ourCtl();
+            String all = "--endpoints=" + String.join(",", endpoints);
+            good(ctl, temp, "put", "after", "restore", all);
+            List<Long> hashes = new ArrayList<>();
+            for (String endpoint : endpoints) {
+                assertThat(good(ctl, temp, "get", "after", "--print-value-only", "--endpoints=" + endpoint).stdout)
+                        .isEqualTo("restore\n");
+                try (EtcdClient client = new EtcdClient(endpoint, "")) {
+                    hashes.add((long) client.hashKv(0).orThrow().getHash());
+                }
+            }
+            assertThat(hashes).as("hashes").allMatch(hashes.getFirst()::equals);
+            assertThat(good(ctl, temp, "member", "list", all).stdout).contains(", new0, ", ", new1, ", ", new2, ");
+        }
+    }
+
+    /** Restores two members with our etcdutl and the third with etcd's. */
+    private List<ServerSetup> restoreThree(RealEtcd etcd, Path temp) throws Exception {
         Path snapshot = Needs.shared().resolve("conformance/ctl-outputs/_files/sample.snap");
         List<ServerSetup> setups = new ArrayList<>();
         StringBuilder cluster = new StringBuilder();
@@ -226,29 +253,8 @@ final class SnapshotIT {
                             "--advertise-client-urls=http://127.0.0.1:" + port),
                     List.of()));
         }
-        try (ServerProcess one = ServerProcess.launch(Needs.ourServer(), setups.get(0));
-                ServerProcess two = ServerProcess.launch(etcd.server(), setups.get(1));
-                ServerProcess three = ServerProcess.launch(Needs.ourServer(), setups.get(2))) {
-            List<String> endpoints = new ArrayList<>();
-            for (ServerProcess server : List.of(one, two, three)) {
-                server.requireReady(Duration.ofMinutes(2));
-                endpoints.add(server.setup().clientAddress());
-            }
-            Run ctl = ourCtl();
-            String all = "--endpoints=" + String.join(",", endpoints);
-            good(ctl, temp, "put", "after", "restore", all);
-            List<Long> hashes = new ArrayList<>();
-            for (String endpoint : endpoints) {
-                assertThat(good(ctl, temp, "get", "after", "--print-value-only", "--endpoints=" + endpoint).stdout)
-                        .isEqualTo("restore\n");
-                try (EtcdClient client = new EtcdClient(endpoint, "")) {
-                    hashes.add((long) client.hashKv(0).orThrow().getHash());
-                }
-            }
-            assertThat(hashes).as("hashes").allMatch(hashes.getFirst()::equals);
-            assertThat(good(ctl, temp, "member", "list", all).stdout).contains(", new0, ", ", new1, ", ", new2, ");
-        }
-    }
+return setups;
+}
 
     private interface Damage {
         void make(RandomAccessFile file) throws IOException;

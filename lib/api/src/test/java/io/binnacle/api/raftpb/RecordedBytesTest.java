@@ -1,8 +1,8 @@
 package io.binnacle.api.raftpb;
 
+import io.binnacle.base.SharedFolder;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.api.SharedFolder;
 import io.binnacle.api.kv.RaftRequest;
 import io.binnacle.api.kv.RequestHeader;
 import io.binnacle.base.Bytes;

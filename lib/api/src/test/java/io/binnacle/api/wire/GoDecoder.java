@@ -1,6 +1,6 @@
 package io.binnacle.api.wire;
 
-import io.binnacle.api.SharedFolder;
+import io.binnacle.base.SharedFolder;
 import io.binnacle.base.Bytes;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;

@@ -134,14 +134,7 @@ class FrameFuzzTest {
             switch (random.nextInt(13)) {
                 case 0, 1, 2, 3 -> {
                     last += 2;
-                    String path = "/t.T/" + new String[] {"Echo", "Stream", "Bidi", "Nope"}[random.nextInt(4)];
-                    String[] more = switch (random.nextInt(5)) {
-                        case 0 -> new String[] {"grpc-timeout", random.nextInt(20) + "m"};
-                        case 1 -> new String[] {"grpc-encoding", random.nextBoolean() ? "gzip" : "x"};
-                        case 2 -> new String[] {"x-bin", random.nextBoolean() ? "AAA" : "%"};
-                        default -> new String[0];
-                    };
-                    frame(out, RawClient.HEADERS, RawClient.END_HEADERS, last, RawClient.grpcHeaders(path, more));
+                    frame(out, RawClient.HEADERS, RawClient.END_HEADERS, last, requestHeaders(random));
                 }
                 case 4, 5, 6 ->
                     frame(
@@ -189,6 +182,17 @@ class FrameFuzzTest {
         }
         return out.toByteArray();
     }
+
+    private static byte[] requestHeaders(Random random) {
+                    String path = "/t.T/" + new String[] {"Echo", "Stream", "Bidi", "Nope"}[random.nextInt(4)];
+                    String[] more = switch (random.nextInt(5)) {
+                        case 0 -> new String[] {"grpc-timeout", random.nextInt(20) + "m"};
+                        case 1 -> new String[] {"grpc-encoding", random.nextBoolean() ? "gzip" : "x"};
+                        case 2 -> new String[] {"x-bin", random.nextBoolean() ? "AAA" : "%"};
+                        default -> new String[0];
+                    };
+return RawClient.grpcHeaders(path, more);
+}
 
     private static void frame(ByteArrayOutputStream out, int type, int flags, int stream, byte... payload) {
         out.write(0);

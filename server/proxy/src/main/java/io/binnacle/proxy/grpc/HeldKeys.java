@@ -53,7 +53,7 @@ final class HeldKeys {
 
     private final LongSupplier clock;
     // Guarded by this.
-    // the one that was read longest ago first
+    // least recently used first
     private final Map<Bytes, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
     private long bytes;
 

@@ -32,7 +32,7 @@ final class RangeCache {
     private final LongAdder hits = new LongAdder();
     private final LongAdder misses = new LongAdder();
     // Guarded by this.
-    // the one that was asked for longest ago first
+    // least recently used first
     private final Map<Range, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
     private final Map<Bytes, Set<Range>> points = new HashMap<>(); // single-key reads, by key
     private final Set<Range> spans = new HashSet<>(); // range reads
