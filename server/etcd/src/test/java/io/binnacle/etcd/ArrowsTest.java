@@ -3,6 +3,7 @@ package io.binnacle.etcd;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -12,7 +13,14 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import io.binnacle.base.SharedFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Enforces the allowed dependencies between modules, and the APIs that deterministic modules must not use. */
@@ -78,6 +86,46 @@ class ArrowsTest {
         }) {
             assertThat(CLASSES.containPackage("io.binnacle." + name)).as(name).isTrue();
         }
+    }
+
+    @Test
+    void noModuleDependsOnAHigherFloorAndToolsDoNotDependOnTheServer() throws IOException {
+        Map<String, Set<String>> allowed = Map.of(
+                "lib", Set.of("lib"),
+                "engine", Set.of("lib", "engine"),
+                "server", Set.of("lib", "engine", "server"),
+                "tools", Set.of("lib", "engine"),
+                "proof", Set.of("lib", "engine", "server", "tools", "proof"));
+        Map<String, String> groupOfArtifact = new HashMap<>();
+        Map<String, List<String>> uses = new HashMap<>();
+        for (String module : inPom(".", "<module>(.+)</module>")) {
+            List<String> artifacts = inPom(module, "<artifactId>(binnacle-.+)</artifactId>"); // its own comes first
+            groupOfArtifact.put(artifacts.getFirst(), module.substring(0, module.indexOf('/')));
+            uses.put(artifacts.getFirst(), artifacts.subList(1, artifacts.size()));
+        }
+
+        assertThat(groupOfArtifact.values()).hasSameElementsAs(allowed.keySet());
+        uses.forEach((artifact, used) -> assertThat(used.stream().map(groupOfArtifact::get))
+                .as(artifact)
+                .isSubsetOf(allowed.get(groupOfArtifact.get(artifact))));
+    }
+
+    private static List<String> inPom(String module, String regex) throws IOException {
+        String pom = Files.readString(SharedFolder.repository().resolve(module).resolve("pom.xml"));
+        return Pattern.compile(regex)
+                .matcher(pom)
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+    }
+
+    @Test
+    void thePackagesOfTheProgramFormNoCycle() {
+        hold(slices().matching("io.binnacle.(**)")
+                .that(DescribedPredicate.describe(
+                        "are the program's", slice -> slice.getNamePart(1).startsWith("etcd")))
+                .should()
+                .beFreeOfCycles());
     }
 
     @Test
