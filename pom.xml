@@ -52,7 +52,13 @@
     <netty.version>4.2.22.Final</netty.version>
     <opentelemetry.version>1.69.0</opentelemetry.version>
     <jmh.version>1.37</jmh.version>
+    <!-- Modules that a launcher in bin/ runs set this to "package". -->
+    <dist.phase>none</dist.phase>
     <test.args/>
+    <!-- Tests and the servers they start exit before the optimising compiler pays off. bin/prove, bin/cases and etcd's
+         suites run the server with its production flags. -->
+    <test.jit>-XX:TieredStopAtLevel=1</test.jit>
+    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx1500m ${test.jit} ${test.args}</argLine>
   </properties>
 
   <dependencyManagement>
@@ -132,19 +138,19 @@
         <version>2.23.1</version>
       </dependency>
       <dependency>
-        <!-- YAML, for the configuration file: the tree of a document with marks, what plain words mean is ours. -->
+        <!-- Parses the configuration file into a tree with positions; we interpret the scalars. -->
         <groupId>org.snakeyaml</groupId>
         <artifactId>snakeyaml-engine</artifactId>
         <version>3.2</version>
       </dependency>
       <dependency>
-        <!-- Spans: their making, sampling and batches. What sends them is ours. -->
+        <!-- Creates, samples and batches spans; the exporter is ours. -->
         <groupId>io.opentelemetry</groupId>
         <artifactId>opentelemetry-sdk-trace</artifactId>
         <version>${opentelemetry.version}</version>
       </dependency>
       <dependency>
-        <!-- The messages of the protocol, to read in tests what was sent; there are alpha releases only. -->
+        <!-- Lets tests decode exported spans. It has only alpha releases. -->
         <groupId>io.opentelemetry.proto</groupId>
         <artifactId>opentelemetry-proto</artifactId>
         <version>1.11.0-alpha</version>
@@ -244,9 +250,8 @@
           <artifactId>maven-install-plugin</artifactId>
           <version>3.1.4</version>
         </plugin>
-        <!-- What a launcher in bin/ runs, of every module that names this plugin and the next: all jars in one folder, collected beside the
-             old one and then put in its place, so that no jar of an older build stays on the class path and none is overwritten under a
-             running member. -->
+        <!-- target/dist holds all jars of a program. It is assembled beside the old one and then swapped in, so no stale
+             jar stays on the class path and none is overwritten under a running member. -->
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
@@ -254,13 +259,23 @@
           <executions>
             <execution>
               <id>dist</id>
-              <phase>package</phase>
+              <phase>${dist.phase}</phase>
               <goals>
                 <goal>copy-dependencies</goal>
               </goals>
               <configuration>
                 <includeScope>runtime</includeScope>
                 <outputDirectory>${project.build.directory}/dist-new/lib</outputDirectory>
+              </configuration>
+            </execution>
+            <execution>
+              <id>classpath-for-lint</id>
+              <phase>test-compile</phase>
+              <goals>
+                <goal>build-classpath</goal>
+              </goals>
+              <configuration>
+                <outputFile>${project.build.directory}/classpath</outputFile>
               </configuration>
             </execution>
           </executions>
@@ -272,7 +287,7 @@
           <executions>
             <execution>
               <id>dist</id>
-              <phase>package</phase>
+              <phase>${dist.phase}</phase>
               <goals>
                 <goal>run</goal>
               </goals>
@@ -297,10 +312,10 @@
             <showWarnings>true</showWarnings>
             <fork>true</fork>
             <compilerArgs>
-              <!-- protobuf and grpc are automatic modules, and constructors are written where they do something. -->
+              <!-- Off: warnings about automatic modules (protobuf, gRPC), default constructors and absent class folders. -->
               <arg>-Xlint:all,-requires-automatic,-requires-transitive-automatic,-missing-explicit-ctor,-processing,-serial,-path</arg>
               <arg>-Werror</arg>
-              <!-- Each module has a compiler of its own, which ends before the second JIT has paid: a third of the build's time. -->
+              <!-- Each module forks its own javac, which exits before the optimising compiler pays off. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
               <arg>-J-Xms512m</arg>
@@ -312,12 +327,37 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xshare:auto -XX:TieredStopAtLevel=4 -Xmx1500m ${test.args}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <reportFormat>plain</reportFormat>
             <useFile>false</useFile>
             <printSummary>true</printSummary>
           </configuration>
+        </plugin>
+        <!-- Tests that start processes are named *IT and run after the programs are packaged. -->
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-failsafe-plugin</artifactId>
+          <version>3.5.4</version>
+          <configuration>
+            <systemPropertyVariables>
+              <server.jvm.options>${test.jit}</server.jvm.options>
+            </systemPropertyVariables>
+            <environmentVariables>
+              <!-- The first server trains the class cache, so that no training runs beside the tests. -->
+              <BINNACLE_AOT>now</BINNACLE_AOT>
+            </environmentVariables>
+            <trimStackTrace>false</trimStackTrace>
+            <reportFormat>plain</reportFormat>
+            <useFile>false</useFile>
+          </configuration>
+          <executions>
+            <execution>
+              <goals>
+                <goal>integration-test</goal>
+                <goal>verify</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -354,6 +394,14 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

@@ -26,10 +26,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
-          <execution>
-            <id>dist</id>
-            <phase>none</phase>
-          </execution>
           <!-- For io.binnacle.base.Release. Above the root of the repository there is nothing that tells of these sources: then git prints a
                way up before the commit, and the commit stays unknown, as it does without git. -->
           <execution>

@@ -16,6 +16,7 @@
   <properties>
     <!-- The three tools ask for different versions of Guava. None of them is shipped. -->
     <enforcer.skip>true</enforcer.skip>
+    <dist.phase>package</dist.phase>
   </properties>
 
   <dependencies>
@@ -49,14 +50,6 @@
         <configuration>
           <argLine>@jvm.options</argLine>
         </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-antrun-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

@@ -13,6 +13,10 @@
   <name>Binnacle prove</name>
   <description>Proofs on whole server processes: transcripts, kill, swap, damage, real clients; a client and a watcher of processes only.</description>
 
+  <properties>
+    <dist.phase>package</dist.phase>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.binnacle</groupId>
@@ -85,30 +89,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <version>3.5.4</version>
-        <configuration>
-          <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx1500m ${test.args}</argLine>
-          <trimStackTrace>false</trimStackTrace>
-          <reportFormat>plain</reportFormat>
-          <useFile>false</useFile>
-        </configuration>
-        <executions>
-          <!-- Tests that start processes are *IT: they run after the server has been packaged. -->
-          <execution>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-antrun-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

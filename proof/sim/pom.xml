@@ -13,6 +13,10 @@
   <name>Binnacle sim</name>
   <description>A deterministic simulator of whole clusters, their clients and their misfortunes.</description>
 
+  <properties>
+    <dist.phase>package</dist.phase>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.binnacle</groupId>
@@ -77,17 +81,4 @@
       <artifactId>logback-classic</artifactId>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-antrun-plugin</artifactId>
-      </plugin>
-    </plugins>
-  </build>
 </project>

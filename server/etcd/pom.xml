@@ -14,6 +14,10 @@
   <name>Binnacle server</name>
   <description>The etcd program: flags, wiring, metrics, logs and EmbeddedMember.</description>
 
+  <properties>
+    <dist.phase>package</dist.phase>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.binnacle</groupId>
@@ -147,17 +151,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-antrun-plugin</artifactId>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -13,6 +13,10 @@
   <name>Binnacle etcdctl</name>
   <description>etcdctl: a client of any etcd v3 cluster.</description>
 
+  <properties>
+    <dist.phase>package</dist.phase>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.binnacle</groupId>
@@ -51,17 +55,4 @@
       </exclusions>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-antrun-plugin</artifactId>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -13,6 +13,10 @@
   <name>Binnacle etcdutl</name>
   <description>etcdutl: work on the files of a stopped member and on snapshot files.</description>
 
+  <properties>
+    <dist.phase>package</dist.phase>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.binnacle</groupId>
@@ -54,17 +58,4 @@
       <artifactId>protobuf-java</artifactId>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-antrun-plugin</artifactId>
-      </plugin>
-    </plugins>
-  </build>
 </project>

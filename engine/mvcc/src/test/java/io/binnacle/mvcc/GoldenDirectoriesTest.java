@@ -1,6 +1,5 @@
 package io.binnacle.mvcc;
 
-import io.binnacle.base.SharedFolder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -10,6 +9,7 @@ import io.binnacle.backend.Backend;
 import io.binnacle.backend.BackendConfig;
 import io.binnacle.backend.BoltBackend;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.SharedFolder;
 import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
 import io.binnacle.io.SystemDisk;

@@ -1,8 +1,8 @@
 package io.binnacle.wal;
 
-import io.binnacle.base.SharedFolder;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.binnacle.base.SharedFolder;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
 import java.io.IOException;
@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
-import org.junit.jupiter.api.Assumptions;
 
 /** Restores data directories from real etcd onto any disk, either intact or damaged according to a recipe. */
 public final class GoldenDirectory {

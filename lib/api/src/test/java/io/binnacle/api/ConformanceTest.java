@@ -1,6 +1,5 @@
 package io.binnacle.api;
 
-import io.binnacle.base.SharedFolder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Descriptors.Descriptor;
@@ -20,6 +19,7 @@ import io.binnacle.api.mvccpb.MvccpbProto;
 import io.binnacle.api.status.StatusProto;
 import io.binnacle.api.v3electionpb.V3electionpbProto;
 import io.binnacle.api.v3lockpb.V3lockpbProto;
+import io.binnacle.base.SharedFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;

@@ -18,7 +18,7 @@ public final class Lint {
         usage: bin/lint layout|format|bugs [PATH...]
           layout  checks the format and the limits on lines, methods and files
           format  formats the files, then checks the limits
-          bugs    runs Error Prone and NullAway on what Maven last compiled
+          bugs    runs Error Prone and NullAway; run mvn test-compile first
         Without a PATH, all sources are checked.
         """;
 

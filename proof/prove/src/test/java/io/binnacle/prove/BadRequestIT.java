@@ -33,8 +33,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Invalid requests do no harm and get the same responses as from real etcd, which is queried in the same run. */
+@Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
 final class BadRequestIT {
     private static final Duration CALL_MAX = Duration.ofSeconds(30);
     private static final int BRIEF = 200;

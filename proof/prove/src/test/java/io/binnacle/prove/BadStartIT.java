@@ -18,8 +18,11 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Invalid starts fail with the same exit code and message as real etcd, which is started in the same run. */
+@Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
 final class BadStartIT {
     private static final Duration END_MAX = Duration.ofSeconds(60);
 

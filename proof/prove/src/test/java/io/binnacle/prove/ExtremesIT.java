@@ -6,11 +6,14 @@ import io.binnacle.prove.extremes.ExtremesProof;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * No request crashes a member, whatever it contains. The comparison with real etcd is a separate proof:
  * {@code bin/prove extremes}.
  */
+@Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
 final class ExtremesIT {
     private static final int REQUESTS = Integer.getInteger("test.count", 2_000);
 

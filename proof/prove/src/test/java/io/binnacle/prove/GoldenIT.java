@@ -6,8 +6,11 @@ import io.binnacle.prove.process.ServerCommand;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests servers on recorded data directories, both intact and corrupted. */
+@Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
 final class GoldenIT {
     @Test
     void realEtcdServesRecordedDirectoriesAndRefusesDamageAsRecorded(@TempDir Path temp) throws Exception {

@@ -12,8 +12,11 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Neither a member's reported command line nor its log reveals a password. */
+@Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
 final class HiddenWordsIT {
 
     @Test

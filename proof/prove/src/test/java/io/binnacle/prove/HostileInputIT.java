@@ -25,56 +25,59 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Both etcdctl implementations print the same output for pathological input. Each runs against its own real server, and
  * both servers have the same history.
  */
+@Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
 final class HostileInputIT {
     private static final Duration RUN_MAX = Duration.ofSeconds(60);
     private static final int ROUNDS = Integer.getInteger("test.count", 60);
-        private static final List<String> GET_FLAGS = List.of(
-                "--limit",
-                "--rev",
-                "--prefix",
-                "--hex",
-                "-w",
-                "--command-timeout",
-                "--debug",
-                "--order",
-                "--consistency",
-                "--keys-only",
-                "--max-mod-rev",
-                "--endpoints",
-                "--dial-timeout",
-                "--max-recv-bytes",
-                "-x",
-                "--",
-                "-",
-                "--stream",
-                "--help");
-        private static final List<String> FLAG_VALUES = List.of(
-                "",
-                "0",
-                "-1",
-                "1",
-                "0x10",
-                "1e3",
-                "9223372036854775808",
-                "true",
-                "yes",
-                "5s",
-                "5",
-                "1h1",
-                "ASCEND",
-                "l",
-                "json",
-                "\"",
-                "a,b",
-                "key",
-                "\u00e9",
-                "=",
-                " ");
+    private static final List<String> GET_FLAGS = List.of(
+            "--limit",
+            "--rev",
+            "--prefix",
+            "--hex",
+            "-w",
+            "--command-timeout",
+            "--debug",
+            "--order",
+            "--consistency",
+            "--keys-only",
+            "--max-mod-rev",
+            "--endpoints",
+            "--dial-timeout",
+            "--max-recv-bytes",
+            "-x",
+            "--",
+            "-",
+            "--stream",
+            "--help");
+    private static final List<String> FLAG_VALUES = List.of(
+            "",
+            "0",
+            "-1",
+            "1",
+            "0x10",
+            "1e3",
+            "9223372036854775808",
+            "true",
+            "yes",
+            "5s",
+            "5",
+            "1h1",
+            "ASCEND",
+            "l",
+            "json",
+            "\"",
+            "a,b",
+            "key",
+            "\u00e9",
+            "=",
+            " ");
     private static final List<String> FORMS = List.of("simple", "json", "fields", "protobuf", "table", "bogus");
 
     private final long seed = Long.getLong("test.seed", System.nanoTime());

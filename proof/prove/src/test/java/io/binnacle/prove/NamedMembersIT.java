@@ -42,9 +42,9 @@ final class NamedMembersIT {
                 "ip link set lo up && mount --bind \"$0\" /etc/resolv.conf && exec \"$@\"",
                 settings.toString(),
                 Path.of(System.getProperty("java.home"), "bin/java").toString(),
-                Repository.root()
-                        .resolve("proof/prove/src/test/java/io/binnacle/prove/NamedWorld.java")
-                        .toString(),
+                "-cp",
+                "target/test-classes",
+                NamedWorld.class.getName(),
                 tool));
         line.addAll(List.of(words));
         line.add("--command-timeout=2s");

@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 /**
  * Runs a command alongside a DNS server that advertises one plaintext member of the cluster
  * {@code etcd.ns.svc.cluster.local}, on local port 2379. The last output line lists the first bytes of the connections
- * to that port. Launched from source in a private network.
+ * to that port. Runs in a private network.
  */
 final class NamedWorld {
     private static final String SERVICE = "_etcd-client._tcp.etcd.ns.svc.cluster.local.";

@@ -11,8 +11,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Our server allows and denies every RPC for the same callers as real etcd, with the same messages. */
+@Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
 final class PermissionIT {
     /** The error for membership changes, which a server might not implement. */
     private static final String NOT_SERVED = "12 unknown method Member";

@@ -15,11 +15,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * The output of {@code packages/runtime/build} needs only its bundled Java: a member and the tools run from it, with
  * peer TLS.
  */
+@Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
 final class RuntimeIT {
     // caches take longer than everything else
     private static final Map<String, String> WITHOUT_CACHES = Map.of("BINNACLE_AOT", "off");

@@ -28,12 +28,15 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.opentest4j.TestAbortedException;
 
 /**
  * Snapshots work across any combination of the two tools and the two servers. One that is corrupted or does not fit is
  * rejected and leaves nothing behind.
  */
+@Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
 final class SnapshotIT {
     /** Either implementation of a tool. */
     private interface Run {
@@ -181,7 +184,7 @@ final class SnapshotIT {
     void threeMembersWithNewNamesBeginWithOneSnapshot(@TempDir Path temp) throws Exception {
         Needs.longRun();
         RealEtcd etcd = Needs.etcd37();
-List<ServerSetup> setups = restoreThree(etcd, temp);
+        List<ServerSetup> setups = restoreThree(etcd, temp);
         try (ServerProcess one = ServerProcess.launch(Needs.ourServer(), setups.get(0));
                 ServerProcess two = ServerProcess.launch(etcd.server(), setups.get(1));
                 ServerProcess three = ServerProcess.launch(Needs.ourServer(), setups.get(2))) {
@@ -253,8 +256,8 @@ List<ServerSetup> setups = restoreThree(etcd, temp);
                             "--advertise-client-urls=http://127.0.0.1:" + port),
                     List.of()));
         }
-return setups;
-}
+        return setups;
+    }
 
     private interface Damage {
         void make(RandomAccessFile file) throws IOException;

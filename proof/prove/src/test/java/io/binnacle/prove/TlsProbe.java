@@ -1,14 +1,11 @@
 package io.binnacle.prove;
 
-import java.net.SocketException;
-import javax.net.ssl.SSLException;
 import io.binnacle.rpc.CertificateMaker.Made;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.SocketTimeoutException;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.Principal;
@@ -23,6 +20,7 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
@@ -80,7 +78,8 @@ record TlsProbe(
         try (PatientSocket plain = new PatientSocket()) {
             plain.connect(new InetSocketAddress(host, port), ANSWER_MILLIS_MAX);
             plain.setSoTimeout(ANSWER_MILLIS_MAX);
-            SSLSocket socket = (SSLSocket) context().getSocketFactory().createSocket(plain, host.getHostAddress(), port, false);
+            SSLSocket socket =
+                    (SSLSocket) context().getSocketFactory().createSocket(plain, host.getHostAddress(), port, false);
             socket.setSSLParameters(parameters(socket));
             try {
                 socket.startHandshake();
@@ -96,7 +95,9 @@ record TlsProbe(
 
     private static String answer(SSLSocket socket) throws IOException {
         String protocol = socket.getApplicationProtocol();
-        socket.getOutputStream().write("GET /version HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+        socket.getOutputStream()
+                .write("GET /version HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n"
+                        .getBytes(StandardCharsets.US_ASCII));
         // Read only the start of the status line: etcd's peer port sometimes closes five seconds late.
         String text = new String(socket.getInputStream().readNBytes(12), StandardCharsets.ISO_8859_1);
         return text.isEmpty() ? "closed" : (protocol + " " + text).strip();

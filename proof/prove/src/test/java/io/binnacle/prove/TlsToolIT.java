@@ -163,7 +163,7 @@ final class TlsToolIT {
         List<String> own = certificates.flags("", "server");
         List<String> checked = new ArrayList<>(own);
         checked.addAll(List.of("--trusted-ca-file=" + certificates.file("ca.crt"), "--client-cert-auth"));
-List<Bed> beds = new ArrayList<>(List.of(
+        List<Bed> beds = new ArrayList<>(List.of(
                 new Bed("tls", List.of(https), own, any),
                 new Bed("mutual", List.of(https), checked, mutual),
                 new Bed("plain", List.of("http://127.0.0.1:PORT"), List.of(), any),
@@ -181,11 +181,11 @@ List<Bed> beds = new ArrayList<>(List.of(
                                 new Run(https, List.of("--insecure-skip-tls-verify")),
                                 new Run(https, List.of("--cacert=DIR/fixtures/client/cert.pem")),
                                 new Run("https://localhost:PORT", List.of("--cacert=DIR/fixtures/client/cert.pem"))))));
-beds.addAll(ipv6AndUnixBeds(own, authority));
-return beds;
-}
+        beds.addAll(ipv6AndUnixBeds(own, authority));
+        return beds;
+    }
 
-private static List<Bed> ipv6AndUnixBeds(List<String> own, String authority) {
+    private static List<Bed> ipv6AndUnixBeds(List<String> own, String authority) {
         List<Run> unix = List.of(
                 new Run("unix://DIR.sock", List.of()),
                 new Run("unix:DIR.sock", List.of()),
@@ -195,7 +195,8 @@ private static List<Bed> ipv6AndUnixBeds(List<String> own, String authority) {
                 new Run("unixs://DIR.sock", List.of(authority)),
                 new Run("unix://DIR.sock", List.of()));
         String v6 = "https://[::1]:PORT";
-return List.of(new Bed("v6", List.of(v6), own, List.of(new Run(v6, List.of(authority)), new Run(v6, List.of()))),
+        return List.of(
+                new Bed("v6", List.of(v6), own, List.of(new Run(v6, List.of(authority)), new Run(v6, List.of()))),
                 new Bed(
                         "v6 auto",
                         List.of(v6),

@@ -42,7 +42,8 @@ class JsonAnswerTest {
                         .addResponses(ResponseOp.newBuilder()
                                 .setResponseRange(RangeResponse.newBuilder().setCount(1)))
                         .build(),
-                "{\"succeeded\":true,\"responses\":[{\"response_txn\":{\"header\":{},\"responses\":[{}]}}," + "{\"response_range\":{\"count\":\"1\"}}]}");
+                "{\"succeeded\":true,\"responses\":[{\"response_txn\":{\"header\":{},\"responses\":[{}]}},"
+                        + "{\"response_range\":{\"count\":\"1\"}}]}");
     }
 
     @Test
@@ -53,7 +54,8 @@ class JsonAnswerTest {
                         .setCompactRevision(-1)
                         .setHeader(ResponseHeader.newBuilder().setClusterId(-1))
                         .build(),
-                "{\"header\":{\"cluster_id\":\"18446744073709551615\"}," + "\"hash\":4294967295,\"compact_revision\":\"-1\"}");
+                "{\"header\":{\"cluster_id\":\"18446744073709551615\"},"
+                        + "\"hash\":4294967295,\"compact_revision\":\"-1\"}");
     }
 
     @Test

@@ -1,11 +1,11 @@
 package io.binnacle.api.raftpb;
 
-import io.binnacle.base.SharedFolder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.kv.RaftRequest;
 import io.binnacle.api.kv.RequestHeader;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.SharedFolder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.binnacle.api.wire;
 
-import io.binnacle.base.SharedFolder;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.SharedFolder;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

@@ -107,7 +107,7 @@ class StrictWalkAgainstGoTest {
             String found = switch (one.verdict) {
                 case StrictWalk.Ok _ -> {
                     verdicts[0]++;
-yield disagreement(one, by37, by36, entry37.get(index), entry36.get(index));
+                    yield disagreement(one, by37, by36, entry37.get(index), entry36.get(index));
                 }
                 case StrictWalk.Reencode _ -> {
                     verdicts[1]++;
@@ -138,18 +138,20 @@ yield disagreement(one, by37, by36, entry37.get(index), entry36.get(index));
     }
 
     /** How the versions disagree on a request that may be logged as it is; empty if they do not. */
-    private static String disagreement(Case one, @Nullable Bytes by37, @Nullable Bytes by36, @Nullable Bytes entry37, @Nullable Bytes entry36) throws IOException {
-                    if (by37 == null || entry37 == null) return "3.7 refuses it";
-                    if (by36 == null || entry36 == null) return "3.6 refuses it";
-                    // Skip types that never enter the log: 3.6 writes packed negative enums in a form no decoder can
-                    // read.
-                    if (one.type.kind == null) return "";
-                    if (!same(one.type.descriptor, by37, by36)) return "the versions read it differently";
-                    if (!same(InternalRaftRequest.getDescriptor(), entry37, entry36)) {
-                        return "the versions read its entry differently";
-                    }
-                    return "";
-}
+    private static String disagreement(
+            Case one, @Nullable Bytes by37, @Nullable Bytes by36, @Nullable Bytes entry37, @Nullable Bytes entry36)
+            throws IOException {
+        if (by37 == null || entry37 == null) return "3.7 refuses it";
+        if (by36 == null || entry36 == null) return "3.6 refuses it";
+        // Skip types that never enter the log: 3.6 writes packed negative enums in a form no decoder can
+        // read.
+        if (one.type.kind == null) return "";
+        if (!same(one.type.descriptor, by37, by36)) return "the versions read it differently";
+        if (!same(InternalRaftRequest.getDescriptor(), entry37, entry36)) {
+            return "the versions read its entry differently";
+        }
+        return "";
+    }
 
     @Test
     void nestingIsJudgedAs37JudgesTheEntry() throws IOException, InterruptedException {

@@ -11,9 +11,9 @@ class JsonTest {
 
     @Test
     void aMemberIsRead() throws BadJson {
-        Json member = Json.parse(Bytes.utf8(
-                " {\"id\":18446744073709551615,\"peerURLs\":[\"http://a:1\",\"http://b:2\"]," + "\"isLearner\":true,\"name\":\"m\\u00e9\\n"
-                    + "\",\"x\":null} "));
+        Json member =
+                Json.parse(Bytes.utf8(" {\"id\":18446744073709551615,\"peerURLs\":[\"http://a:1\",\"http://b:2\"],"
+                        + "\"isLearner\":true,\"name\":\"m\\u00e9\\n" + "\",\"x\":null} "));
 
         assertThat(member.kind()).isEqualTo(Json.Kind.OBJECT);
         assertThat(member.get("id").text()).isEqualTo("18446744073709551615");

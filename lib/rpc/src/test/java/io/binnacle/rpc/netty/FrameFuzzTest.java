@@ -184,15 +184,15 @@ class FrameFuzzTest {
     }
 
     private static byte[] requestHeaders(Random random) {
-                    String path = "/t.T/" + new String[] {"Echo", "Stream", "Bidi", "Nope"}[random.nextInt(4)];
-                    String[] more = switch (random.nextInt(5)) {
-                        case 0 -> new String[] {"grpc-timeout", random.nextInt(20) + "m"};
-                        case 1 -> new String[] {"grpc-encoding", random.nextBoolean() ? "gzip" : "x"};
-                        case 2 -> new String[] {"x-bin", random.nextBoolean() ? "AAA" : "%"};
-                        default -> new String[0];
-                    };
-return RawClient.grpcHeaders(path, more);
-}
+        String path = "/t.T/" + new String[] {"Echo", "Stream", "Bidi", "Nope"}[random.nextInt(4)];
+        String[] more = switch (random.nextInt(5)) {
+            case 0 -> new String[] {"grpc-timeout", random.nextInt(20) + "m"};
+            case 1 -> new String[] {"grpc-encoding", random.nextBoolean() ? "gzip" : "x"};
+            case 2 -> new String[] {"x-bin", random.nextBoolean() ? "AAA" : "%"};
+            default -> new String[0];
+        };
+        return RawClient.grpcHeaders(path, more);
+    }
 
     private static void frame(ByteArrayOutputStream out, int type, int flags, int stream, byte... payload) {
         out.write(0);

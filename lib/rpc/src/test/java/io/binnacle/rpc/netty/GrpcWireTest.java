@@ -1,11 +1,11 @@
 package io.binnacle.rpc.netty;
 
-import io.binnacle.base.SharedFolder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.SharedFolder;
 import io.binnacle.rpc.CallHandler;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.Code;

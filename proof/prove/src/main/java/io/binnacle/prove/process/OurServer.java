@@ -10,12 +10,23 @@ import java.util.Optional;
 public final class OurServer {
     private OurServer() {}
 
-    /** The server's command, or empty if it has not been built. {@code BINNACLE_SERVER} overrides the launcher. */
+    /**
+     * The server's command, or empty if it has not been built. {@code BINNACLE_SERVER} overrides the launcher, and the
+     * property {@code server.jvm.options} adds options for its JVM.
+     */
     public static Optional<ServerCommand> find() {
         String named = System.getenv().getOrDefault("BINNACLE_SERVER", "");
         Path launcher = named.isEmpty() ? Repository.root().resolve("bin/etcd") : Path.of(named);
-        return Files.isExecutable(launcher)
-                ? Optional.of(new ServerCommand("binnacle", Release.ETCD, List.of(launcher.toString())))
-                : Optional.empty();
+        if (!Files.isExecutable(launcher)) return Optional.empty();
+        String options = System.getProperty("server.jvm.options", "");
+        List<String> command = options.isEmpty()
+                ? List.of(launcher.toString())
+                : List.of(
+                        "bash",
+                        "-c",
+                        "BINNACLE_JAVA_OPTS=\"$0 ${BINNACLE_JAVA_OPTS-}\" exec \"$@\"",
+                        options,
+                        launcher.toString());
+        return Optional.of(new ServerCommand("binnacle", Release.ETCD, command));
     }
 }
