@@ -20,6 +20,7 @@ import io.binnacle.rpc.netty.RpcLoops;
 import io.binnacle.rpc.netty.RpcServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.security.SecureRandom;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -57,7 +58,7 @@ final class ClientSide {
         ClientHttp http = http(methods, commandLine, offload);
         List<String> webUrls = webUrls();
         listeners = ClientListeners.bind(
-                config.listenClientUrls(),
+                config.network().listenClientUrls(),
                 () -> port(methods, webUrls.isEmpty() ? http : null),
                 tls,
                 binding,
@@ -72,7 +73,11 @@ final class ClientSide {
                 config.http(), () -> certificates && member.published().auth().enabled());
         JsonApi gateway = config.http().grpcGateway()
                 ? new JsonApi(
-                        methods, metrics.rpc(), loops.loops().size(), receiveBytesMax(), config.maxConcurrentStreams())
+                        methods,
+                        metrics.rpc(),
+                        loops.loops().size(),
+                        receiveBytesMax(),
+                        config.grpc().maxConcurrentStreams())
                 : null;
         if (config.http().pprof()) {
             LOG.atInfo().addKeyValue("path", "/debug/pprof").log("pprof is enabled");
@@ -90,7 +95,7 @@ final class ClientSide {
     private List<String> webUrls() throws StartError {
         List<String> urls = config.http().listenUrls();
         for (String url : urls) {
-            if (config.listenClientUrls().contains(url)) {
+            if (config.network().listenClientUrls().contains(url)) {
                 throw new StartError(
                         "cannot bind both --listen-client-urls and --listen-client-http-urls on the same url " + url);
             }
@@ -99,7 +104,7 @@ final class ClientSide {
     }
 
     private int receiveBytesMax() {
-        return config.maxRequestBytes() + Services.GRPC_OVERHEAD_BYTES;
+        return config.grpc().maxRequestBytes() + Services.GRPC_OVERHEAD_BYTES;
     }
 
     /** Configures a client port. gRPC is off if there are no methods, and HTTP is off if there is no handler. */
@@ -110,11 +115,11 @@ final class ClientSide {
                 .observer(metrics.rpc())
                 .config(RpcConfig.defaults()
                         .withReceiveBytesMax(receiveBytesMax())
-                        .withMaxConcurrentStreams(config.maxConcurrentStreams())
+                        .withMaxConcurrentStreams(config.grpc().maxConcurrentStreams())
                         .withKeepAlive(
-                                config.keepaliveMinTimeNanos(),
-                                config.keepaliveIntervalNanos(),
-                                config.keepaliveTimeoutNanos()));
+                                config.grpc().keepaliveMinTimeNanos(),
+                                config.grpc().keepaliveIntervalNanos(),
+                                config.grpc().keepaliveTimeoutNanos()));
     }
 
     /**
@@ -144,16 +149,16 @@ final class ClientSide {
 
     /** Binds the metrics URLs and starts serving them immediately. */
     void serveMetrics(Offload offload, ClientListeners.Binding binding) throws StartError, IOException {
-        if (config.listenMetricsUrls().isEmpty()) return;
+        if (config.network().listenMetricsUrls().isEmpty()) return;
         ClientListeners metricsOnly = ClientListeners.bind(
-                config.listenMetricsUrls(),
+                config.network().listenMetricsUrls(),
                 () -> RpcServer.builder(loops).http(ClientHttp.metricsPort(member, metrics, offload)),
                 tls,
                 binding,
                 "client TLS key/cert (--cert-file, --key-file) must be provided for metrics secure url");
         metricsOnly.encrypt();
         metricsOnly.serveQuietly();
-        for (String url : config.listenMetricsUrls()) {
+        for (String url : config.network().listenMetricsUrls()) {
             LOG.atInfo().addKeyValue("address", url).log("serving metrics");
         }
     }
@@ -161,5 +166,15 @@ final class ClientSide {
     /** The first client listener's address, with the OS-assigned port if port 0 was requested. */
     InetSocketAddress firstAddress() {
         return Check.present(listeners).firstAddress();
+    }
+
+    /** Prepares TLS for the client listeners, with etcd's log lines and warnings. */
+    static TlsSide tls(ServerConfig config, SecureRandom secrets, Offload offload) throws StartError {
+        List<String> urls = config.network().listenClientUrls();
+        LOG.atInfo().addKeyValue("listen-client-urls", urls).log("configuring client listeners");
+        TlsSide tls = TlsSide.of(
+                "client", config.clientTls(), urls, config.directories().dataDir(), secrets, offload);
+        tls.warnOfPlain(urls, "http or unix", "client-cert-auth");
+        return tls;
     }
 }

@@ -116,7 +116,7 @@ public final class Etcd {
             return refused(wrong, arguments);
         }
         logArguments(arguments);
-        config.defaultHost().log();
+        config.network().defaultHost().log();
         return serve(config, arguments, ending);
     }
 
@@ -272,17 +272,19 @@ public final class Etcd {
 
     private static int serve(ServerConfig config, List<String> arguments, Ending ending) {
         List<String> commandLine = commandLine(arguments);
-        if (config.dataDirDefaulted()) {
+        if (config.directories().dataDirDefaulted()) {
             LOG.atWarn()
-                    .addKeyValue("data-dir", config.dataDir().getFileName().toString())
+                    .addKeyValue(
+                            "data-dir",
+                            config.directories().dataDir().getFileName().toString())
                     .log("'data-dir' was empty; using default");
         }
-        int unusable = DirectoryKind.identify(config.dataDir());
+        int unusable = DirectoryKind.identify(config.directories().dataDir());
         if (unusable != 0) return unusable;
         config.warnAgain();
-        DirectoryMode.warnOf(config.dataDir());
-        DirectoryMode.warnOf(config.dataDir().resolve("member"));
-        DirectoryMode.warnOf(config.dataDir().resolve("member/snap"));
+        DirectoryMode.warnOf(config.directories().dataDir());
+        DirectoryMode.warnOf(config.directories().dataDir().resolve("member"));
+        DirectoryMode.warnOf(config.directories().dataDir().resolve("member/snap"));
         try {
             Signal.ignoreStray();
             Signal.heedIgnored();

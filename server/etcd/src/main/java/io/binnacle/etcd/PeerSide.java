@@ -4,6 +4,8 @@ import io.binnacle.base.Check;
 import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.etcd.http.PlainAnswers;
 import io.binnacle.etcd.metrics.PeerSeries;
+import io.binnacle.etcd.net.Addresses;
+import io.binnacle.etcd.net.ClientListeners;
 import io.binnacle.etcd.net.TlsSide;
 import io.binnacle.io.Clock;
 import io.binnacle.io.Disk;
@@ -31,15 +33,25 @@ import io.binnacle.rpc.HttpRoutes;
 import io.binnacle.rpc.netty.NettyHttpClient;
 import io.binnacle.rpc.netty.RpcConfig;
 import io.binnacle.rpc.netty.RpcLoops;
+import io.binnacle.rpc.netty.RpcServer;
+import java.io.IOException;
 import java.net.InetAddress;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A member's peer networking: outbound connections to other members and the handlers of its own peer port. */
 final class PeerSide {
 
+    private static final Logger LOG = LoggerFactory.getLogger(PeerSide.class);
+    private static final String NO_CERTIFICATE = "cannot listen on TLS for %s: KeyFile and CertFile are not presented";
+
     private final ServerConfig config;
+    private final TlsSide tls;
     private final RpcLoops loops;
     private final Clock clock;
     private final Disk disk;
@@ -65,6 +77,7 @@ final class PeerSide {
             Offload offload)
             throws StartError {
         this.config = config;
+        this.tls = tls;
         this.loops = loops;
         this.clock = clock;
         this.disk = disk;
@@ -77,13 +90,13 @@ final class PeerSide {
     Transport open(long memberId, long clusterId) {
         series.local(memberId);
         RaftTransport made = new RaftTransport(
-                new LocalPeer(memberId, clusterId, config.advertisePeerUrls(), SemVer.SERVER),
+                new LocalPeer(memberId, clusterId, config.network().advertisePeerUrls(), SemVer.SERVER),
                 List.copyOf(loops.loops()),
                 http,
                 clock,
                 offload,
                 series,
-                PeerLimits.of(TimeUnit.MILLISECONDS.toNanos(config.electionMillis()), silenceNanos()));
+                PeerLimits.of(TimeUnit.MILLISECONDS.toNanos(config.raft().electionMillis()), silenceNanos()));
         transport = made;
         return made;
     }
@@ -105,22 +118,62 @@ final class PeerSide {
 
     /** How long a peer may stall mid-transfer. */
     private long silenceNanos() {
-        return Math.max(config.raftReadNanos(), config.raftWriteNanos());
+        return Math.max(config.raft().raftReadNanos(), config.raft().raftWriteNanos());
     }
 
-    /** The limits of the peer port. */
-    RpcConfig limits() {
-        return RpcConfig.defaults().withBodySilence(silenceNanos());
+    /** Binds the peer URLs without accepting connections yet. */
+    ClientListeners bind(LocalMember member, ClientServices services, ClientListeners.Binding binding)
+            throws StartError, IOException {
+        Supplier<RpcServer.Builder> port = () -> RpcServer.builder(loops)
+                .config(RpcConfig.defaults().withBodySilence(silenceNanos()))
+                .http(routes(member, services.shared(), services.changes()));
+        try {
+            return ClientListeners.bind(config.network().listenPeerUrls(), port, tls, binding, NO_CERTIFICATE);
+        } catch (StartError refused) {
+            LOG.atError().addKeyValue("error", refused.getMessage()).log("creating peer listener failed");
+            throw refused;
+        }
     }
 
     /** The peer port's HTTP handler. */
-    HttpHandler routes(LocalMember member, Services services, Reconfiguration changes) {
+    private HttpHandler routes(LocalMember member, Services services, Reconfiguration changes) {
         HttpHandler duties = new PeerHttp(
                         member, changes, why -> RefusalStatus.of(why).message(), services::mayAdminister, offload)
                 .routes(exchange -> PlainAnswers.notFound(exchange));
-        SnapshotFolder folder = new SnapshotFolder(disk, config.dataDir().resolve("member/snap"), offload);
+        SnapshotFolder folder =
+                new SnapshotFolder(disk, config.directories().dataDir().resolve("member/snap"), offload);
         return new PeerRoutes(Check.present(transport), folder)
                 .addTo(HttpRoutes.builder(duties))
                 .build();
+    }
+
+    /** Prepares TLS for the peer listeners, with etcd's log lines and warnings. */
+    static TlsSide tls(ServerConfig config, SecureRandom secrets, Offload offload) throws StartError {
+        List<String> urls = config.network().listenPeerUrls();
+        if (config.network().socketReuseAddress() || config.network().socketReusePort()) {
+            LOG.atInfo()
+                    .addKeyValue("reuse-address", config.network().socketReuseAddress())
+                    .addKeyValue("reuse-port", config.network().socketReusePort())
+                    .log("configuring socket options");
+        }
+        LOG.atInfo().addKeyValue("listen-peer-urls", urls).log("configuring peer listeners");
+        TlsSide tls =
+                TlsSide.of("peer", config.peerTls(), urls, config.directories().dataDir(), secrets, offload);
+        tls.announce();
+        tls.warnOfPlain(urls, "HTTP", "peer-client-cert-auth");
+        try {
+            for (String url : urls) {
+                if (!Addresses.isSecure(url)) continue;
+                if (!tls.hasCertificate()) {
+                    throw new StartError(NO_CERTIFICATE.formatted(
+                            Addresses.text(Addresses.of(List.of(url)).getFirst())));
+                }
+                tls.listening(false);
+            }
+        } catch (StartError unusable) {
+            LOG.atError().addKeyValue("error", unusable.getMessage()).log("creating peer listener failed");
+            throw unusable;
+        }
+        return tls;
     }
 }

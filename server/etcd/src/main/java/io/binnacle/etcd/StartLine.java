@@ -3,7 +3,11 @@ package io.binnacle.etcd;
 import io.binnacle.base.Release;
 import io.binnacle.base.command.GoDuration;
 import io.binnacle.base.command.ShownLine;
+import io.binnacle.etcd.config.CheckFlags;
+import io.binnacle.etcd.config.DirectoryFlags;
 import io.binnacle.etcd.config.DiscoveryFlags;
+import io.binnacle.etcd.config.NetworkFlags;
+import io.binnacle.etcd.config.RaftFlags;
 import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.etcd.discovery.Founders;
 import io.binnacle.member.apply.SemVer;
@@ -38,58 +42,67 @@ final class StartLine {
             Founders founders,
             String localAddress,
             CompactionPolicy compaction) {
+        DirectoryFlags directories = config.directories();
+        RaftFlags raft = config.raft();
+        NetworkFlags network = config.network();
+        CheckFlags checks = config.checks();
         String retention = GoDuration.format(compaction.nanos());
-        LoggingEventBuilder line = LOG.atInfo()
+        LoggingEventBuilder line = program()
+                .addKeyValue("member-initialized", initialized)
+                .addKeyValue("name", config.name())
+                .addKeyValue("data-dir", directories.dataDir().toString())
+                .addKeyValue("wal-dir", directories.walDirText())
+                .addKeyValue("wal-dir-dedicated", directories.walDirText())
+                .addKeyValue(
+                        "member-dir", directories.dataDir().resolve("member").toString())
+                .addKeyValue("force-new-cluster", config.cluster().forceNewCluster())
+                .addKeyValue("heartbeat-interval", GoDuration.format(raft.heartbeatMillis() * 1_000_000))
+                .addKeyValue(
+                        "election-timeout",
+                        GoDuration.format(raft.electionTicks() * raft.heartbeatMillis() * 1_000_000))
+                .addKeyValue("initial-election-tick-advance", raft.initialElectionTickAdvance())
+                .addKeyValue("snapshot-count", config.snapshots().snapshotCount())
+                .addKeyValue("max-wals", config.snapshots().maxWals())
+                .addKeyValue("max-snapshots", config.snapshots().maxSnapshots())
+                .addKeyValue("snapshot-catchup-entries", config.snapshots().snapshotCatchupEntries())
+                .addKeyValue("initial-advertise-peer-urls", network.advertisePeerUrls())
+                .addKeyValue("listen-peer-urls", network.listenPeerUrls())
+                .addKeyValue("advertise-client-urls", network.advertiseClientUrls())
+                .addKeyValue("listen-client-urls", network.listenClientUrls())
+                .addKeyValue("listen-metrics-urls", network.listenMetricsUrls())
+                .addKeyValue("local-address", localAddress)
+                .addKeyValue("cors", config.http().cors())
+                .addKeyValue("host-whitelist", config.http().hostWhitelist())
+                .addKeyValue("initial-cluster", initialized ? "" : text(founders.peerUrls()))
+                .addKeyValue("initial-cluster-state", config.cluster().initialClusterState())
+                .addKeyValue("initial-cluster-token", initialized ? "" : founders.token())
+                .addKeyValue("quota-backend-bytes", config.storage().quotaBytes())
+                .addKeyValue("max-request-bytes", config.grpc().maxRequestBytes())
+                .addKeyValue("max-concurrent-streams", config.grpc().maxConcurrentStreams())
+                .addKeyValue("pre-vote", raft.preVote())
+                .addKeyValue("feature-gates", config.gates().text())
+                .addKeyValue("initial-corrupt-check", config.gates().initialCorruptCheck())
+                .addKeyValue("corrupt-check-time-interval", GoDuration.format(checks.corruptCheckNanos()))
+                .addKeyValue("compact-check-time-interval", GoDuration.format(checks.compactHashCheckNanos()))
+                .addKeyValue("auto-compaction-mode", config.ops().autoCompactionMode())
+                .addKeyValue("auto-compaction-retention", retention)
+                .addKeyValue("auto-compaction-interval", retention);
+        discovery(line, config.discovery())
+                .addKeyValue("downgrade-check-interval", GoDuration.format(checks.downgradeCheckNanos()))
+                .addKeyValue("max-learners", config.cluster().learnersMax())
+                .addKeyValue("v2-deprecation", "write-only")
+                .log("starting an etcd server");
+    }
+
+    private static LoggingEventBuilder program() {
+        return LOG.atInfo()
                 .addKeyValue("etcd-version", SemVer.SERVER.toString())
                 .addKeyValue("git-sha", "Binnacle " + Release.running())
                 .addKeyValue("go-version", "Java " + System.getProperty("java.version"))
                 .addKeyValue("go-os", os())
                 .addKeyValue("go-arch", System.getProperty("os.arch"))
                 .addKeyValue("max-cpu-set", Runtime.getRuntime().availableProcessors())
-                .addKeyValue("max-cpu-available", Runtime.getRuntime().availableProcessors())
-                .addKeyValue("member-initialized", initialized)
-                .addKeyValue("name", config.name())
-                .addKeyValue("data-dir", config.dataDir().toString())
-                .addKeyValue("wal-dir", config.walDirText())
-                .addKeyValue("wal-dir-dedicated", config.walDirText())
-                .addKeyValue("member-dir", config.dataDir().resolve("member").toString())
-                .addKeyValue("force-new-cluster", config.forceNewCluster())
-                .addKeyValue("heartbeat-interval", GoDuration.format(config.heartbeatMillis() * 1_000_000))
-                .addKeyValue(
-                        "election-timeout",
-                        GoDuration.format(config.electionTicks() * config.heartbeatMillis() * 1_000_000))
-                .addKeyValue("initial-election-tick-advance", config.initialElectionTickAdvance())
-                .addKeyValue("snapshot-count", config.snapshotCount())
-                .addKeyValue("max-wals", config.maxWals())
-                .addKeyValue("max-snapshots", config.maxSnapshots())
-                .addKeyValue("snapshot-catchup-entries", config.snapshotCatchupEntries())
-                .addKeyValue("initial-advertise-peer-urls", config.advertisePeerUrls())
-                .addKeyValue("listen-peer-urls", config.listenPeerUrls())
-                .addKeyValue("advertise-client-urls", config.advertiseClientUrls())
-                .addKeyValue("listen-client-urls", config.listenClientUrls())
-                .addKeyValue("listen-metrics-urls", config.listenMetricsUrls())
-                .addKeyValue("local-address", localAddress)
-                .addKeyValue("cors", config.http().cors())
-                .addKeyValue("host-whitelist", config.http().hostWhitelist())
-                .addKeyValue("initial-cluster", initialized ? "" : text(founders.peerUrls()))
-                .addKeyValue("initial-cluster-state", config.initialClusterState())
-                .addKeyValue("initial-cluster-token", initialized ? "" : founders.token())
-                .addKeyValue("quota-backend-bytes", config.quotaBytes())
-                .addKeyValue("max-request-bytes", config.maxRequestBytes())
-                .addKeyValue("max-concurrent-streams", config.maxConcurrentStreams())
-                .addKeyValue("pre-vote", config.preVote())
-                .addKeyValue("feature-gates", config.gates().text())
-                .addKeyValue("initial-corrupt-check", config.gates().initialCorruptCheck())
-                .addKeyValue("corrupt-check-time-interval", GoDuration.format(config.corruptCheckNanos()))
-                .addKeyValue("compact-check-time-interval", GoDuration.format(config.compactHashCheckNanos()))
-                .addKeyValue("auto-compaction-mode", config.ops().autoCompactionMode())
-                .addKeyValue("auto-compaction-retention", retention)
-                .addKeyValue("auto-compaction-interval", retention);
-        discovery(line, config.discovery())
-                .addKeyValue("downgrade-check-interval", GoDuration.format(config.downgradeCheckNanos()))
-                .addKeyValue("max-learners", config.learnersMax())
-                .addKeyValue("v2-deprecation", "write-only")
-                .log("starting an etcd server");
+                .addKeyValue("max-cpu-available", Runtime.getRuntime().availableProcessors());
     }
 
     private static LoggingEventBuilder discovery(LoggingEventBuilder line, DiscoveryFlags discovery) {

@@ -3,6 +3,7 @@ package io.binnacle.etcd;
 import io.binnacle.base.command.GoDuration;
 import io.binnacle.base.command.HumanBytes;
 import io.binnacle.etcd.config.ServerConfig;
+import io.binnacle.etcd.config.StorageFlags;
 import io.binnacle.member.service.TokenScheme;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -21,10 +22,11 @@ final class StartNotes {
 
     /** Call before the member's files are opened. */
     static void early(ServerConfig config) {
-        if (config.maxRequestBytes() > REQUEST_BYTES_RECOMMENDED) {
+        if (config.grpc().maxRequestBytes() > REQUEST_BYTES_RECOMMENDED) {
             LOG.atWarn()
-                    .addKeyValue("max-request-bytes", config.maxRequestBytes())
-                    .addKeyValue("max-request-size", HumanBytes.format(config.maxRequestBytes()))
+                    .addKeyValue("max-request-bytes", config.grpc().maxRequestBytes())
+                    .addKeyValue(
+                            "max-request-size", HumanBytes.format(config.grpc().maxRequestBytes()))
                     .addKeyValue("recommended-request-bytes", REQUEST_BYTES_RECOMMENDED)
                     .addKeyValue("recommended-request-size", HumanBytes.format(REQUEST_BYTES_RECOMMENDED))
                     .log("exceeded recommended request limit");
@@ -34,20 +36,22 @@ final class StartNotes {
     /** Call after the member's files are opened. */
     static void late(ServerConfig config, TokenScheme tokens) {
         if (tokens instanceof TokenScheme.Simple) LOG.warn("simple token is not cryptographically signed");
-        quota(config.quotaBackendBytes());
-        if (config.snapshotCount() == 0) {
+        quota(config.storage().quotaBackendBytes());
+        if (config.snapshots().snapshotCount() == 0) {
             LOG.atInfo()
                     .addKeyValue("given-snapshot-count", 0)
-                    .addKeyValue("updated-snapshot-count", config.snapshotEntries())
+                    .addKeyValue("updated-snapshot-count", config.snapshots().snapshotEntries())
                     .log("updating snapshot-count to default");
         }
-        if (config.snapshotCatchupEntries() == 0) {
+        if (config.snapshots().snapshotCatchupEntries() == 0) {
             LOG.atInfo()
                     .addKeyValue("given-snapshot-catchup-entries", 0)
-                    .addKeyValue("updated-snapshot-catchup-entries", config.catchupEntries())
+                    .addKeyValue(
+                            "updated-snapshot-catchup-entries",
+                            config.snapshots().catchupEntries())
                     .log("updating snapshot catch-up entries to default");
         }
-        if (config.watchProgressNanos() != 0 && config.watchProgressNanos() < PROGRESS_NANOS_MIN) {
+        if (config.grpc().watchProgressNanos() != 0 && config.grpc().watchProgressNanos() < PROGRESS_NANOS_MIN) {
             LOG.atWarn()
                     .addKeyValue("min-watch-progress-notify-interval", GoDuration.format(PROGRESS_NANOS_MIN))
                     .log("adjusting watch progress notify interval to minimum period");
@@ -62,7 +66,7 @@ final class StartNotes {
                     .log("disabled backend quota");
             return;
         }
-        long bytes = given == 0 ? ServerConfig.QUOTA_DEFAULT_BYTES : given;
+        long bytes = given == 0 ? StorageFlags.QUOTA_DEFAULT_BYTES : given;
         if (bytes > QUOTA_BYTES_RECOMMENDED) {
             LOG.atWarn()
                     .addKeyValue("quota-name", QUOTA)

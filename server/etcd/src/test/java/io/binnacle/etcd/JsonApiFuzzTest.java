@@ -132,7 +132,7 @@ class JsonApiFuzzTest {
         member.agents().changeListener(watches);
         sim.add(watches.catchUp());
         ServerConfig config = ServerConfig.of(Flags.parse(EtcdFlags.all(), List.of()));
-        List<RpcMethod> methods = Server.methods(
+        List<RpcMethod> methods = ClientServices.methods(
                 config,
                 services,
                 watches,

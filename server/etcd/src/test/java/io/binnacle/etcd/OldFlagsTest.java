@@ -74,7 +74,7 @@ class OldFlagsTest {
         ServerConfig config = configured(arguments, Map.of());
 
         assertThat(config.gates().text()).as(release).isEqualTo("InitialCorruptCheck=true");
-        assertThat(config.watchProgressNanos()).as(release).isEqualTo(TimeUnit.SECONDS.toNanos(5));
+        assertThat(config.grpc().watchProgressNanos()).as(release).isEqualTo(TimeUnit.SECONDS.toNanos(5));
     }
 
     @Test
@@ -98,9 +98,9 @@ class OldFlagsTest {
 
         for (ServerConfig config : new ServerConfig[] {variables, filed}) {
             assertThat(config.gates().initialCorruptCheck()).isTrue();
-            assertThat(config.watchProgressNanos()).isEqualTo(TimeUnit.SECONDS.toNanos(5));
+            assertThat(config.grpc().watchProgressNanos()).isEqualTo(TimeUnit.SECONDS.toNanos(5));
         }
-        assertThat(filed.snapshotCatchupEntries()).isEqualTo(77);
+        assertThat(filed.snapshots().snapshotCatchupEntries()).isEqualTo(77);
         assertThat(file.unknownKeys()).isEmpty();
     }
 

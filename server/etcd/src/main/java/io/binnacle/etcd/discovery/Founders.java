@@ -28,9 +28,11 @@ public record Founders(Map<String, List<String>> peerUrls, String token) {
      */
     public static Founders ofOld(ServerConfig config) {
         try {
-            return new Founders(InitialCluster.of(config.initialCluster()), config.initialClusterToken());
+            return new Founders(
+                    InitialCluster.of(config.cluster().initialCluster()),
+                    config.cluster().initialClusterToken());
         } catch (StartError _) {
-            return new Founders(Map.of(), config.initialClusterToken());
+            return new Founders(Map.of(), config.cluster().initialClusterToken());
         }
     }
 
@@ -43,16 +45,20 @@ public record Founders(Map<String, List<String>> peerUrls, String token) {
         DiscoveryFlags discovery = config.discovery();
         if (discovery.byService()) {
             // The other members are not known yet, so start with just this one.
-            return new Founders(Map.of(config.name(), config.advertisePeerUrls()), discovery.token());
+            return new Founders(Map.of(config.name(), config.network().advertisePeerUrls()), discovery.token());
         }
-        String text = config.initialCluster();
+        String text = config.cluster().initialCluster();
         if (discovery.byRecords()) {
             text = String.join(
                     ",",
-                    new DnsFounders(config.name(), discovery.srv(), config.advertisePeerUrls(), SrvResolver.ofSystem())
+                    new DnsFounders(
+                                    config.name(),
+                                    discovery.srv(),
+                                    config.network().advertisePeerUrls(),
+                                    SrvResolver.ofSystem())
                             .find(discovery.srvName()));
         }
-        return new Founders(InitialCluster.of(text), config.initialClusterToken());
+        return new Founders(InitialCluster.of(text), config.cluster().initialClusterToken());
     }
 
     /**
@@ -64,18 +70,18 @@ public record Founders(Map<String, List<String>> peerUrls, String token) {
         if (!config.discovery().byService()) return this;
         if (restarted) {
             LOG.atWarn()
-                    .addKeyValue("wal-dir", config.walDir())
+                    .addKeyValue("wal-dir", config.directories().walDir())
                     .log("discovery token is ignored since cluster already initialized; valid logs are found");
             return this;
         }
-        if (config.initialClusterState().equals("existing")) {
+        if (config.cluster().initialClusterState().equals("existing")) {
             throw new StartError("discovery URL should not be set when joining existing initial cluster");
         }
         LOG.info("Bootstrapping cluster using v3 discovery.");
-        String id = Member.hex(MemberIds.member(config.advertisePeerUrls(), token));
+        String id = Member.hex(MemberIds.member(config.network().advertisePeerUrls(), token));
         String self = String.join(
                 ",",
-                config.advertisePeerUrls().stream()
+                config.network().advertisePeerUrls().stream()
                         .map(url -> config.name() + "=" + url)
                         .toList());
         return new Founders(InitialCluster.of(new DiscoveryService(config.discovery()).join(id, self)), token);

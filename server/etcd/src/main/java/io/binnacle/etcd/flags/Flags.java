@@ -222,6 +222,17 @@ public final class Flags {
         return values.get(name) instanceof Long number ? number : otherwise;
     }
 
+    /** A number clamped to the range of {@code int}. */
+    public int integer(String name, int otherwise) {
+        return Math.clamp(number(name, otherwise), Integer.MIN_VALUE, Integer.MAX_VALUE);
+    }
+
+    /** A number for which zero or less also selects the default. */
+    public long positive(String name, long otherwise) {
+        long given = number(name, 0);
+        return given > 0 ? given : otherwise;
+    }
+
     public List<String> list(String name, List<String> otherwise) {
         if (!(values.get(name) instanceof List<?> list)) return otherwise;
         List<String> texts = new ArrayList<>(list.size());

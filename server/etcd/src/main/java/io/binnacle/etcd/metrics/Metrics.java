@@ -46,13 +46,13 @@ public final class Metrics {
     }
 
     public Metrics(ServerConfig config, LocalMember member) {
-        rpc = new RpcSeries(config.extensiveMetrics());
+        rpc = new RpcSeries(config.http().extensiveMetrics());
         ClusterSeries.consensus(series, member);
         series.read(
                 "etcd_server_quota_backend_bytes",
                 "gauge",
                 "Current backend storage quota size in bytes.",
-                config::quotaBytes);
+                config.storage()::quotaBytes);
         ClusterSeries.identity(series, member);
         series.read(
                 "etcd_debugging_auth_revision",

@@ -21,7 +21,7 @@ public final class LocalAddress {
     /** The address; null for any. */
     public static @Nullable InetAddress of(ServerConfig config) {
         if (!config.gates().isOn("SetMemberLocalAddr")) return null;
-        List<String> urls = config.advertisePeerUrls();
+        List<String> urls = config.network().advertisePeerUrls();
         LOG.atInfo()
                 .addKeyValue("advertise-peer-urls", urls)
                 .log("searching for a suitable member local address in AdvertisePeerURLs");

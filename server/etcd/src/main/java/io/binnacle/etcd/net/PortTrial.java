@@ -27,19 +27,20 @@ public final class PortTrial {
      */
     public static void run(ServerConfig config, RpcLoops loops) throws StartError, IOException {
         try {
-            each(config.listenPeerUrls(), config, loops);
+            each(config.network().listenPeerUrls(), config, loops);
         } catch (StartError refused) {
             LOG.atError().addKeyValue("error", refused.getMessage()).log("creating peer listener failed");
             throw refused;
         }
-        each(config.listenClientUrls(), config, loops);
+        each(config.network().listenClientUrls(), config, loops);
         each(config.http().listenUrls(), config, loops);
-        each(config.listenMetricsUrls(), config, loops);
+        each(config.network().listenMetricsUrls(), config, loops);
     }
 
     private static void each(List<String> urls, ServerConfig config, RpcLoops loops) throws StartError, IOException {
         for (String url : urls) {
-            ClientListeners.bound(RpcServer.builder(loops).reusePort(config.socketReusePort()), List.of(url))
+            ClientListeners.bound(
+                            RpcServer.builder(loops).reusePort(config.network().socketReusePort()), List.of(url))
                     .close();
         }
     }

@@ -175,7 +175,7 @@ class MetricsTableTest {
         PeerSeries peers = new PeerSeries();
         peersSpeak(peers, member.id());
         metrics.add(peers);
-        metrics.files(new MeteredDisk(disk, member.clock(), config.walDir()), peers);
+        metrics.files(new MeteredDisk(disk, member.clock(), config.directories().walDir()), peers);
         Services services = new Services(member, new Identities(member, new TokenScheme.None(), false), 1 << 20, 128);
         WatchService watches = new WatchService(services, List.of(), 1, () -> {}, new SplittableRandom(1));
         ClientRequests clients = services.clients();

@@ -1,0 +1,57 @@
+package io.binnacle.etcd.config;
+
+import io.binnacle.etcd.flags.ConfigError;
+import io.binnacle.etcd.flags.Flags;
+import java.util.List;
+
+/**
+ * How a member finds its first cluster, and which membership changes it allows.
+ *
+ * @param initialCluster names and peer URLs as given; empty if discovery is used
+ */
+public record ClusterFlags(
+        String initialCluster,
+        String initialClusterState,
+        String initialClusterToken,
+        boolean strictReconfigCheck,
+        int learnersMax,
+        boolean forceNewCluster) {
+
+    /** The initial cluster when neither it nor a name is configured. */
+    private static final String INITIAL_CLUSTER_DEFAULT = ServerConfig.NAME + "=" + NetworkFlags.PEER_URL;
+
+    static ClusterFlags of(Flags flags, String name, List<String> peerUrls, DiscoveryFlags discovery)
+            throws ConfigError {
+        String cluster = cluster(flags, discovery);
+        checkBootstrap(flags, cluster, discovery);
+        boolean nameAlone = !name.equals(ServerConfig.NAME) && cluster.equals(INITIAL_CLUSTER_DEFAULT);
+        return new ClusterFlags(
+                nameAlone ? InitialCluster.ofName(name, peerUrls) : cluster,
+                flags.text("initial-cluster-state", "new"),
+                flags.text("initial-cluster-token", "etcd-cluster"),
+                flags.bool("strict-reconfig-check", true),
+                flags.integer("max-learners", 1),
+                flags.bool("force-new-cluster", false));
+    }
+
+    /** The configured initial cluster; empty if discovery is enabled and the setting was left at its default. */
+    private static String cluster(Flags flags, DiscoveryFlags discovery) {
+        String cluster = flags.text("initial-cluster", INITIAL_CLUSTER_DEFAULT);
+        boolean discovers = discovery.byRecords() || discovery.byService();
+        if (flags.ofFile()) return discovers && cluster.equals(INITIAL_CLUSTER_DEFAULT) ? "" : cluster;
+        return (discovers || !discovery.srvName().isEmpty()) && !flags.isSet("initial-cluster") ? "" : cluster;
+    }
+
+    private static void checkBootstrap(Flags flags, String cluster, DiscoveryFlags discovery) throws ConfigError {
+        String state = flags.text("initial-cluster-state", "new");
+        if (!state.equals("new") && !state.equals("existing")) {
+            throw new ConfigError("unexpected clusterState \"" + state + "\"");
+        }
+        int ways = (cluster.isEmpty() ? 0 : 1) + (discovery.byRecords() ? 1 : 0) + (discovery.byService() ? 1 : 0);
+        if (ways > 1) {
+            throw new ConfigError("multiple discovery or bootstrap flags are set. Choose one of \"initial-cluster\", "
+                    + "\"discovery-endpoints\" or \"discovery-srv\"");
+        }
+        discovery.check();
+    }
+}
