@@ -32,7 +32,7 @@ final class ReadBarriers {
     private final long timeoutNanos;
     /** Reads waiting for the next round. */
     private List<Waiting> gathering = new ArrayList<>();
-    /** Reads in the current round, requested with {@link #context}; empty if no round is in flight. */
+    /** Reads in the current round, which none may join later; empty if no round is in flight. */
     private List<Waiting> asked = new ArrayList<>();
 
     private long context;
@@ -106,7 +106,8 @@ final class ReadBarriers {
                     .log("ignored out-of-date read index response; local node read indexes queueing up and waiting"
                             + " to be in sync with leader");
         }
-        if (id != context) return null;
+        // Every attempt of this round was sent after its last reader arrived, so any of their indexes is recent enough.
+        if (id - firstContext < 0 || id - context > 0) return null;
         List<LinearizableRead> readers = new ArrayList<>(asked.size());
         for (Waiting waiting : asked) readers.add(waiting.reader());
         asked = new ArrayList<>();

@@ -32,6 +32,7 @@ final class SimNetwork {
     private BiPredicate<Long, Long> cut = (from, to) -> false;
 
     private boolean inOrder;
+    private long latencyNanos;
     private long snapshotNanos;
     private double loss;
     private double twice;
@@ -52,6 +53,11 @@ final class SimNetwork {
     /** Delivers subsequent messages in order, as on a single connection. */
     void inOrder() {
         inOrder = true;
+    }
+
+    /** Adds a one-way delay to subsequent messages. */
+    void latency(long nanos) {
+        latencyNanos = nanos;
     }
 
     /** Sets the transfer time for subsequent snapshots. */
@@ -99,7 +105,7 @@ final class SimNetwork {
         if (loses(from, to)) return;
         int copies = random.nextDouble() < twice ? 2 : 1;
         for (int copy = 0; copy < copies; copy++) {
-            scheduler.after(inOrder ? DELAY_NANOS : random.nextLong(DELAY_NANOS), () -> {
+            scheduler.after(latencyNanos + (inOrder ? DELAY_NANOS : random.nextLong(DELAY_NANOS)), () -> {
                 Port port = ports.get(to);
                 if (port != null && !cut.test(from, to)) port.inbox().received(message);
             });
