@@ -34,7 +34,7 @@ public final class Quota {
     public boolean admits(long costBytes) {
         if (costBytes == 0 || limitBytes < 0) return true;
         return backend.liveBytes() + backend.uncommittedBytes() + costBytes < limitBytes
-                && backend.sizeBytes() < limitBytes + limitBytes / APART_PARTS;
+                && backend.sizeBytes() - limitBytes < limitBytes / APART_PARTS;
     }
 
     /** The quota cost of a put. */

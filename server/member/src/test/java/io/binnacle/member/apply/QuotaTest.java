@@ -6,6 +6,7 @@ import io.binnacle.api.kv.DeleteRange;
 import io.binnacle.api.kv.Op;
 import io.binnacle.api.kv.Put;
 import io.binnacle.api.kv.Txn;
+import io.binnacle.backend.ModelBackend;
 import io.binnacle.base.Bytes;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -42,5 +43,12 @@ class QuotaTest {
         assertThat(Quota.costOf(either(List.of(delete), List.of(delete)))).isZero();
         assertThat(Quota.hasPut(either(List.of(delete), List.of(either(List.of(), List.of(put(0)))))))
                 .isTrue();
+    }
+
+    @Test
+    void theLargestQuotasAdmitWrites() {
+        for (long limit : new long[] {Long.MAX_VALUE, Long.MAX_VALUE / 10 * 9}) {
+            assertThat(new Quota(new ModelBackend(), limit).admits(SHORT)).isTrue();
+        }
     }
 }
