@@ -23,6 +23,8 @@ public final class Lease {
     private volatile long checkpointedSeconds;
 
     private volatile long expiryNanos = NEVER;
+    /** When the leader next checks for expiry. Apply agent only; fixed while the lease is queued by it. */
+    private long dueNanos;
     // guarded by keys; null if empty, since there may be many leases
     private @Nullable Set<Runnable> endListeners;
     private boolean ended; // guarded by keys
@@ -94,6 +96,14 @@ public final class Lease {
         synchronized (keys) {
             return endListeners == null ? 0 : endListeners.size();
         }
+    }
+
+    long dueNanos() {
+        return dueNanos;
+    }
+
+    void dueAt(long dueNanos) {
+        this.dueNanos = dueNanos;
     }
 
     void expiryNanos(long expiryNanos) {

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.PriorityQueue;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -38,15 +38,15 @@ public final class Leases implements LeaseBook {
 
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-    private record Due(long expiryNanos, long id) {}
-
     private final Backend backend;
     private final MemberCounts counts;
     private final long ttlSecondsMin;
     private final ConcurrentHashMap<Long, Lease> byId = new ConcurrentHashMap<>();
-    /** Each lease has one entry, due no later than its expiry; renewals do not update it. Apply agent only. */
-    private final PriorityQueue<Due> due =
-            new PriorityQueue<>(Comparator.comparingLong(Due::expiryNanos).thenComparingLong(Due::id));
+    /**
+     * On the leader, every lease in the order of its next expiry check, which renewals do not move. Apply agent only.
+     */
+    private final TreeSet<Lease> due =
+            new TreeSet<>(Comparator.comparingLong(Lease::dueNanos).thenComparingLong(Lease::id));
 
     private volatile boolean primary;
 
@@ -99,6 +99,7 @@ public final class Leases implements LeaseBook {
     /** Ends a lease. The caller must delete its keys first, in the same entry. */
     void end(Lease lease) {
         byId.remove(lease.id());
+        due.remove(lease);
         counts.leasesRevoked.increment();
         backend.delete(Bucket.LEASE, keyOf(lease.id()));
         lease.end();
@@ -207,20 +208,21 @@ public final class Leases implements LeaseBook {
     /** Returns up to {@code most} expired leases. A lease that still exists after a retry delay is returned again. */
     public List<Long> takeExpired(int most, long nowNanos) {
         List<Long> expired = new ArrayList<>();
-        while (expired.size() < most) {
-            Due next = due.peek();
-            if (next == null || next.expiryNanos() > nowNanos) break;
-            due.poll();
-            Lease lease = byId.get(next.id());
-            if (lease == null) continue;
+        while (expired.size() < most && !due.isEmpty() && due.first().dueNanos() <= nowNanos) {
+            Lease lease = due.removeFirst();
             if (lease.expiryNanos() > nowNanos) { // renewed meanwhile
-                due.add(new Due(lease.expiryNanos(), lease.id()));
+                enqueue(lease, lease.expiryNanos());
                 continue;
             }
-            due.add(new Due(nowNanos + RETRY_NANOS, lease.id()));
+            enqueue(lease, nowNanos + RETRY_NANOS);
             expired.add(lease.id());
         }
         return expired;
+    }
+
+    /** The number of queued expiry checks. */
+    int scheduled() {
+        return due.size();
     }
 
     @Override
@@ -253,7 +255,12 @@ public final class Leases implements LeaseBook {
 
     private void schedule(Lease lease, long expiryNanos) {
         lease.expiryNanos(expiryNanos);
-        due.add(new Due(expiryNanos, lease.id()));
+        enqueue(lease, expiryNanos);
+    }
+
+    private void enqueue(Lease lease, long dueNanos) {
+        lease.dueAt(dueNanos);
+        due.add(lease);
     }
 
     private void store(Lease lease, long remainingSeconds) {

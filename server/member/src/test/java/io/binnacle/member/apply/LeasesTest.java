@@ -191,6 +191,31 @@ class LeasesTest {
         assertThat(perSecond.firstKey()).isEqualTo(10);
     }
 
+    @Test
+    void aRevokedLeaseLeavesTheExpiryQueue() {
+        state.leases.promote(0, 0);
+        grant(1, 1_000_000);
+        grant(2, 10);
+        grant(3, 10);
+        grant(4, 1_000_000);
+        state.leases.renew(2, 5 * SECOND);
+        assertThat(state.leases.takeExpired(10, 11 * SECOND)).containsExactly(3L); // requeues 2 and 3
+
+        for (long id = 1; id <= 3; id++) revoke(id);
+
+        assertThat(state.leases.scheduled()).isEqualTo(1);
+    }
+
+    @Test
+    void aReusedIdExpiresOnce() {
+        state.leases.promote(0, 0);
+        grant(1, 10);
+        revoke(1);
+        grant(1, 20);
+
+        assertThat(state.leases.takeExpired(10, 21 * SECOND)).containsExactly(1L);
+    }
+
     private static LeaseCheckpointRequest parsed(Bytes request) {
         try {
             return LeaseCheckpointRequest.parseFrom(request.toByteArray());
