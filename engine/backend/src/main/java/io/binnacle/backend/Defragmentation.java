@@ -6,6 +6,7 @@ import io.binnacle.bolt.BoltWriter;
 import io.binnacle.bolt.PackResult;
 import io.binnacle.bolt.RelocateResult;
 import io.binnacle.io.Clock;
+import io.binnacle.io.GradualShrink;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -19,8 +20,6 @@ final class Defragmentation implements DefragmentJob {
     private static final int LEAVES_PER_LOOK = 64;
     private static final int LOOKS_PER_STEP = 16;
     private static final long GROWTH_BYTES = 1 << 20;
-    /** The maximum number of bytes returned to the file system per step. */
-    private static final long CUT_BYTES_MAX = 8 << 20;
     /**
      * Views pin the latest transaction, so freed pages become reusable only two transactions later and some steps show
      * no immediate gain.
@@ -252,10 +251,10 @@ final class Defragmentation implements DefragmentJob {
 
     /** Returns the space past the logical end to the file system, except for any that an older view still uses. */
     private boolean cut(BoltFile file) {
-        long cut = file.shrink(CUT_BYTES_MAX);
+        long cut = file.shrink(GradualShrink.STEP_BYTES);
         long all = bytesCut + cut; // the committer is the only writer
         bytesCut = all;
-        if (cut < CUT_BYTES_MAX) phase = Phase.ENDED;
+        if (cut < GradualShrink.STEP_BYTES) phase = Phase.ENDED;
         return false;
     }
 }

@@ -8,6 +8,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
+import io.binnacle.io.GradualShrink;
 import io.binnacle.io.PageSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -193,8 +194,7 @@ public final class BoltFile implements AutoCloseable {
      * Truncates the part of the file that no meta page or pinned snapshot references. Call only between write
      * transactions.
      *
-     * @param bytesMax the maximum amount to truncate, since a file system that issues discards stalls syncs of all
-     *     files while doing so
+     * @param bytesMax the maximum amount to truncate; see {@link GradualShrink}
      * @return the bytes returned to the file system; less than {@code bytesMax} if no more can be freed
      */
     public long shrink(long bytesMax) {
@@ -208,13 +208,11 @@ public final class BoltFile implements AutoCloseable {
                 end = Math.max(end, snapshot.meta().hwm());
             }
             long before = fileBytes;
-            long length = Math.max(end * pages.pageSize, before - bytesMax);
-            if (length >= before) return 0;
-            source.committedLength(Math.min(source.committedLength(), length));
-            file.truncate(length);
-            if (!options.noSync()) file.sync();
-            fileBytes = length;
-            return before - length;
+            long target = end * pages.pageSize;
+            if (target >= before) return 0;
+            source.committedLength(Math.min(source.committedLength(), target));
+            fileBytes = GradualShrink.step(file, target, bytesMax, !options.noSync());
+            return before - fileBytes;
         } catch (IOException e) {
             throw fail(e);
         }

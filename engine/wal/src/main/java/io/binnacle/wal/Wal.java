@@ -9,6 +9,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
+import io.binnacle.io.GradualShrink;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,8 +30,6 @@ public final class Wal implements AutoCloseable {
 
     /** When reading entries back, gaps up to this size are read through rather than skipped with a seek. */
     private static final long SKIP_BYTES_MAX = 1 << 16;
-
-    private static final long PURGE_BYTES_MAX = 8 << 20;
 
     private final Disk disk;
     private final Path directory;
@@ -252,7 +251,10 @@ public final class Wal implements AutoCloseable {
             tail.file().truncate(writtenOffset);
             sync();
             SegmentName name = new SegmentName(tail.name().sequence() + 1, lastIndex + 1);
-            if (prepared == null) prepared = unprepared();
+            if (prepared == null) {
+                prepared = unprepared();
+                lock(prepared);
+            }
             head();
             prepared.file().write(0, frames.encoded());
             prepared.file().datasync();
@@ -264,6 +266,11 @@ public final class Wal implements AutoCloseable {
             frames.clear();
         } catch (IOException why) {
             failed = why; // the old segment ends in synced records and the new one is not part of the log yet
+            try {
+                if (prepared != null) prepared.file().close();
+            } catch (IOException also) {
+                why.addSuppressed(also);
+            }
             throw why;
         }
         return true;
@@ -271,12 +278,12 @@ public final class Wal implements AutoCloseable {
 
     private SegmentPipeline.Prepared unprepared() throws IOException {
         Path path = directory.resolve("2.tmp"); // a name that the pipeline does not use
-        DiskFile file = disk.open(path, Disk.Open.CREATE_OR_TRUNCATE);
-        if (!file.tryLock(DiskFile.Lock.OFD_EXCLUSIVE)) {
-            file.close();
-            throw new WalException(WalException.Kind.LOCKED, "lock " + path + ": held by another process");
-        }
-        return new SegmentPipeline.Prepared(path, file);
+        return new SegmentPipeline.Prepared(path, disk.open(path, Disk.Open.CREATE_OR_TRUNCATE));
+    }
+
+    private static void lock(SegmentPipeline.Prepared segment) throws IOException {
+        if (segment.file().tryLock(DiskFile.Lock.OFD_EXCLUSIVE)) return;
+        throw new WalException(WalException.Kind.LOCKED, "lock " + segment.path() + ": held by another process");
     }
 
     private void head() {
@@ -365,22 +372,11 @@ public final class Wal implements AutoCloseable {
             try (DiskFile file = disk.open(path, Disk.Open.WRITE)) {
                 if (!file.tryLock(DiskFile.Lock.OFD_EXCLUSIVE)) break;
                 disk.delete(path);
-                giveBack(file);
+                GradualShrink.drain(file);
             }
             deleted.add(name.toString());
         }
         return deleted;
-    }
-
-    /**
-     * Frees a deleted file's space incrementally. On file systems that issue discards, freeing it all at once would
-     * stall syncs of other files for a fifth of a second.
-     */
-    private static void giveBack(DiskFile deleted) throws IOException {
-        for (long length = deleted.size() - PURGE_BYTES_MAX; length > 0; length -= PURGE_BYTES_MAX) {
-            deleted.truncate(length);
-            deleted.sync();
-        }
     }
 
     /** Flushes, unless the log has failed, and releases all files. */
@@ -392,8 +388,11 @@ public final class Wal implements AutoCloseable {
                 if (syncedOffset != writtenOffset) sync();
             }
         } finally {
-            pipeline.close();
-            for (WalOpening.Held segment : held) segment.file().close();
+            try {
+                pipeline.close();
+            } finally {
+                for (WalOpening.Held segment : held) segment.file().close();
+            }
         }
     }
 }
