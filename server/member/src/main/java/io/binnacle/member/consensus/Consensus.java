@@ -59,6 +59,7 @@ public final class Consensus implements Agent {
     private final KeptLog kept;
     private final long timeoutNanos;
     private final long applyLagMax;
+    private final int storingMax;
 
     private final Queue<Runnable> inbox = new MpscVarHandleArrayQueue<>(INBOX_MAX);
     private final Queue<Message> stored;
@@ -71,6 +72,14 @@ public final class Consensus implements Agent {
      * the core when the install completes.
      */
     private final ArrayDeque<Message> installing = new ArrayDeque<>();
+
+    /**
+     * Batches handed to the log writer and not yet taken from {@link #stored}. Counted here because an agent on another
+     * thread empties its own queue whether or not this one collects the results.
+     */
+    private int storing;
+    /** Batches handed to the apply loop and not yet taken from {@link #appliedBatches}. */
+    private int applying;
 
     private volatile long committed;
 
@@ -113,6 +122,7 @@ public final class Consensus implements Agent {
         this.pace = new Pace(clock, setup.timing(), raft.id());
         this.timeoutNanos = setup.timing().requestTimeoutNanos();
         this.applyLagMax = limits.applyLag();
+        this.storingMax = limits.logBatches();
         this.stored = new MpscVarHandleArrayQueue<>(limits.logBatches());
         this.committed = raft.committed();
         publishLeadership();
@@ -250,8 +260,8 @@ public final class Consensus implements Agent {
                 + takeMessages()
                 + takeInbox()
                 + transfers.doWork();
-        while (!toApply.isEmpty() && apply.hasRoom()) hand(toApply.poll());
-        if (logWriter.hasRoom() && raft.hasReady()) {
+        while (!toApply.isEmpty() && applyHasRoom()) hand(toApply.poll());
+        if (storing < storingMax && logWriter.hasRoom() && raft.hasReady()) {
             handle(raft.ready());
             work++;
         }
@@ -289,6 +299,7 @@ public final class Consensus implements Agent {
         int work = 0;
         for (Message batch = stored.poll(); batch != null; batch = stored.poll()) {
             // the acknowledged data is durable even if a snapshot is not yet installed
+            storing--;
             outbound.send(batch.responses());
             if (batch.snapshot() != null) {
                 installing.add(batch);
@@ -326,6 +337,7 @@ public final class Consensus implements Agent {
         int work = 0;
         for (AppliedBatch batch = appliedBatches.poll(); batch != null; batch = appliedBatches.poll()) {
             work++;
+            applying--;
             if (batch.batch().type() == MessageType.STORAGE_APPEND) {
                 installed();
                 continue;
@@ -427,6 +439,7 @@ public final class Consensus implements Agent {
             if (message.to() == NodeId.APPEND_THREAD) {
                 Message batch = candidacy.isEmpty() ? message : message.andThen(candidacy);
                 Check.that(logWriter.offer(batch), "the log writer has no room");
+                storing++;
             } else if (message.to() == NodeId.APPLY_THREAD) {
                 apply(message);
             }
@@ -441,14 +454,19 @@ public final class Consensus implements Agent {
     }
 
     private void apply(Message batch) {
-        if (toApply.isEmpty() && apply.hasRoom()) {
+        if (toApply.isEmpty() && applyHasRoom()) {
             hand(batch);
         } else {
             toApply.add(batch);
         }
     }
 
+    private boolean applyHasRoom() {
+        return applying < ApplyLoop.BATCHES_MAX && apply.hasRoom();
+    }
+
     private void hand(Message batch) {
+        applying++;
         Check.that(apply.offer(batch), "the apply loop has no room");
     }
 

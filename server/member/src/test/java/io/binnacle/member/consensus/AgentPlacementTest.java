@@ -1,0 +1,177 @@
+package io.binnacle.member.consensus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.api.kv.DeleteRange;
+import io.binnacle.api.kv.Put;
+import io.binnacle.api.kv.RaftRequest.Kind;
+import io.binnacle.backend.BackendConfig;
+import io.binnacle.base.Bytes;
+import io.binnacle.io.Agent;
+import io.binnacle.io.AgentGroup;
+import io.binnacle.io.AgentThread;
+import io.binnacle.io.Clock;
+import io.binnacle.io.ReadAhead;
+import io.binnacle.io.SystemClock;
+import io.binnacle.io.SystemDisk;
+import io.binnacle.io.Waker;
+import io.binnacle.io.sim.DiskOperation;
+import io.binnacle.io.sim.SimDisk;
+import io.binnacle.io.sim.SimTime;
+import io.binnacle.member.apply.Identity;
+import io.binnacle.member.apply.Outcome;
+import io.binnacle.raft.RaftLogger;
+import io.binnacle.wal.WalConfig;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The core agents work on one thread or on three, and only take turns within an entry if they share a thread. */
+@Timeout(120)
+class AgentPlacementTest {
+
+    private static final int KEYS = 2000;
+
+    private final List<AgentThread> threads = new CopyOnWriteArrayList<>();
+    private final List<Throwable> failures = new CopyOnWriteArrayList<>();
+    private final BlockingQueue<Outcome> outcomes = new LinkedBlockingQueue<>();
+    private final ObservingClock clock = new ObservingClock();
+
+    /** Consensus reads the clock in every cycle, which reveals where it is called from. */
+    private static final class ObservingClock implements Clock {
+        private final Clock real = new SystemClock();
+        private final Set<String> consensusThreads = ConcurrentHashMap.newKeySet();
+        private volatile boolean consensusWithinEntry;
+
+        @Override
+        public long nanoTime() {
+            if (calledFrom(Consensus.class, "doWork")) {
+                consensusThreads.add(Thread.currentThread().getName());
+                if (calledFrom(ApplyLoop.class, "doWork")) consensusWithinEntry = true;
+            }
+            return real.nanoTime();
+        }
+
+        @Override
+        public long wallMillis() {
+            return real.wallMillis();
+        }
+
+        private static boolean calledFrom(Class<?> type, String method) {
+            return StackWalker.getInstance()
+                    .walk(frames ->
+                            frames.anyMatch(frame -> frame.getClassName().equals(type.getName())
+                                    && frame.getMethodName().equals(method)));
+        }
+    }
+
+    @Test
+    void onSeparateThreadsApplyNeverRunsConsensus(@TempDir Path data) throws Exception {
+        writeAndDelete(data, MemberAgents::onSeparateThreads);
+
+        assertThat(clock.consensusThreads).containsExactly("consensus");
+        assertThat(clock.consensusWithinEntry).isFalse();
+    }
+
+    @Test
+    void onOneThreadConsensusRunsWithinALargeEntry(@TempDir Path data) throws Exception {
+        writeAndDelete(data, agents -> List.of(new AgentGroup("core", agents.onOneThread())));
+
+        assertThat(clock.consensusWithinEntry).isTrue();
+    }
+
+    /** Consensus keeps queueing batches during a sync and then stalls while the log writer finishes them all. */
+    @Test
+    void theLogWriterCannotOverrunAStalledConsensus() throws Exception {
+        SimMember sim = new SimMember(new Random(1), new SimTime());
+        SimDisk disk = new SimDisk(new Random(1));
+        disk.createDirectories(Path.of("/d"));
+        LocalMember member = sim.start(disk, SimMember.setup(10_000));
+        Agent logWriter = member.agents().onSeparateThreads().get(1);
+        int batches = MemberLimits.DEFAULT.logBatches() * 3 / 4;
+        Runnable queueBatches = () -> {
+            for (int key = 0; key < batches; key++) {
+                put(member, "k" + key);
+                member.consensus().doWork();
+            }
+        };
+        queueBatches.run();
+        disk.faults(operation -> {
+            if (operation.kind() == DiskOperation.Kind.SYNC) queueBatches.run();
+            return null;
+        });
+        logWriter.doWork();
+        disk.faults(_ -> null);
+
+        logWriter.doWork();
+
+        sim.run(() -> outcomes.size() == 2 * batches);
+        assertThat(outcomes).hasOnlyElementsOfType(Outcome.Done.class);
+    }
+
+    private void writeAndDelete(Path data, Function<MemberAgents, List<Agent>> placement) throws Exception {
+        LocalMember member = open(data);
+        List<Agent> agents = new ArrayList<>(List.of(member.backend().committer()));
+        agents.addAll(placement.apply(member.agents()));
+        for (Agent agent : agents) threads.add(new AgentThread(agent, clock, (_, why) -> failures.add(why), 0));
+        threads.forEach(AgentThread::start);
+        try {
+            member.publish();
+            member.awaitReady();
+            for (int key = 0; key < KEYS; key++) put(member, "k" + key);
+            Bytes deleteAll = new DeleteRange(Bytes.utf8("k"), Bytes.utf8("l"), false).encoded();
+            member.proposals().propose(Kind.DELETE_RANGE, deleteAll, Identity.NONE, outcomes::add);
+            for (int key = 0; key < KEYS; key++) put(member, "m" + key);
+
+            for (int write = 0; write < 2 * KEYS + 1; write++) {
+                assertThat(outcomes.take()).isInstanceOf(Outcome.Done.class);
+            }
+            assertThat(member.published().kv().revision()).isEqualTo(2 * KEYS + 2);
+        } finally {
+            threads.reversed().forEach(AgentThread::close);
+            member.close();
+            assertThat(failures).isEmpty();
+        }
+    }
+
+    private void put(LocalMember member, String key) {
+        Bytes request = new Put(Bytes.utf8(key), Bytes.EMPTY, 0, false, false, false).encoded();
+        member.proposals().propose(Kind.PUT, request, Identity.NONE, outcomes::add);
+    }
+
+    private LocalMember open(Path data) throws Exception {
+        MemberSetup usual = SimMember.setup(500);
+        long hour = TimeUnit.HOURS.toNanos(1); // no tick makes up for a missing wake-up
+        MemberSetup setup = new MemberSetup(
+                usual.attributes(),
+                usual.cluster(),
+                new MemberSetup.Timing(hour, true, 10, true, hour),
+                new MemberSetup.Log(data.resolve("member/wal"), 500, 2, 5, 2, 1 << 20),
+                new MemberSetup.Storage(data, -1, 1000, 0));
+        Waker all = () -> threads.forEach(AgentThread::wake);
+        MemberWorld world = new MemberWorld(
+                SystemDisk.unsynced(),
+                clock,
+                new Random(1),
+                RaftLogger.SILENT,
+                all,
+                BackendConfig.defaults(all, all, failures::add),
+                new WalConfig(1 << 20, 64 << 10),
+                Runnable::run,
+                ReadAhead.BY_TURNS,
+                TransportFactory.NONE,
+                RemoteCluster.NONE);
+        return new MemberStart(setup, world).start();
+    }
+}
