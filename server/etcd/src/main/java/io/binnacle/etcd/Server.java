@@ -29,6 +29,7 @@ import io.binnacle.member.cluster.OtherMembers;
 import io.binnacle.member.consensus.DataDirectory;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.StartError;
+import io.binnacle.member.service.RefusalStatus;
 import io.binnacle.member.service.TokenScheme;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.netty.RpcLoops;
@@ -96,7 +97,8 @@ public final class Server implements AutoCloseable {
             StartNotes.late(config, tokens);
             assembly.configure(member);
             member.agents().onRemoved(afterRemoval);
-            this.handover = new LeadershipHandover(member);
+            this.handover =
+                    new LeadershipHandover(member, why -> RefusalStatus.of(why).message());
             OtherMembers others = peerSide.others(member);
             ClientServices services =
                     ClientServices.of(config, member, others, tokens, loops.loops(), offload, secrets);

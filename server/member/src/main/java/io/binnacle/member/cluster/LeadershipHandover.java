@@ -1,10 +1,12 @@
 package io.binnacle.member.cluster;
 
 import io.binnacle.member.apply.Member;
+import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.consensus.Leadership;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.Transport;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,9 +17,11 @@ public final class LeadershipHandover {
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipHandover.class);
 
     private final LocalMember member;
+    private final Function<Refusal, String> texts;
 
-    /** Must be created before the member's agents run. */
-    public LeadershipHandover(LocalMember member) {
+    /** Must be created before the member's agents run. {@code texts} words failures for the log. */
+    public LeadershipHandover(LocalMember member, Function<Refusal, String> texts) {
+        this.texts = texts;
         this.member = member;
         member.raft().onLeadership(this::changed);
     }
@@ -43,7 +47,7 @@ public final class LeadershipHandover {
         }
         Member heir = longestConnected();
         if (heir == null) {
-            logFailure("etcdserver: unhealthy cluster");
+            logFailure(Refusal.UNHEALTHY);
             return;
         }
         LOG.atInfo()
@@ -54,7 +58,7 @@ public final class LeadershipHandover {
         long began = member.clock().nanoTime();
         member.raft().transferLeadership(heir.id());
         if (!awaitLeader(heir.id(), began + member.setup().timing().requestTimeoutNanos())) {
-            logFailure("etcdserver: request timed out, leader transfer took too long");
+            logFailure(Refusal.TIMEOUT_LEADER_TRANSFER);
             return;
         }
         LOG.atInfo()
@@ -73,10 +77,10 @@ public final class LeadershipHandover {
                 .log(what);
     }
 
-    private void logFailure(String why) {
+    private void logFailure(Refusal why) {
         LOG.atWarn()
                 .addKeyValue("local-member-id", Member.hex(member.id()))
-                .addKeyValue("error", why)
+                .addKeyValue("error", texts.apply(why))
                 .log("leadership transfer failed");
     }
 

@@ -28,9 +28,7 @@ import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallKind;
-import io.binnacle.rpc.Code;
 import io.binnacle.rpc.RpcMethod;
-import io.binnacle.rpc.Status;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;
@@ -117,7 +115,7 @@ public final class AuthService {
                     try {
                         handler.handle(same, parser.parseFrom(message.asByteBuffer()));
                     } catch (InvalidProtocolBufferException malformed) {
-                        same.finish(Services.unreadable(malformed.getMessage()));
+                        same.finish(RefusalStatus.unreadable(malformed.getMessage()));
                     }
                 }));
     }
@@ -171,7 +169,7 @@ public final class AuthService {
 
     private void hash(UnaryCall call, Kind kind, String password, Consumer<String> then) {
         if (password.getBytes(StandardCharsets.UTF_8).length > Passwords.PASSWORD_BYTES_MAX) {
-            call.finish(new Status(Code.UNKNOWN, "bcrypt: password length exceeds 72 bytes"));
+            call.finish(RefusalStatus.PASSWORD_TOO_LONG);
             return;
         }
         Identity who = services.identify(call);

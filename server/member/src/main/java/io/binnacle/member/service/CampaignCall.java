@@ -49,11 +49,11 @@ final class CampaignCall implements CallReceiver {
         try {
             CampaignRequest request = CampaignRequest.parseFrom(message.asByteBuffer());
             Candidacy entered =
-                    new Candidacy(calls, call, request.getName(), text -> call.finish(Candidacy.unknown(text)));
+                    new Candidacy(calls, call, request.getName(), text -> call.finish(RefusalStatus.unknown(text)));
             candidacy = entered;
             entered.withLease(request.getLease(), lease -> enter(entered, request, lease));
         } catch (InvalidProtocolBufferException malformed) {
-            call.finish(Services.unreadable(malformed.getMessage()));
+            call.finish(RefusalStatus.unreadable(malformed.getMessage()));
         }
     }
 
@@ -93,7 +93,7 @@ final class CampaignCall implements CallReceiver {
             if (done.getSucceeded()) {
                 await(queue, leader, entered.getHeader());
             } else {
-                call.finish(Candidacy.unknown("election: not leader"));
+                call.finish(RefusalStatus.ELECTION_NOT_LEADER);
             }
         });
     }
@@ -113,7 +113,7 @@ final class CampaignCall implements CallReceiver {
                 },
                 () -> {
                     waiting = null;
-                    call.finish(Candidacy.unknown("election: not leader"));
+                    call.finish(RefusalStatus.ELECTION_NOT_LEADER);
                 });
     }
 

@@ -16,7 +16,6 @@ import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.base.Bytes;
 import io.binnacle.rpc.Call;
-import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Status;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -96,11 +95,6 @@ final class Candidacy {
                 failure.accept(why.message());
             }
         };
-    }
-
-    /** The status etcd uses for internal failures. */
-    static Status unknown(String text) {
-        return new Status(Code.UNKNOWN, text);
     }
 
     /** A comparison that a key was created at a revision or, for 0, does not exist. */

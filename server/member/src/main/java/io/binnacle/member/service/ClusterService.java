@@ -82,7 +82,7 @@ public final class ClusterService {
                     try {
                         handler.handle(same, parser.parseFrom(message.asByteBuffer()));
                     } catch (InvalidProtocolBufferException malformed) {
-                        same.finish(Services.unreadable(malformed.getMessage()));
+                        same.finish(RefusalStatus.unreadable(malformed.getMessage()));
                     }
                 }));
     }

@@ -29,7 +29,6 @@ public final class ElectionService {
     private static final StrictWalk PROCLAIM = Services.walk(ProclaimRequest.getDescriptor());
     private static final StrictWalk LEADER = Services.walk(LeaderRequest.getDescriptor());
     private static final StrictWalk RESIGN = Services.walk(ResignRequest.getDescriptor());
-    private static final String NO_LEADER_FIELD = "\"leader\" field must be provided";
 
     private final Services services;
     private final InnerCalls calls;
@@ -56,14 +55,14 @@ public final class ElectionService {
     }
 
     private Candidacy candidacy(Call call, ByteString name) {
-        return new Candidacy(calls, call, name, text -> call.finish(Candidacy.unknown(text)));
+        return new Candidacy(calls, call, name, text -> call.finish(RefusalStatus.unknown(text)));
     }
 
     private void proclaim(Call call, Bytes message) {
         try {
             ProclaimRequest request = ProclaimRequest.parseFrom(message.asByteBuffer());
             if (!request.hasLeader()) {
-                call.finish(Candidacy.unknown(NO_LEADER_FIELD));
+                call.finish(RefusalStatus.LEADER_FIELD_MISSING);
                 return;
             }
             LeaderKey leader = request.getLeader();
@@ -72,7 +71,7 @@ public final class ElectionService {
                     leader.getLease(),
                     lease -> own.txn(proclamation(leader, lease, request.getValue()), done -> {
                         if (!done.getSucceeded()) {
-                            call.finish(Candidacy.unknown("election: not leader"));
+                            call.finish(RefusalStatus.ELECTION_NOT_LEADER);
                         } else {
                             call.reply(Bytes.of(ProclaimResponse.newBuilder()
                                     .setHeader(done.getHeader())
@@ -81,7 +80,7 @@ public final class ElectionService {
                         }
                     }));
         } catch (InvalidProtocolBufferException malformed) {
-            call.finish(Services.unreadable(malformed.getMessage()));
+            call.finish(RefusalStatus.unreadable(malformed.getMessage()));
         }
     }
 
@@ -104,7 +103,7 @@ public final class ElectionService {
             Candidacy queue = candidacy(call, request.getName());
             queue.range(queue.first(), found -> {
                 if (found.getKvsCount() == 0) {
-                    call.finish(Candidacy.unknown("election: no leader"));
+                    call.finish(RefusalStatus.ELECTION_NO_LEADER);
                     return;
                 }
                 LeaderResponse response = LeaderResponse.newBuilder()
@@ -114,7 +113,7 @@ public final class ElectionService {
                 call.reply(Bytes.of(response.toByteArray()));
             });
         } catch (InvalidProtocolBufferException malformed) {
-            call.finish(Services.unreadable(malformed.getMessage()));
+            call.finish(RefusalStatus.unreadable(malformed.getMessage()));
         }
     }
 
@@ -122,7 +121,7 @@ public final class ElectionService {
         try {
             ResignRequest request = ResignRequest.parseFrom(message.asByteBuffer());
             if (!request.hasLeader()) {
-                call.finish(Candidacy.unknown(NO_LEADER_FIELD));
+                call.finish(RefusalStatus.LEADER_FIELD_MISSING);
                 return;
             }
             LeaderKey leader = request.getLeader();
@@ -136,7 +135,7 @@ public final class ElectionService {
                                     .build()
                                     .toByteArray()))));
         } catch (InvalidProtocolBufferException malformed) {
-            call.finish(Services.unreadable(malformed.getMessage()));
+            call.finish(RefusalStatus.unreadable(malformed.getMessage()));
         }
     }
 

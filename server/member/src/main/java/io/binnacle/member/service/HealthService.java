@@ -11,7 +11,6 @@ import io.binnacle.base.Bytes;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.CallReceiver;
-import io.binnacle.rpc.Code;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.Status;
 import java.util.List;
@@ -74,10 +73,10 @@ public final class HealthService {
                     .isEmpty()) {
                 call.reply(status(now()));
             } else {
-                call.finish(new Status(Code.NOT_FOUND, "unknown service"));
+                call.finish(RefusalStatus.UNKNOWN_SERVICE);
             }
         } catch (InvalidProtocolBufferException malformed) {
-            call.finish(Services.unreadable(malformed.getMessage()));
+            call.finish(RefusalStatus.unreadable(malformed.getMessage()));
         }
     }
 
@@ -107,7 +106,7 @@ public final class HealthService {
                 if (known) health.watching.add(this);
                 call.send(status(known ? health.now() : ServingStatus.SERVICE_UNKNOWN));
             } catch (InvalidProtocolBufferException malformed) {
-                call.finish(Services.unreadableOnStream(malformed.getMessage()));
+                call.finish(RefusalStatus.unreadableOnStream(malformed.getMessage()));
             }
         }
 

@@ -91,7 +91,7 @@ final class InnerCalls {
 
         /** Cancels the stream. No further callbacks run. */
         void cancel() {
-            if (call.cancel()) receiver.cancelled(new Status(Code.CANCELLED, "context canceled"));
+            if (call.cancel()) receiver.cancelled(RefusalStatus.CONTEXT_CANCELED);
         }
     }
 

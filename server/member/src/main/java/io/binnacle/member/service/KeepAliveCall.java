@@ -60,7 +60,7 @@ final class KeepAliveCall implements CallReceiver {
 
     private void unreadable(@Nullable String reason) {
         services.member().counts().keepAliveReceiveFailures.increment();
-        call.finish(Services.unreadableOnStream(reason));
+        call.finish(RefusalStatus.unreadableOnStream(reason));
     }
 
     private void renew(long id) {

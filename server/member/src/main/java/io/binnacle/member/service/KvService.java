@@ -30,9 +30,7 @@ import io.binnacle.mvcc.ResponseBody;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.CallReceiver;
-import io.binnacle.rpc.Code;
 import io.binnacle.rpc.RpcMethod;
-import io.binnacle.rpc.Status;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -147,9 +145,7 @@ public final class KvService {
         long length = ResponseWriter.headerLength(services.header(revision)) + ranges.lengthBytes();
         if (length > MESSAGE_BYTES_MAX) {
             ranges.close();
-            call.finish(new Status(
-                    Code.RESOURCE_EXHAUSTED,
-                    "grpc: trying to send message larger than max (" + length + " vs. " + MESSAGE_BYTES_MAX + ")"));
+            call.finish(RefusalStatus.answerTooLong(length, MESSAGE_BYTES_MAX));
             return;
         }
         services.reply(call, revision, ranges);
@@ -160,16 +156,16 @@ public final class KvService {
         return new RangeStreamCall(services, call, RANGE, longReads);
     }
 
-    private void put(Call call, Bytes message) {
+    private void put(UnaryCall call, Bytes message) {
         Put request = Put.decode(message);
         if (!services.hasRoom(call, Quota.costOf(request)) || refused(call, RequestCheck.put(request))) return;
-        log(call, Kind.PUT, PUT, message, request::encoded);
+        log(call, Kind.PUT, request::encoded);
     }
 
-    private void deleteRange(Call call, Bytes message) {
+    private void deleteRange(UnaryCall call, Bytes message) {
         DeleteRange request = DeleteRange.decode(message);
         if (refused(call, RequestCheck.deleteRange(request))) return;
-        log(call, Kind.DELETE_RANGE, DELETE_RANGE, message, request::encoded);
+        log(call, Kind.DELETE_RANGE, request::encoded);
     }
 
     private void txn(UnaryCall call, Bytes message) {
@@ -181,9 +177,9 @@ public final class KvService {
         if (!RequestCheck.readOnly(request)) {
             boolean guarded = TxnGuard.isNeeded(services.member().membership().clusterVersion(), request);
             if (guarded) {
-                logGuarded(call, message, request);
+                logGuarded(call, request);
             } else {
-                log(call, Kind.TXN, TXN, message, request::encoded);
+                log(call, Kind.TXN, request::encoded);
             }
             return;
         }
@@ -226,9 +222,9 @@ public final class KvService {
         }
     }
 
-    private void compact(Call call, Bytes message) {
+    private void compact(UnaryCall call, Bytes message) {
         Compaction request = Compaction.decode(message);
-        if (services.administers(call)) log(call, Kind.COMPACTION, COMPACTION, message, request::encoded);
+        if (services.administers(call)) log(call, Kind.COMPACTION, request::encoded);
     }
 
     private static boolean refused(Call call, @Nullable KvRefusal why) {
@@ -238,19 +234,15 @@ public final class KvService {
     }
 
     /** Proposes the request's original bytes, or a re-encoding if some member would decode them differently. */
-    private void log(Call call, Kind kind, StrictWalk walk, Bytes message, Supplier<Bytes> anew) {
+    private void log(UnaryCall call, Kind kind, Supplier<Bytes> anew) {
         Identity who = services.identify(call);
-        if (who != null) services.propose(call, kind, alike(walk, message, anew), who);
+        if (who != null) services.propose(call, kind, call.loggable(anew), who);
     }
 
-    private void logGuarded(Call call, Bytes message, Txn request) {
+    private void logGuarded(UnaryCall call, Txn request) {
         Identity who = services.identify(call);
         if (who == null) return;
-        Bytes guarded = TxnGuard.guarded(alike(TXN, message, request::encoded), request);
+        Bytes guarded = TxnGuard.guarded(call.loggable(request::encoded), request);
         services.propose(call, Kind.TXN, guarded, who, outcome -> TxnGuard.unguarded(outcome, request));
-    }
-
-    private static Bytes alike(StrictWalk walk, Bytes message, Supplier<Bytes> anew) {
-        return walk.judge(message) instanceof StrictWalk.Reencode ? anew.get() : message;
     }
 }

@@ -72,7 +72,7 @@ public final class LeaseService {
             }
             services.propose(call, Kind.LEASE_GRANT, Bytes.of(complete.build().toByteArray()), who);
         } catch (InvalidProtocolBufferException malformed) {
-            call.finish(Services.unreadable(malformed.getMessage()));
+            call.finish(RefusalStatus.unreadable(malformed.getMessage()));
         }
     }
 
@@ -84,7 +84,7 @@ public final class LeaseService {
                     LeaseRevokeRequest.parseFrom(message.asByteBuffer()).toByteArray());
             services.propose(call, Kind.LEASE_REVOKE, request, who);
         } catch (InvalidProtocolBufferException malformed) {
-            call.finish(Services.unreadable(malformed.getMessage()));
+            call.finish(RefusalStatus.unreadable(malformed.getMessage()));
         }
     }
 
@@ -93,7 +93,7 @@ public final class LeaseService {
         try {
             request = LeaseTimeToLiveRequest.parseFrom(message.asByteBuffer());
         } catch (InvalidProtocolBufferException malformed) {
-            call.finish(Services.unreadable(malformed.getMessage()));
+            call.finish(RefusalStatus.unreadable(malformed.getMessage()));
             return;
         }
         Identity who = services.isSomebody(call) ? services.identify(call) : null;

@@ -53,7 +53,7 @@ final class LockCall implements CallReceiver {
             candidacy = entered;
             entered.withLease(request.getLease(), lease -> enter(entered, lease));
         } catch (InvalidProtocolBufferException malformed) {
-            call.finish(Services.unreadable(malformed.getMessage()));
+            call.finish(RefusalStatus.unreadable(malformed.getMessage()));
         }
     }
 
@@ -95,7 +95,7 @@ final class LockCall implements CallReceiver {
                 },
                 () -> {
                     waiting = null;
-                    call.finish(Candidacy.unknown("mutex: session is expired"));
+                    call.finish(RefusalStatus.SESSION_EXPIRED);
                 });
     }
 
@@ -106,7 +106,7 @@ final class LockCall implements CallReceiver {
 
     private void fail(String text) {
         leave();
-        call.finish(Candidacy.unknown(text));
+        call.finish(RefusalStatus.unknown(text));
     }
 
     @Override

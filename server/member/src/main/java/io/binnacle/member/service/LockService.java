@@ -58,11 +58,11 @@ public final class LockService {
 
                         @Override
                         public void refused(Status why) {
-                            call.finish(Candidacy.unknown(why.message()));
+                            call.finish(RefusalStatus.unknown(why.message()));
                         }
                     });
         } catch (InvalidProtocolBufferException malformed) {
-            call.finish(Services.unreadable(malformed.getMessage()));
+            call.finish(RefusalStatus.unreadable(malformed.getMessage()));
         }
     }
 }

@@ -13,7 +13,6 @@ import io.binnacle.member.apply.MessageText;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.rpc.Call;
-import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Status;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -119,7 +118,7 @@ public final class Logins {
                 || outcome instanceof Outcome.Refused) {
             services.replyOutcome(call, outcome);
         } else if (tokens.verifiesOnly()) {
-            call.finish(new Status(Code.UNKNOWN, "auth: token signing attempted with verify-only key"));
+            call.finish(RefusalStatus.VERIFY_ONLY_KEY);
         } else {
             Identity who = new Identity(user, auth.revision());
             long now = services.member().clock().wallMillis();

@@ -39,9 +39,7 @@ import io.binnacle.mvcc.HashAnswer;
 import io.binnacle.mvcc.KvRefusal;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallKind;
-import io.binnacle.rpc.Code;
 import io.binnacle.rpc.RpcMethod;
-import io.binnacle.rpc.Status;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -126,7 +124,7 @@ public final class MaintenanceService {
                     try {
                         handler.handle(same, parser.parseFrom(message.asByteBuffer()));
                     } catch (InvalidProtocolBufferException malformed) {
-                        same.finish(Services.unreadable(malformed.getMessage()));
+                        same.finish(RefusalStatus.unreadable(malformed.getMessage()));
                     }
                 }));
     }
@@ -164,7 +162,9 @@ public final class MaintenanceService {
                 .setDowngradeInfo(DowngradeInfo.newBuilder()
                         .setEnabled(cluster.downgrade().enabled())
                         .setTargetVersion(cluster.downgrade().target()));
-        if (leadership.leader() == 0) response.addErrors("etcdserver: no leader");
+        if (leadership.leader() == 0) {
+            response.addErrors(RefusalStatus.of(Refusal.NO_LEADER).message());
+        }
         for (AlarmMember alarm : member.alarms().active().raised()) {
             response.addErrors("memberID:" + Long.toUnsignedString(alarm.getMemberID()) + " alarm:"
                     + (alarm.getAlarm() == io.binnacle.api.etcdserverpb.AlarmType.UNRECOGNIZED
@@ -194,8 +194,7 @@ public final class MaintenanceService {
             switch (job.state()) {
                 case DONE ->
                     call.reply(Bytes.of(DefragmentResponse.getDefaultInstance().toByteArray()));
-                case CANCELLED, FAILED, RUNNING ->
-                    call.finish(new Status(Code.UNKNOWN, "defragmentation ended early: " + job.state()));
+                case CANCELLED, FAILED, RUNNING -> call.finish(RefusalStatus.defragmentationEnded(job.state()));
             }
         }));
     }

@@ -52,7 +52,7 @@ final class ObserveCall implements CallReceiver {
     @Override
     public void message(Bytes message) {
         if (walk.judge(message) instanceof StrictWalk.Malformed(String reason)) {
-            call.finish(Services.unreadableOnStream(reason));
+            call.finish(RefusalStatus.unreadableOnStream(reason));
             return;
         }
         if (!services.admits(call)) return;
@@ -61,7 +61,7 @@ final class ObserveCall implements CallReceiver {
             queue = new Candidacy(calls, call, name, text -> call.finish(Status.OK));
             look(queue);
         } catch (InvalidProtocolBufferException malformed) {
-            call.finish(Services.unreadableOnStream(malformed.getMessage()));
+            call.finish(RefusalStatus.unreadableOnStream(malformed.getMessage()));
         }
     }
 

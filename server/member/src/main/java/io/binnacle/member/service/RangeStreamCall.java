@@ -15,7 +15,6 @@ import io.binnacle.mvcc.RangeStream;
 import io.binnacle.mvcc.RequestCheck;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallReceiver;
-import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Status;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +47,7 @@ final class RangeStreamCall implements CallReceiver {
     @Override
     public void message(Bytes message) {
         if (walk.judge(message) instanceof StrictWalk.Malformed(String reason)) {
-            call.finish(Services.unreadableOnStream(reason));
+            call.finish(RefusalStatus.unreadableOnStream(reason));
             return;
         }
         if (!services.admits(call)) return;
@@ -57,7 +56,7 @@ final class RangeStreamCall implements CallReceiver {
             call.trace().begins("RANGE_STREAM", message);
             services.identities().whenKnown(call, () -> begin(request));
         } catch (ProtoFormatException malformed) {
-            call.finish(Services.unreadableOnStream(malformed.getMessage()));
+            call.finish(RefusalStatus.unreadableOnStream(malformed.getMessage()));
         }
     }
 
@@ -138,8 +137,8 @@ final class RangeStreamCall implements CallReceiver {
 
     private static Status statusOf(KvRefusal why) {
         return switch (why) {
-            case STREAM_SORT -> new Status(Code.UNIMPLEMENTED, "RangeStream does not support custom sort orders");
-            case STREAM_FILTER -> new Status(Code.UNIMPLEMENTED, "RangeStream does not support revision filters");
+            case STREAM_SORT -> RefusalStatus.STREAM_SORT;
+            case STREAM_FILTER -> RefusalStatus.STREAM_FILTER;
             default -> RefusalStatus.of(KvRefusals.of(why));
         };
     }

@@ -18,7 +18,6 @@ import io.binnacle.member.consensus.Published;
 import io.binnacle.mvcc.ResponseBody;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallReceiver;
-import io.binnacle.rpc.Code;
 import io.binnacle.rpc.MessageBody;
 import io.binnacle.rpc.Status;
 import java.util.function.Predicate;
@@ -106,16 +105,6 @@ public final class Services {
     /** The strict walk that validates messages of a type. */
     static StrictWalk walk(Descriptor type) {
         return StrictWalk.of(type);
-    }
-
-    /** The status for a request that cannot be parsed as the method's type. */
-    static Status unreadable(@Nullable String reason) {
-        return new Status(Code.INTERNAL, "grpc: error unmarshalling request: " + reason);
-    }
-
-    /** The status for an unparseable request on a streaming call, which etcd's gRPC library words differently. */
-    static Status unreadableOnStream(@Nullable String reason) {
-        return new Status(Code.INTERNAL, "grpc: failed to unmarshal the received message: " + reason);
     }
 
     /** Whether this member is a learner, which serves only a few kinds of request. */

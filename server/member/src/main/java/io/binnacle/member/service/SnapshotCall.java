@@ -14,7 +14,6 @@ import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.consensus.ClientCheckpoint;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallReceiver;
-import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Status;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -63,7 +62,7 @@ final class SnapshotCall implements CallReceiver {
     @Override
     public void message(Bytes message) {
         if (walk.judge(message) instanceof StrictWalk.Malformed(String reason)) {
-            call.finish(Services.unreadableOnStream(reason));
+            call.finish(RefusalStatus.unreadableOnStream(reason));
             return;
         }
         if (services.admits(call, true, true)) services.identities().whenKnown(call, this::hold);
@@ -174,7 +173,7 @@ final class SnapshotCall implements CallReceiver {
         reading = false;
         boolean tell = !over && !call.ended();
         end();
-        if (tell) call.finish(new Status(Code.UNKNOWN, "reading the database: " + failed.getMessage()));
+        if (tell) call.finish(RefusalStatus.databaseUnreadable(failed.getMessage()));
     }
 
     @Override

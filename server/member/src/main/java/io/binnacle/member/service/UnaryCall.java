@@ -11,6 +11,7 @@ import io.binnacle.rpc.MessageBody;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.Status;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Wraps the transport's unary call: validates the message, passes it to the handler, and observes completion so that
@@ -25,6 +26,8 @@ final class UnaryCall implements ForwardingCall {
     private final Services.Unary then;
     private final long beganNanos;
     private Bytes request = Bytes.EMPTY;
+    /** Whether some member would decode the request's bytes differently. */
+    private boolean ambiguous;
     /** The response, if it was sent in one piece. */
     private Bytes response = Bytes.EMPTY;
 
@@ -52,6 +55,11 @@ final class UnaryCall implements ForwardingCall {
     /** The client's message. */
     Bytes requestMessage() {
         return request;
+    }
+
+    /** The bytes to put in the log: the client's own, or a re-encoding if those are ambiguous. */
+    Bytes loggable(Supplier<Bytes> reencoded) {
+        return ambiguous ? reencoded.get() : request;
     }
 
     /** The response; empty if it has not been sent yet or was produced in chunks. */
@@ -95,10 +103,12 @@ final class UnaryCall implements ForwardingCall {
 
     private void begin(Bytes message) {
         request = message;
-        if (walk.judge(message) instanceof StrictWalk.Malformed(String reason)) {
-            finish(Services.unreadable(reason));
+        StrictWalk.Verdict verdict = walk.judge(message);
+        if (verdict instanceof StrictWalk.Malformed(String reason)) {
+            finish(RefusalStatus.unreadable(reason));
             return;
         }
+        ambiguous = verdict instanceof StrictWalk.Reencode;
         services.identities().whenKnown(call, this::handle);
     }
 
@@ -107,7 +117,7 @@ final class UnaryCall implements ForwardingCall {
             if (!services.admits(this, !services.isLearner() || onLearner.test(request), false)) return;
             then.handle(this, request);
         } catch (ProtoFormatException malformed) {
-            finish(Services.unreadable(malformed.getMessage()));
+            finish(RefusalStatus.unreadable(malformed.getMessage()));
         }
     }
 

@@ -10,7 +10,6 @@ import io.binnacle.mvcc.watch.WatchSink;
 import io.binnacle.mvcc.watch.WatchStream;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallReceiver;
-import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Loop;
 import io.binnacle.rpc.MessageBody;
 import io.binnacle.rpc.Status;
@@ -26,8 +25,6 @@ final class WatchCall implements CallReceiver {
 
     private static final StrictWalk WALK = Services.walk(WatchRequest.getDescriptor());
     private static final long PROGRESS_NANOS_MIN = 100_000_000;
-    /** Makes clients reconnect elsewhere and resume from the last event they received. */
-    private static final Status BROKEN = new Status(Code.UNAVAILABLE, "the member can't go on with this stream");
 
     private final Services services;
     private final Call call;
@@ -57,7 +54,7 @@ final class WatchCall implements CallReceiver {
     public void message(Bytes message) {
         asked = false;
         if (WALK.judge(message) instanceof StrictWalk.Malformed(String reason)) {
-            end(Services.unreadableOnStream(reason));
+            end(RefusalStatus.unreadableOnStream(reason));
             return;
         }
         services.identities().whenKnown(call, () -> request(message)); // the next message is not requested until then
@@ -68,7 +65,7 @@ final class WatchCall implements CallReceiver {
         try {
             stream.request(io.binnacle.api.kv.WatchRequest.decode(message));
         } catch (ProtoFormatException malformed) {
-            end(Services.unreadableOnStream(malformed.getMessage()));
+            end(RefusalStatus.unreadableOnStream(malformed.getMessage()));
             return;
         }
         ask();
@@ -140,7 +137,7 @@ final class WatchCall implements CallReceiver {
 
         @Override
         public void breakOff() {
-            call.finish(BROKEN);
+            call.finish(RefusalStatus.WATCH_STREAM_BROKEN);
         }
     }
 }

@@ -304,16 +304,10 @@ class RealEtcdPeerTest {
 
     private void leadReal(String version) throws Exception {
         try (Pair pair = new Pair(binaries(version))) {
-            TestMember ours = pair.ours;
             long to = pair.real;
-            long self = ours.self.id();
+            long self = pair.ours.self.id();
             long term = 5;
-            TestMember.until("streams", () -> {
-                PeerLink link = ours.transport.peer(to);
-                return link != null
-                        && link.writer(StreamKind.APPEND) != null
-                        && link.writer(StreamKind.MESSAGE) != null;
-            });
+            awaitStreams(pair.ours, to);
             // both began with two entries of term 1
             pair.send(Message.voteRequest(MessageType.VOTE, to, self, term, 1, 2, null));
             List<Entry> log = new ArrayList<>();
@@ -325,7 +319,7 @@ class RealEtcdPeerTest {
                 List<Entry> added = new ArrayList<>();
                 switch (message.type()) {
                     case PRE_VOTE, VOTE -> {
-                        /* this half wins, whatever the other one wants */
+                        /* ignored: our side wins the election */
                     }
                     case VOTE_RESP -> {
                         assertThat(message.reject()).isFalse();
@@ -339,25 +333,8 @@ class RealEtcdPeerTest {
                             pair.send(Message.heartbeat(MessageType.HEARTBEAT, to, self, term, commit, null));
                         }
                     }
-                    case HEARTBEAT_RESP -> {
-                        /* it lives */
-                    }
-                    case READ_INDEX ->
-                        pair.send(new Message(
-                                MessageType.READ_INDEX_RESP,
-                                to,
-                                self,
-                                term,
-                                0,
-                                commit,
-                                message.entries(),
-                                0,
-                                null,
-                                false,
-                                0,
-                                null,
-                                0,
-                                List.of()));
+                    case HEARTBEAT_RESP -> {} // needs no reply
+                    case READ_INDEX -> pair.send(readIndexResponse(message, term, commit));
                     default -> throw new AssertionError("unexpected " + message);
                 }
                 if (message.type() == MessageType.PROP && !putSent) { // put k1 = v1, request id 77
@@ -383,5 +360,30 @@ class RealEtcdPeerTest {
                     .containsKeys(
                             MessageType.VOTE_RESP, MessageType.APP_RESP, MessageType.PROP, MessageType.READ_INDEX);
         }
+    }
+
+    private static void awaitStreams(TestMember ours, long to) throws Exception {
+        TestMember.until("streams", () -> {
+            PeerLink link = ours.transport.peer(to);
+            return link != null && link.writer(StreamKind.APPEND) != null && link.writer(StreamKind.MESSAGE) != null;
+        });
+    }
+
+    private static Message readIndexResponse(Message request, long term, long commit) {
+        return new Message(
+                MessageType.READ_INDEX_RESP,
+                request.from(),
+                request.to(),
+                term,
+                0,
+                commit,
+                request.entries(),
+                0,
+                null,
+                false,
+                0,
+                null,
+                0,
+                List.of());
     }
 }

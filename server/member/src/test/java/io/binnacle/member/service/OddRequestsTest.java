@@ -6,6 +6,7 @@ import io.binnacle.api.kv.Put;
 import io.binnacle.api.kv.Range;
 import io.binnacle.api.kv.ResponseHeader;
 import io.binnacle.api.kv.Txn;
+import io.binnacle.api.raftpb.WalSnapshot;
 import io.binnacle.api.wire.DeepMessages;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
@@ -15,6 +16,7 @@ import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.SimMember;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.RpcMethod;
+import io.binnacle.wal.WalReading;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
@@ -28,10 +30,11 @@ class OddRequestsTest {
             Range.decode(new Put(Bytes.utf8("k"), Bytes.EMPTY, 0, false, false, false).encoded());
 
     private final SimMember sim = new SimMember(new Random(1), new SimTime());
+    private final SimDisk disk = new SimDisk(new Random(1));
     private final List<RpcMethod> methods;
 
     OddRequestsTest() throws Exception {
-        SimDisk disk = new SimDisk(new Random(1));
+
         disk.createDirectories(Path.of("/d"));
         LocalMember member = sim.start(disk, SimMember.setup(10_000));
         Services services = new Services(
@@ -66,5 +69,20 @@ class OddRequestsTest {
                 .isEqualTo("etcdserver: too many operations in txn request");
         assertThat(told("Txn", DeepMessages.transactions(4_900, Bytes.EMPTY)))
                 .isEqualTo("etcdserver: too many operations in txn request");
+    }
+
+    @Test
+    void onlyAmbiguousRequestsAreReencodedForTheLog() throws Exception {
+        String key = "\n\1k";
+        assertThat(told("Put", Bytes.utf8(key + "\172\7unknown"))).isEmpty(); // field 15
+        assertThat(told("Put", Bytes.utf8(key + "\32\10mistyped"))).isEmpty(); // the lease, as bytes
+
+        List<String> logged =
+                WalReading.readOnly(disk, SimMember.setup(1).log().walDir(), new WalSnapshot(0, 0, null))
+                        .entries()
+                        .stream()
+                        .map(entry -> entry.data() == null ? "" : entry.data().toUtf8())
+                        .toList();
+        assertThat(logged).anyMatch(data -> data.contains("unknown")).noneMatch(data -> data.contains("mistyped"));
     }
 }
