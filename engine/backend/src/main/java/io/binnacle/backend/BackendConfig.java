@@ -34,14 +34,16 @@ public record BackendConfig(
 
     /** Checks the ranges. */
     public BackendConfig {
-        if (uncommittedBytesMax <= 0) throw new IllegalArgumentException("uncommitted bytes " + uncommittedBytesMax);
-        if (sealBytes <= 0 || sealBytes > uncommittedBytesMax) {
-            throw new IllegalArgumentException("seal bytes " + sealBytes);
+        if (uncommittedBytesMax <= 0) {
+            throw new IllegalArgumentException("invalid uncommittedBytesMax: " + uncommittedBytesMax);
         }
-        if (sealWrites <= 0) throw new IllegalArgumentException("seal writes " + sealWrites);
-        if (sealNanos <= 0) throw new IllegalArgumentException("seal nanos " + sealNanos);
-        if (commitBytesMax <= 0) throw new IllegalArgumentException("commit bytes " + commitBytesMax);
-        if (defragmentPages <= 0) throw new IllegalArgumentException("defragment pages " + defragmentPages);
+        if (sealBytes <= 0 || sealBytes > uncommittedBytesMax) {
+            throw new IllegalArgumentException("invalid sealBytes: " + sealBytes);
+        }
+        if (sealWrites <= 0) throw new IllegalArgumentException("invalid sealWrites: " + sealWrites);
+        if (sealNanos <= 0) throw new IllegalArgumentException("invalid sealNanos: " + sealNanos);
+        if (commitBytesMax <= 0) throw new IllegalArgumentException("invalid commitBytesMax: " + commitBytesMax);
+        if (defragmentPages <= 0) throw new IllegalArgumentException("invalid defragmentPages: " + defragmentPages);
     }
 
     /** 64 MiB uncommitted, buffers of 4 MiB or 100 ms, commits of 8 MiB, growth as with etcd's 10 GiB mapping. */

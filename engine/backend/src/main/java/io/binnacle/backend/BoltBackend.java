@@ -229,7 +229,7 @@ public final class BoltBackend implements Backend {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException(
-                    "interrupted while a commit ended before " + file + " could replace " + path, e);
+                    "interrupted while waiting for a commit, before " + file + " could replace " + path, e);
         } finally {
             if (claimed) queue.idle();
         }
@@ -247,7 +247,7 @@ public final class BoltBackend implements Backend {
 
     private static Path directory(Path path) {
         Path directory = path.getParent();
-        if (directory == null) throw new IllegalStateException(path + " has no directory");
+        if (directory == null) throw new IllegalStateException(path + " has no parent directory");
         return directory;
     }
 

@@ -28,7 +28,7 @@ final class BoltCheckpoint extends HoldingCheckpoint<FilePin> {
                 "checkpoint of entry %d got a file of entry %d",
                 index(),
                 committed.index());
-        Check.that(committed.acquire(), "the newest file state ended");
+        Check.that(committed.acquire(), "the latest file snapshot is already released");
     }
 
     @Override

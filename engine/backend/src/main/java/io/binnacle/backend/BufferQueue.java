@@ -63,7 +63,7 @@ final class BufferQueue {
     }
 
     private synchronized void openEntry(long nowNanos) {
-        Check.that(!ended, "a write to a backend that was closed or failed");
+        Check.that(!ended, "write to a closed or failed backend");
         entryOpen = true;
         if (active.isEmpty()) active.dirtySinceNanos(nowNanos);
     }
@@ -100,7 +100,7 @@ final class BufferQueue {
             WriteBuffer buffer = newest.next();
             if (!buffer.isEmpty()) layers[at++] = buffer.capture();
         }
-        Check.that(pin.acquire(), "the newest file state ended");
+        Check.that(pin.acquire(), "the latest file snapshot is already released");
         return new LayeredView(at == layers.length ? layers : Arrays.copyOf(layers, at), pin);
     }
 
@@ -108,7 +108,7 @@ final class BufferQueue {
         boolean tooMany = openCheckpoints.incrementAndGet() > Checkpoint.OPEN_MAX;
         BoltCheckpoint checkpoint;
         synchronized (this) {
-            Check.that(!entryOpen, "a checkpoint inside of an entry");
+            Check.that(!entryOpen, "checkpoint requested in the middle of an entry");
             checkpoint = new BoltCheckpoint(active.lastIndex(), active.lastTerm(), openCheckpoints);
             if (ended || tooMany) {
                 checkpoint.fail();

@@ -46,7 +46,7 @@ final class FilePin {
 
     void release() {
         int left = holds.decrementAndGet();
-        Check.that(left >= 0, "a file snapshot was given back too often");
+        Check.that(left >= 0, "file snapshot released more often than acquired");
         if (left > 0) return;
         snapshot.close();
         generation.leave();

@@ -48,7 +48,7 @@ abstract class HoldingCheckpoint<H> implements Checkpoint {
     /** The held resource; available only while the checkpoint is ready. */
     final synchronized H held() {
         H now = held;
-        if (now == null) throw new Check.BrokenInvariant("a checkpoint is read that is " + state);
+        if (now == null) throw new Check.BrokenInvariant("cannot read a checkpoint in state " + state);
         return now;
     }
 

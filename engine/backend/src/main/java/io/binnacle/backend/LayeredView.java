@@ -68,7 +68,7 @@ final class LayeredView implements BackendView {
     }
 
     private void checkHeld() {
-        Check.that(pin.isHeld(), "a view is read that nobody holds");
+        Check.that(pin.isHeld(), "read from a released view");
     }
 
     /** Checks the buffers, then the cursor's current and next positions, and only then seeks. */

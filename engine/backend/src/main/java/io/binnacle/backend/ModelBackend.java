@@ -122,7 +122,7 @@ public final class ModelBackend implements Backend {
 
     @Override
     public synchronized Checkpoint checkpoint() {
-        Check.that(!entryOpen, "a checkpoint inside of an entry");
+        Check.that(!entryOpen, "checkpoint requested in the middle of an entry");
         ModelCheckpoint checkpoint = new ModelCheckpoint(appliedIndex, appliedTerm);
         pending.add(new Reached(checkpoint));
         return checkpoint;

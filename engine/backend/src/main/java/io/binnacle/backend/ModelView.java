@@ -50,6 +50,6 @@ final class ModelView implements BackendView {
     }
 
     private void checkHeld() {
-        Check.that(holds.get() > 0, "a view is read that nobody holds");
+        Check.that(holds.get() > 0, "read from a released view");
     }
 }

@@ -17,7 +17,7 @@ final class SettleAction {
     void add(Runnable next) {
         synchronized (this) {
             if (!settled) {
-                Check.that(actions.size() < ACTIONS_MAX, "too many wait for one outcome");
+                Check.that(actions.size() < ACTIONS_MAX, "too many actions are waiting for one outcome");
                 actions.add(next);
                 return;
             }

@@ -41,7 +41,7 @@ public final class StoreHash {
      * @return whether there is more to do
      */
     public boolean step(int pairsMax) {
-        Check.that(pairsMax > 0, "a step of nothing");
+        Check.that(pairsMax > 0, "pairsMax must be positive");
         int[] left = {pairsMax};
         while (bucket < names.size() && left[0] > 0) {
             Bytes name = names.get(bucket);

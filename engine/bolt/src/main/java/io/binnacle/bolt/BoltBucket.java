@@ -95,7 +95,7 @@ public final class BoltBucket {
     private Page leafFor(MemorySegment key, long keyAt, int keyLength) {
         Page page = rootPage();
         for (int depth = 0; !page.leaf; depth++) {
-            if (depth == BoltCursor.DEPTH_MAX) throw BoltException.corrupt(page.id, "lies too deep");
+            if (depth == BoltCursor.DEPTH_MAX) throw BoltException.corrupt(page.id, "is too deep in the tree");
             page = load(page.child(page.childFor(key, keyAt, keyLength)));
         }
         return page;
@@ -103,7 +103,7 @@ public final class BoltBucket {
 
     private long keyCount(Page page, int depth) {
         if (page.leaf) return page.count;
-        if (depth == BoltCursor.DEPTH_MAX) throw BoltException.corrupt(page.id, "lies too deep");
+        if (depth == BoltCursor.DEPTH_MAX) throw BoltException.corrupt(page.id, "is too deep in the tree");
         long keys = 0;
         for (int index = 0; index < page.count; index++) keys += keyCount(load(page.child(index)), depth + 1);
         return keys;

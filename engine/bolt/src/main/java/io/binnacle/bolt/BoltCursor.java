@@ -166,7 +166,7 @@ public final class BoltCursor {
 
     private Page here() {
         Page page = leaf;
-        if (page == null) throw new IllegalStateException("cursor is at no key");
+        if (page == null) throw new IllegalStateException("cursor is not positioned on a key");
         return page;
     }
 
@@ -204,7 +204,7 @@ public final class BoltCursor {
     }
 
     private void push(Page page, int at) {
-        if (depth == DEPTH_MAX) throw BoltException.corrupt(page.id, "lies too deep");
+        if (depth == DEPTH_MAX) throw BoltException.corrupt(page.id, "is too deep in the tree");
         if (depth == indexes.length) {
             pages = Arrays.copyOf(pages, depth * 2);
             indexes = Arrays.copyOf(indexes, depth * 2);

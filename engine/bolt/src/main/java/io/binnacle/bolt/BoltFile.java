@@ -239,7 +239,8 @@ public final class BoltFile implements AutoCloseable {
     void checkUsable() {
         BoltException failed = failure;
         if (failed != null) {
-            throw new BoltException(DISK_FAILED, "refused since an earlier failure: " + failed.getMessage(), failed);
+            throw new BoltException(
+                    DISK_FAILED, "rejected because of an earlier failure: " + failed.getMessage(), failed);
         }
         if (closed) throw new BoltException(CLOSED, file.path() + " is closed", null);
     }
@@ -280,8 +281,12 @@ public final class BoltFile implements AutoCloseable {
         BitSet expected = FileOpening.unreached(walk.reached(), newest.meta(), pages);
         BitSet all = freelist.all();
         List<String> findings = new ArrayList<>();
-        if (!all.equals(expected)) findings.add("free and pending " + all + " but unreachable " + expected);
-        if (all.cardinality() != freelist.freeCount() + freelist.pendingCount()) findings.add("counts are off");
+        if (!all.equals(expected)) {
+            findings.add("free and pending pages " + all + " differ from unreachable pages " + expected);
+        }
+        if (all.cardinality() != freelist.freeCount() + freelist.pendingCount()) {
+            findings.add("freelist counts are inconsistent");
+        }
         return findings;
     }
 

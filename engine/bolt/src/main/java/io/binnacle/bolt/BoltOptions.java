@@ -26,9 +26,9 @@ public record BoltOptions(
         if (pageSize < 1024 || pageSize > 65536 || Integer.bitCount(pageSize) != 1) {
             throw new IllegalArgumentException("page size " + pageSize);
         }
-        if (initialMapBytes < 0) throw new IllegalArgumentException("initial map size " + initialMapBytes);
+        if (initialMapBytes < 0) throw new IllegalArgumentException("invalid initial map size: " + initialMapBytes);
         if (!(fillPercent >= 0.1 && fillPercent <= 1.0)) {
-            throw new IllegalArgumentException("fill percent " + fillPercent);
+            throw new IllegalArgumentException("invalid fill percent: " + fillPercent);
         }
     }
 

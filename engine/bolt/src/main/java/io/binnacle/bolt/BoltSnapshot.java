@@ -53,7 +53,7 @@ public final class BoltSnapshot implements AutoCloseable {
     @Override
     public void close() {
         int left = holders.decrementAndGet();
-        Check.that(left >= 0, "snapshot given back too often");
+        Check.that(left >= 0, "snapshot released more often than acquired");
         if (left == 0) file.snapshotEnded();
     }
 

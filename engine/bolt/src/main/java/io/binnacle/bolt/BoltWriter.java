@@ -132,7 +132,7 @@ public final class BoltWriter {
      */
     public RelocateResult relocate(int maxPages) {
         checkOpen();
-        Check.that(!changed, "relocate comes first in a transaction");
+        Check.that(!changed, "relocate must precede any change in a transaction");
         changed = true;
         long end = freelist.trim(hwm);
         if (end != hwm) {
@@ -158,7 +158,7 @@ public final class BoltWriter {
      */
     public PackResult pack(Bytes bucket, Bytes from, int leavesMax) {
         checkOpen();
-        Check.that(!changed, "pack comes first in a transaction");
+        Check.that(!changed, "pack must precede any change in a transaction");
         TxBucket found = bucket(bucket);
         if (found == null) return new PackResult(0, null);
         PackResult result = found.pack(from, leavesMax);

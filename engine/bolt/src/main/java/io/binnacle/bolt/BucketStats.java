@@ -31,7 +31,7 @@ public record BucketStats(
 
     private static BucketStats below(BoltBucket bucket, Page page, int depth) {
         if (page.leaf) return new BucketStats(false, 1, page.count, 0, 0, 0, 1, page.span - 1, page.usedBytes());
-        if (depth == BoltCursor.DEPTH_MAX) throw BoltException.corrupt(page.id, "lies too deep");
+        if (depth == BoltCursor.DEPTH_MAX) throw BoltException.corrupt(page.id, "is too deep in the tree");
         BucketStats sum = new BucketStats(false, 1, 0, 1, page.span - 1, page.usedBytes(), 0, 0, 0);
         for (int index = 0; index < page.count; index++) {
             sum = sum.plusChild(below(bucket, bucket.load(page.child(index)), depth + 1));

@@ -57,7 +57,7 @@ final class FileCheck {
     private void tree(long id, Bounds bounds, int depth) {
         if (findings.size() >= FINDINGS_MAX) return;
         if (depth > BoltCursor.DEPTH_MAX) {
-            found(id, "lies too deep");
+            found(id, "is too deep in the tree");
             return;
         }
         Page page;
@@ -106,7 +106,7 @@ final class FileCheck {
         }
         Page to = bounds.to();
         if (to != null && compare(page, page.count - 1, to, bounds.toIndex()) >= 0) {
-            found(page.id, "last key is not below the next of its parent");
+            found(page.id, "last key is not below its parent's next key");
         }
     }
 

@@ -55,8 +55,8 @@ final class FileOpening {
         if (newest.hwm() * pageSize > fileBytes) {
             throw new BoltException(
                     TRUNCATED,
-                    "file ends at " + fileBytes + ", its meta counts " + newest.hwm() + " pages of " + pageSize
-                            + " bytes",
+                    "file ends at " + fileBytes + ", but its meta page declares " + newest.hwm() + " pages of "
+                            + pageSize + " bytes",
                     null);
         }
         return new Found(newest, fileBytes);

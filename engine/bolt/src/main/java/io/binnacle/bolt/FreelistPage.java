@@ -63,7 +63,7 @@ final class FreelistPage {
         long span = 1
                 + Integer.toUnsignedLong(
                         pages.bytes(id * pages.pageSize, pages.pageSize).get(Page.U32, 12));
-        if (id + span > hwm) throw BoltException.corrupt(id, "freelist reaches past " + hwm);
+        if (id + span > hwm) throw BoltException.corrupt(id, "freelist extends past " + hwm);
         return (int) span;
     }
 }

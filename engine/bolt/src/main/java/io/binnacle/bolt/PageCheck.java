@@ -39,7 +39,7 @@ final class PageCheck {
             long keyLength = page.leaf ? second & LOW : first >>> 32;
             long valueLength = page.leaf ? second >>> 32 : 0;
             if (keyAt < table || keyAt + keyLength + valueLength > length) {
-                throw BoltException.corrupt(name, "element " + index + " lies outside");
+                throw BoltException.corrupt(name, "element " + index + " lies outside the page");
             }
             if (!page.leaf && (second < 2 || second >= hwm)) {
                 throw BoltException.corrupt(

@@ -29,7 +29,7 @@ final class TreeWalk {
     }
 
     private void visit(long root, Visitor visitor, int depth) {
-        if (depth > BoltCursor.DEPTH_MAX) throw BoltException.corrupt(root, "lies too deep");
+        if (depth > BoltCursor.DEPTH_MAX) throw BoltException.corrupt(root, "is too deep in the tree");
         Page page = pages.load(root, hwm);
         for (int at = (int) root; at < root + page.span; at++) {
             if (reached.get(at)) throw BoltException.corrupt(at, "multiple references");

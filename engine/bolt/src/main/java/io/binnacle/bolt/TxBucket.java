@@ -102,7 +102,7 @@ final class TxBucket {
             leaf.insert(-index - 1, key, value, flag);
         } else {
             if (leaf.isBucket(index) != (flag != 0)) {
-                throw new IllegalArgumentException("key " + key + " holds a bucket or a value, not both");
+                throw new IllegalArgumentException("key " + key + " cannot change between a bucket and a value");
             }
             leaf.set(index, value, flag);
         }
@@ -112,7 +112,7 @@ final class TxBucket {
     boolean delete(Bytes key, boolean bucket) {
         if (!locate(key)) return false;
         if (foundBucket() != bucket) {
-            throw new IllegalArgumentException("key " + key + " holds a bucket or a value, not both");
+            throw new IllegalArgumentException("key " + key + " cannot change between a bucket and a value");
         }
         Node leaf = leafFor(key);
         leaf.remove(leaf.search(key));
@@ -319,7 +319,7 @@ final class TxBucket {
 
     /** Aborts a descent through a page cycle in a corrupt file. */
     private static void checkDepth(int depth, long page) {
-        if (depth == BoltCursor.DEPTH_MAX) throw BoltException.corrupt(page, "lies too deep");
+        if (depth == BoltCursor.DEPTH_MAX) throw BoltException.corrupt(page, "is too deep in the tree");
     }
 
     private Node rootNode() {
@@ -367,7 +367,7 @@ final class TxBucket {
             detach(parent, index, node);
             return parent;
         }
-        Check.that(parent.count() > 1, "only child below a branch");
+        Check.that(parent.count() > 1, "branch has only one child");
         Node left = index == 0 ? node : child(parent, index - 1);
         Node right = index == 0 ? child(parent, 1) : node;
         left.absorb(right);

@@ -24,7 +24,7 @@ final class DamagedFileTest {
             "db-both-metas-bad", "checksum error",
             "db-magic-bad", "invalid database",
             "db-version-bad", "version mismatch",
-            "db-truncated-to-8192", "file ends at 8192, its meta counts",
+            "db-truncated-to-8192", "file ends at 8192, but its meta page declares",
             "db-key-root-page-zeroed", "page 9: self identifies as 0",
             "db-root-page-wrong-flags", "page 10: has unexpected type/flags: 8");
     private static final List<String> SURVIVALS =

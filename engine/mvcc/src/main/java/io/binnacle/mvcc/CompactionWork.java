@@ -122,7 +122,7 @@ final class CompactionWork {
     }
 
     private void finish(CompactionJob job, Found scanned) {
-        Check.that(scanned.job == job, "a compaction ends with another's scan");
+        Check.that(scanned.job == job, "scan belongs to another compaction");
         backend.put(Bucket.META, StoredKeys.FINISHED, RevisionKey.put(job.revision(), 0));
         finished = job.revision();
         if (job.hashed()) {
@@ -161,7 +161,7 @@ final class CompactionWork {
     /** Called by the agent to hand over a batch. The previous batch must have been taken. */
     void hand(Found batch) {
         boolean taken = found.compareAndSet(null, batch);
-        Check.that(taken, "a compaction batch before the last was taken");
+        Check.that(taken, "the previous compaction batch has not been taken");
     }
 
     MvccConfig config() {

@@ -77,7 +77,7 @@ public final class KvExecutor {
     }
 
     private static Outcome refused(WriteTxn txn, KvRefusal why) {
-        Check.that(!txn.changed(), "a refused request has changed something");
+        Check.that(!txn.changed(), "a rejected request modified the store");
         txn.end();
         return new Outcome.Refused(why);
     }
@@ -154,7 +154,7 @@ public final class KvExecutor {
             fits &= part.read().fits();
         }
         if (fits && length > state.view().wholeBytesMax()) {
-            Check.that(state.view().acquire(), "a range of a view that the caller does not hold");
+            Check.that(state.view().acquire(), "range read from a released view");
             return Outcome.Done.read(state.revision(), new RangeBody(state, parts, length));
         }
         ProtoWriter out = new ProtoWriter(fits ? (int) length : 0);
@@ -206,7 +206,7 @@ public final class KvExecutor {
         List<RangeBody.Part> parts = new ArrayList<>(plan.ops().size());
         for (Op op : plan.ops()) {
             if (!(op instanceof Range range)) {
-                throw new Check.BrokenInvariant("a reading transaction with another operation");
+                throw new Check.BrokenInvariant("unexpected operation in a read-only transaction");
             }
             RangeRead read = RangeRead.of(state, range);
             writer.rangeResponse(header, read.bodyBytes());
@@ -243,12 +243,12 @@ public final class KvExecutor {
 
         @Override
         public void attach(long leaseId, Bytes key) {
-            throw new Check.BrokenInvariant("a reading transaction attaches a lease");
+            throw new Check.BrokenInvariant("a read-only transaction cannot attach a lease");
         }
 
         @Override
         public void detach(long leaseId, Bytes key) {
-            throw new Check.BrokenInvariant("a reading transaction detaches a lease");
+            throw new Check.BrokenInvariant("a read-only transaction cannot detach a lease");
         }
     }
 }

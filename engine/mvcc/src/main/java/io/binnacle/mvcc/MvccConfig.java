@@ -68,8 +68,8 @@ public record MvccConfig(
 
     /** Checks the bounds. */
     public MvccConfig {
-        Check.that(compactionBatchRevisions > 0, "a compaction batch without revisions");
-        Check.that(compactionPauseNanos >= 0, "a negative pause");
+        Check.that(compactionBatchRevisions > 0, "compaction batch size must be positive");
+        Check.that(compactionPauseNanos >= 0, "compaction pause must not be negative");
         Check.that(answerBytesMax >= 0 && answerBytesMax <= MESSAGE_BYTES_MAX, "answers of %d bytes", answerBytesMax);
     }
 }

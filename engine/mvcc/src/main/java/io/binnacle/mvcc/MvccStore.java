@@ -90,7 +90,7 @@ public final class MvccStore {
      * it after publishing the next view.
      */
     public MvccView view() {
-        Check.that(!open, "a view inside of a transaction");
+        Check.that(!open, "view requested inside a transaction");
         MvccView view =
                 new MvccView(revision, compactRevision, index.view(), backend.view(), sortMemory, limits.wholeBytes());
         compaction.published(view);
@@ -125,7 +125,7 @@ public final class MvccStore {
 
     /** Begins the transaction of one entry. */
     public WriteTxn write(LeaseBook leases) {
-        Check.that(!open, "a transaction inside of another");
+        Check.that(!open, "a transaction is already open");
         open = true;
         return new WriteTxn(this, index, backend, leases, revision + 1);
     }
@@ -142,7 +142,7 @@ public final class MvccStore {
 
     /** Makes revisions below {@code at} unreadable immediately and starts deleting the unreachable records. */
     public CompactionAnswer compact(long at) {
-        Check.that(!open, "a compaction inside of a transaction");
+        Check.that(!open, "compaction requested inside a transaction");
         if (at <= compactRevision) return new CompactionAnswer.Compacted(compaction.last());
         if (at > revision) return new CompactionAnswer.Future();
         CompactionJob job = compaction.schedule(at, compactRevision);
@@ -158,7 +158,7 @@ public final class MvccStore {
      * @return the amount of work done; 0 if there was nothing to do
      */
     public int maintain() {
-        Check.that(!open, "a compaction slice inside of a transaction");
+        Check.that(!open, "compaction slice run inside a transaction");
         return compaction.applySlice();
     }
 

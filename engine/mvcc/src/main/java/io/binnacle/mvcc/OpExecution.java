@@ -118,7 +118,7 @@ final class OpExecution {
                 header(txn.revision());
                 deleted(deleted, previous);
             }
-            case Txn _, Op.None _ -> throw new Check.BrokenInvariant("an operation that is none reached its execution");
+            case Txn _, Op.None _ -> throw new Check.BrokenInvariant("cannot execute an empty operation");
         }
     }
 

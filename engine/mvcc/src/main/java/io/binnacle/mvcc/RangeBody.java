@@ -78,7 +78,7 @@ public final class RangeBody implements ResponseBody {
         MvccView before = state.view();
         if (!readable) return false;
         if (newer != before) {
-            Check.that(newer.acquire(), "a view that the caller does not hold");
+            Check.that(newer.acquire(), "the view is already released");
             state.moveTo(newer);
             if (pairs != null && !partEnded) pairs.moved();
             before.release();
@@ -88,7 +88,7 @@ public final class RangeBody implements ResponseBody {
 
     @Override
     public Bytes next(int maxBytes) {
-        if (closed && left > 0) throw new IllegalStateException("the client has taken too long over this answer");
+        if (closed && left > 0) throw new IllegalStateException("the client took too long to read the response");
         int size = (int) Math.min(maxBytes, left);
         if (size == 0) return Bytes.EMPTY;
         byte[] piece = new byte[size];
@@ -112,7 +112,7 @@ public final class RangeBody implements ResponseBody {
     /** Advances to the next field: a pair, the fields after the last pair, or the prefix of the next range. */
     private void advance() {
         if (partEnded) {
-            Check.that(++part < parts.size(), "an answer is shorter than announced");
+            Check.that(++part < parts.size(), "response is shorter than its declared length");
             head = parts.get(part).head();
             pairs = parts.get(part).read().pairs();
             partEnded = false;

@@ -32,7 +32,7 @@ public sealed interface ResponseBody extends AutoCloseable permits ResponseBody.
     record TooLong(long lengthBytes) implements ResponseBody {
         @Override
         public Bytes next(int maxBytes) {
-            throw new Check.BrokenInvariant("a piece of a body that was not made");
+            throw new Check.BrokenInvariant("cannot read a body that was too large to build");
         }
 
         @Override

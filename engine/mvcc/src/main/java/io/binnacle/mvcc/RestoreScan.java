@@ -68,7 +68,7 @@ final class RestoreScan implements ReadAhead.Reading<RestoreScan.Batch> {
 
     private boolean record(Bytes revisionKey, Bytes record, ReadAhead.Sink<Batch> sink) {
         if (!RevisionKey.is(revisionKey)) {
-            throw new IllegalStateException("bucket key holds a key that is no revision: " + revisionKey);
+            throw new IllegalStateException("bucket key contains an invalid revision: " + revisionKey);
         }
         try {
             return read(revisionKey, record, sink);

@@ -15,7 +15,7 @@ final class SortMemory {
 
     /** Creates a budget of the given size, rounded down to blocks of {@value #BLOCK_BYTES} bytes. */
     SortMemory(long bytesMax) {
-        Check.that(bytesMax >= 0, "%d bytes to sort in", bytesMax);
+        Check.that(bytesMax >= 0, "invalid sort memory limit: %d bytes", bytesMax);
         blocks = new Semaphore((int) Math.min(Integer.MAX_VALUE, bytesMax / BLOCK_BYTES));
     }
 

@@ -20,8 +20,6 @@ public record StoreLimits(int leafKeys, int turnChanges, int turnKeys, int whole
 
     /** Checks that the limits allow progress. */
     public StoreLimits {
-        Check.that(
-                leafKeys >= 4 && turnChanges > 0 && turnKeys > 0 && wholeBytes >= 0,
-                "limits of a store that cannot work");
+        Check.that(leafKeys >= 4 && turnChanges > 0 && turnKeys > 0 && wholeBytes >= 0, "invalid store limits");
     }
 }

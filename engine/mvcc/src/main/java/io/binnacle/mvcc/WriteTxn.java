@@ -181,16 +181,16 @@ public final class WriteTxn implements ReadState {
     }
 
     private int nextSub() {
-        Check.that(!ended, "a write after the transaction's end");
+        Check.that(!ended, "write after the transaction ended");
         int sub = events.size();
-        Check.that(sub < SUB_MAX, "more changes in a transaction than it has sub revisions");
+        Check.that(sub < SUB_MAX, "transaction ran out of sub-revisions");
         if (sub > 0 && sub % limits.turnChanges() == 0) store.changedMuch();
         return sub;
     }
 
     /** Ends the transaction. The store's revision advances if anything changed. */
     public EventBatch end() {
-        Check.that(!ended, "a transaction ends twice");
+        Check.that(!ended, "transaction ended twice");
         ended = true;
         if (before != null) before.release();
         store.ended(revision());

@@ -62,7 +62,8 @@ class RestoreScanTest {
         backend.put(Bucket.KEY, Bytes.utf8("zzz"), Bytes.EMPTY);
         BackendView view = backend.view();
 
-        assertThatThrownBy(() -> AHEAD.run(new RestoreScan(view), batch -> {})).hasMessageContaining("no revision");
+        assertThatThrownBy(() -> AHEAD.run(new RestoreScan(view), batch -> {}))
+                .hasMessageContaining("invalid revision");
         view.release();
     }
 

@@ -70,7 +70,7 @@ public final class MemoryStorage implements Storage {
      * evicted.
      */
     public MemoryStorage(int entriesMax, long bytesMax, Fetcher fetcher) {
-        if (entriesMax < 1 || bytesMax < 1) throw new IllegalArgumentException("a bound of zero keeps nothing");
+        if (entriesMax < 1 || bytesMax < 1) throw new IllegalArgumentException("limits must be positive");
         this.entriesMax = entriesMax;
         this.bytesMax = bytesMax;
         this.fetcher = fetcher;
@@ -150,11 +150,7 @@ public final class MemoryStorage implements Storage {
         int valid = 0;
         while (valid < range.size()) {
             Entry entry = range.get(valid);
-            Check.that(
-                    entry.index() == low + valid,
-                    "fetched entry %d where %d was asked for",
-                    entry.index(),
-                    low + valid);
+            Check.that(entry.index() == low + valid, "fetched entry %d, expected %d", entry.index(), low + valid);
             if (entry.index() <= base || entry.index() > lastIndex() || term(entry.index()) != entry.term()) break;
             valid++;
         }

@@ -22,7 +22,7 @@ public record RaftLimits(
     /** Checks that every limit allows progress. */
     public RaftLimits {
         if (messageBytesMax < 0 || applyingBytesMax <= 0 || uncommittedBytesMax <= 0 || inflightMessagesMax <= 0) {
-            throw new IllegalArgumentException("a limit of zero lets nothing pass");
+            throw new IllegalArgumentException("limits must be positive");
         }
         if (inflightBytesMax < messageBytesMax) {
             throw new IllegalArgumentException(

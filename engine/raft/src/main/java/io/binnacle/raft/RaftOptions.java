@@ -28,7 +28,7 @@ public record RaftOptions(
     /** Rejects lease-based reads without check-quorum. */
     public RaftOptions {
         if (readOnly == ReadOnlyOption.LEASE_BASED && !checkQuorum) {
-            throw new IllegalArgumentException("reads by lease need check-quorum");
+            throw new IllegalArgumentException("lease-based reads require check-quorum");
         }
     }
 

@@ -92,12 +92,12 @@ final class FrameReader {
         frameOffset = offset;
         if (offset == size) return null;
         if (offset % ALIGNMENT != 0) {
-            throw failure(WalException.Kind.MALFORMED, "the record before has a wrong padding");
+            throw failure(WalException.Kind.MALFORMED, "the previous record has invalid padding");
         }
         if (size - offset < 8) throw failure(WalException.Kind.UNEXPECTED_END, "unexpected EOF");
         long lengthField = load(offset, 8).getLong();
         if (lengthField == 0) {
-            if (followedInItsSector()) throw failure(WalException.Kind.MALFORMED, "a record without its length");
+            if (followedInItsSector()) throw failure(WalException.Kind.MALFORMED, "record has no length");
             return null;
         }
         long recordBytes = lengthField & RECORD_BYTES_MASK;
@@ -142,7 +142,8 @@ final class FrameReader {
             if (continues(record)) {
                 return failure(
                         WalException.Kind.MALFORMED,
-                        "length " + Long.toHexString(lengthField) + " of a record of " + recordBytes + " bytes");
+                        "invalid length field " + Long.toHexString(lengthField) + " for a record of " + recordBytes
+                                + " bytes");
             }
         }
         return failure(WalException.Kind.UNEXPECTED_END, what);
@@ -173,7 +174,7 @@ final class FrameReader {
             crc = record.crc();
             return record;
         }
-        if (record.data() == null) throw failure(WalException.Kind.MALFORMED, "a record without content");
+        if (record.data() == null) throw failure(WalException.Kind.MALFORMED, "empty record");
         int computed = Crc32c.update(crc, record.data());
         if (computed != record.crc()) {
             if (torn(frame)) throw endsEarly(lengthField, "unexpected EOF, torn record");
@@ -210,7 +211,7 @@ final class FrameReader {
             file.read(position, chunk);
             chunk.flip();
             chunkOffset = position;
-            if (chunk.limit() < length) throw failure(WalException.Kind.UNEXPECTED_END, "file became shorter");
+            if (chunk.limit() < length) throw failure(WalException.Kind.UNEXPECTED_END, "file shrank while being read");
         }
         return chunk.position((int) (position - chunkOffset));
     }
@@ -219,7 +220,7 @@ final class FrameReader {
         if (target.length <= chunk.capacity()) {
             load(position, target.length).get(target);
         } else if (file.read(position, ByteBuffer.wrap(target)) < target.length) {
-            throw failure(WalException.Kind.UNEXPECTED_END, "file became shorter");
+            throw failure(WalException.Kind.UNEXPECTED_END, "file shrank while being read");
         }
     }
 

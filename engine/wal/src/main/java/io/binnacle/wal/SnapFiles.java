@@ -106,7 +106,7 @@ public final class SnapFiles {
             }
             return Snapshot.decode(data);
         } catch (ProtoFormatException malformed) {
-            throw new Damaged("snap: no snapshot: " + malformed.getMessage() + ": " + path);
+            throw new Damaged("snap: malformed snapshot: " + malformed.getMessage() + ": " + path);
         }
     }
 

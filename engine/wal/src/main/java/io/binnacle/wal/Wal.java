@@ -77,7 +77,7 @@ public final class Wal implements AutoCloseable {
         if (WalReading.exists(disk, directory)) {
             throw new WalException(WalException.Kind.EXISTS, "create " + directory + ": file already exists");
         }
-        Path parent = Objects.requireNonNull(directory.getParent(), "a log directory has a parent");
+        Path parent = Objects.requireNonNull(directory.getParent(), "the log directory must have a parent");
         Path temporary = parent.resolve(directory.getFileName() + ".tmp");
         disk.deleteTree(temporary);
         disk.createDirectories(temporary);
@@ -139,7 +139,7 @@ public final class Wal implements AutoCloseable {
     public void append(@Nullable HardState next, List<Entry> entries) throws IOException {
         usable();
         for (Entry entry : entries) {
-            Check.that(entry.index() > 0, "an entry without index");
+            Check.that(entry.index() > 0, "entry index must be positive");
             scratch.reset();
             entry.encode(scratch);
             positions.put(entry.index(), held.getLast().name(), writtenOffset + frames.length(), frames.crc());
@@ -179,7 +179,7 @@ public final class Wal implements AutoCloseable {
     /** Appends a snapshot record. On return, it and all earlier appends are durable. */
     public void snapshot(WalSnapshot snapshot) throws IOException {
         usable();
-        Check.that(snapshot.index() == 0 || snapshot.confState() != null, "a snapshot record without members");
+        Check.that(snapshot.index() == 0 || snapshot.confState() != null, "snapshot record has no membership");
         scratch.reset();
         snapshot.encode(scratch);
         frames.record(RecordType.SNAPSHOT, scratch);
@@ -234,7 +234,8 @@ public final class Wal implements AutoCloseable {
     private void usable() throws IOException {
         if (failed == null) return;
         WalException refusal = new WalException(
-                WalException.Kind.FAILED, "log " + directory + " failed before: " + failed.getMessage());
+                WalException.Kind.FAILED,
+                "log " + directory + " is unusable after an earlier failure: " + failed.getMessage());
         refusal.initCause(failed);
         throw refusal;
     }
@@ -287,7 +288,7 @@ public final class Wal implements AutoCloseable {
     }
 
     private void head() {
-        Check.that(frames.length() == 0, "a segment begins behind unwritten records");
+        Check.that(frames.length() == 0, "new segment started with records still unwritten");
         frames.crcRecord();
         frames.record(RecordType.METADATA, metadata);
         if (state != null) frames.record(RecordType.STATE, state.encoded());
@@ -356,7 +357,7 @@ public final class Wal implements AutoCloseable {
         for (WalOpening.Held segment : held) {
             if (segment.name().equals(name)) return segment.file();
         }
-        throw new Check.BrokenInvariant("positions in a segment that is not held: " + name);
+        throw new Check.BrokenInvariant("positions refer to a segment that is not held: " + name);
     }
 
     /**

@@ -76,7 +76,7 @@ public final class Bytes implements Comparable<Bytes> {
     /** Reads the big-endian long at the given index. */
     public long longAt(int index) {
         if (index < 0 || index > length - Long.BYTES) {
-            throw new IndexOutOfBoundsException(index + " and 7 more of " + length);
+            throw new IndexOutOfBoundsException("8 bytes at index " + index + " out of bounds for length " + length);
         }
         byte[] from = array;
         int at = offset + index;

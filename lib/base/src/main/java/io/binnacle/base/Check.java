@@ -30,7 +30,7 @@ public final class Check {
 
     /** The value, which must not be null. */
     public static <T> T present(@Nullable T value) {
-        if (value == null) throw new BrokenInvariant("a value that must be there is not");
+        if (value == null) throw new BrokenInvariant("required value is null");
         return value;
     }
 

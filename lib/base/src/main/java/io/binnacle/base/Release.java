@@ -25,7 +25,7 @@ public record Release(String version, String commit) {
         try (InputStream written = Release.class.getResourceAsStream("release")) {
             return of(written == null ? null : new String(written.readAllBytes(), StandardCharsets.US_ASCII));
         } catch (IOException damaged) {
-            throw new UncheckedIOException("the program's own files", damaged);
+            throw new UncheckedIOException("cannot read the release resource", damaged);
         }
     }
 

@@ -212,7 +212,7 @@ public final class Call {
                 | ((prefix[3] & 0xff) << 8)
                 | (prefix[4] & 0xff);
         if (prefix[0] != 0) {
-            end(new Status(Code.INTERNAL, "grpc: a compressed message, which was not asked for"));
+            end(new Status(Code.INTERNAL, "grpc: received a compressed message, but compression was not requested"));
         } else if (length > messageBytesMax) {
             end(new Status(
                     Code.RESOURCE_EXHAUSTED,

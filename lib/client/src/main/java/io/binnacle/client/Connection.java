@@ -91,7 +91,7 @@ final class Connection implements AutoCloseable {
             throw e;
         }
         reader.next();
-        if (reader.type() != FrameWriter.SETTINGS) throw new Malformed("no HTTP/2 server");
+        if (reader.type() != FrameWriter.SETTINGS) throw new Malformed("not an HTTP/2 server");
         settings();
         greeted = true;
     }
@@ -344,7 +344,7 @@ final class Connection implements AutoCloseable {
             case FrameWriter.GOAWAY -> goAway(reader.numberAt(0), reader.numberAt(4));
             case FrameWriter.WINDOW_UPDATE -> windowUpdate(reader.numberAt(0) & Integer.MAX_VALUE);
             case FrameWriter.PUSH_PROMISE, FrameWriter.CONTINUATION ->
-                throw new Malformed("a frame of type " + reader.type() + " out of place");
+                throw new Malformed("unexpected frame of type " + reader.type());
             default -> {} // extension frames must be ignored
         }
     }
@@ -371,7 +371,7 @@ final class Connection implements AutoCloseable {
         int padding = reader.has(FrameWriter.PADDED)
                 ? (reader.length() == 0 ? 1 : 1 + (reader.buffer()[reader.offset()] & 0xff))
                 : 0;
-        if (padding > reader.length()) throw new Malformed("more padding than frame");
+        if (padding > reader.length()) throw new Malformed("padding exceeds the frame length");
         owedBytes += reader.length();
         if (owedBytes >= WINDOW_BYTES / 4) {
             writer.numberFrame(FrameWriter.WINDOW_UPDATE, 0, owedBytes);
@@ -399,7 +399,7 @@ final class Connection implements AutoCloseable {
         int skip = reader.has(FrameWriter.PADDED) ? 1 : 0;
         int padding = skip == 0 ? 0 : reader.buffer()[reader.offset()] & 0xff;
         skip += reader.has(FrameWriter.PRIORITY) ? 5 : 0;
-        if (skip + padding > reader.length()) throw new Malformed("more padding than frame");
+        if (skip + padding > reader.length()) throw new Malformed("padding exceeds the frame length");
         ByteArrayOutputStream block = new ByteArrayOutputStream(reader.length());
         block.write(reader.buffer(), reader.offset() + skip, reader.length() - skip - padding);
         while (!reader.has(FrameWriter.END_HEADERS)) {
@@ -407,7 +407,7 @@ final class Connection implements AutoCloseable {
             if (reader.type() != FrameWriter.CONTINUATION
                     || reader.stream() != stream
                     || block.size() > HEADER_BYTES_MAX) {
-                throw new Malformed("header fields that do not end");
+                throw new Malformed("header block is unterminated or too large");
             }
             block.write(reader.buffer(), reader.offset(), reader.length());
         }
@@ -426,7 +426,7 @@ final class Connection implements AutoCloseable {
             if (!status.equals("200") || !grpc) {
                 call.end(
                         status.equals("200")
-                                ? new Status(Code.UNKNOWN, "unexpected content type of the answer")
+                                ? new Status(Code.UNKNOWN, "unexpected content type in the response")
                                 : Status.ofHttp(status));
                 reset(call);
             } else {

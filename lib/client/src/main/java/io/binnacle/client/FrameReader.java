@@ -102,13 +102,13 @@ final class FrameReader {
 
     /** Four bytes of the payload as a number. */
     int numberAt(int offset) throws Malformed {
-        if (offset + 4 > length) throw new Malformed("a frame that is too short");
+        if (offset + 4 > length) throw new Malformed("frame too short");
         return number(from + offset);
     }
 
     /** Two bytes of the payload as a number. */
     int shortAt(int offset) throws Malformed {
-        if (offset + 2 > length) throw new Malformed("a frame that is too short");
+        if (offset + 2 > length) throw new Malformed("frame too short");
         return ((buffer[from + offset] & 0xff) << 8) | (buffer[from + offset + 1] & 0xff);
     }
 }

@@ -122,7 +122,7 @@ final class HeaderFields {
             int blank = entry.indexOf(' ');
             all.put(blank < 0 ? entry : entry.substring(0, blank), blank < 0 ? "" : entry.substring(blank + 1));
         } else if ((first & 0xe0) == 0x20) { // dynamic table size update
-            if (number(0x1f) != 0) throw new Malformed("a dynamic table that was not allowed");
+            if (number(0x1f) != 0) throw new Malformed("dynamic table is not allowed");
         } else { // literal: with indexing, without, or never indexed
             int index = number((first & 0x40) != 0 ? 0x3f : 0x0f);
             String name;
@@ -139,7 +139,7 @@ final class HeaderFields {
 
     private static String entry(int index) throws Malformed {
         if (index < 1 || index > TABLE.length) {
-            throw new Malformed("header field " + index + " of a table of " + TABLE.length);
+            throw new Malformed("header index " + index + " out of range for table size " + TABLE.length);
         }
         return TABLE[index - 1];
     }
@@ -149,7 +149,7 @@ final class HeaderFields {
         int value = block[at++] & mask;
         if (value < mask) return value;
         for (int i = 0; i < NUMBER_BYTES_MAX; i++) {
-            if (at >= end) throw new Malformed("a header field that is cut off");
+            if (at >= end) throw new Malformed("truncated header field");
             int next = block[at++];
             value += (next & 0x7f) << (7 * i);
             if (next >= 0) {
@@ -157,14 +157,14 @@ final class HeaderFields {
                 return value;
             }
         }
-        throw new Malformed("a number in a header field that is too large");
+        throw new Malformed("integer in a header field is too large");
     }
 
     private String text() throws Malformed {
-        if (at >= end) throw new Malformed("a header field that is cut off");
+        if (at >= end) throw new Malformed("truncated header field");
         boolean huffman = (block[at] & HUFFMAN) != 0;
         int length = number(0x7f);
-        if (length > end - at) throw new Malformed("a header field that is cut off");
+        if (length > end - at) throw new Malformed("truncated header field");
         int from = at;
         at += length;
         return huffman ? Huffman.decode(block, from, at) : new String(block, from, length, StandardCharsets.ISO_8859_1);

@@ -56,7 +56,7 @@ final class Huffman {
                 int count = COUNT[length];
                 if (code - first < count) {
                     int symbol = SYMBOL[before + code - first];
-                    if (symbol == SYMBOLS - 1) throw new Malformed("end of string inside a string");
+                    if (symbol == SYMBOLS - 1) throw new Malformed("EOS symbol inside a Huffman-coded string");
                     text.write(symbol);
                     code = 0;
                     length = 0;

@@ -98,7 +98,7 @@ public record TrainingTls(SSLContext context, Path authority, Path certificate, 
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
         if (!process.waitFor(KEYTOOL_SECONDS_MAX, TimeUnit.SECONDS)) process.destroyForcibly();
-        if (process.waitFor() != 0) throw new IOException("keytool made no key");
+        if (process.waitFor() != 0) throw new IOException("keytool failed to generate a key");
     }
 
     private static Path pem(Path file, String kind, byte[] content) throws IOException {

@@ -134,7 +134,7 @@ public final class AgentThread implements Waker, AutoCloseable {
     @Override
     public void close() {
         if (!end(TimeUnit.SECONDS.toNanos(60))) {
-            throw new IllegalStateException("agent " + agent.name() + " does not end its turn");
+            throw new IllegalStateException("agent " + agent.name() + " did not finish its turn");
         }
     }
 

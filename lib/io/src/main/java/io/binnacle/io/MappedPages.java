@@ -62,7 +62,7 @@ final class MappedPages implements PageSource {
 
     private IOException outside(long offset, long length, long end) {
         return new IOException("read " + file.path() + ": " + length + " bytes at " + offset
-                + " reach past the committed length " + end);
+                + " extend past the committed length " + end);
     }
 
     @Override
@@ -74,7 +74,8 @@ final class MappedPages implements PageSource {
     public synchronized void committedLength(long length) throws IOException {
         long size = file.size();
         if (length < 0 || length > size) {
-            throw new IOException("commit " + file.path() + ": length " + length + " of a file of " + size + " bytes");
+            throw new IOException(
+                    "commit " + file.path() + ": invalid length " + length + " for a file of " + size + " bytes");
         }
         if (length > mapping.byteSize()) {
             mapping = mapAtLeast(length, length * 2);

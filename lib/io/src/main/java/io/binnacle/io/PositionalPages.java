@@ -47,7 +47,7 @@ final class PositionalPages implements PageSource {
         long end = committed;
         if (offset < 0 || length < 0 || offset > end - length) {
             throw new IOException("read " + file.path() + ": " + length + " bytes at " + offset
-                    + " reach past the committed length " + end);
+                    + " extend past the committed length " + end);
         }
         long block = offset / blockBytes;
         if (length == 0 || (offset + length - 1) / blockBytes != block) return load(offset, length, length);
@@ -68,7 +68,7 @@ final class PositionalPages implements PageSource {
      */
     private MemorySegment load(long offset, long length, long needed) throws IOException {
         if (length > Integer.MAX_VALUE - 8) {
-            throw new IOException("read " + file.path() + ": " + length + " bytes at once");
+            throw new IOException("read " + file.path() + ": " + length + " bytes is too large for one read");
         }
         byte[] bytes = new byte[(int) length];
         int read = file.read(offset, ByteBuffer.wrap(bytes));
@@ -101,7 +101,8 @@ final class PositionalPages implements PageSource {
     public void committedLength(long length) throws IOException {
         long size = file.size();
         if (length < 0 || length > size) {
-            throw new IOException("commit " + file.path() + ": length " + length + " of a file of " + size + " bytes");
+            throw new IOException(
+                    "commit " + file.path() + ": invalid length " + length + " for a file of " + size + " bytes");
         }
         committed = length;
     }

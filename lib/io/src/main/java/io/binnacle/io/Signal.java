@@ -78,7 +78,7 @@ public enum Signal {
             signal.getMethod("handle", signal, handler)
                     .invoke(null, signal.getConstructor(String.class).newInstance(name.substring(3)), end);
         } catch (ReflectiveOperationException without) {
-            throw new IllegalStateException("a JVM without signals", without);
+            throw new IllegalStateException("this JVM does not support signal handlers", without);
         }
     }
 

@@ -76,7 +76,7 @@ public final class ThreadReadAhead implements ReadAhead {
             try {
                 read.put(next);
             } catch (InterruptedException impossible) {
-                throw new IllegalStateException("a reader is interrupted", impossible);
+                throw new IllegalStateException("reader interrupted", impossible);
             }
             return wanted;
         }
@@ -88,7 +88,8 @@ public final class ThreadReadAhead implements ReadAhead {
                     case null -> next;
                     case Error error -> throw error;
                     case RuntimeException failure -> throw failure;
-                    case Throwable impossible -> throw new IllegalStateException("a checked exception", impossible);
+                    case Throwable impossible ->
+                        throw new IllegalStateException("unexpected checked exception", impossible);
                 };
             } catch (InterruptedException interrupted) {
                 Thread.currentThread().interrupt();

@@ -15,7 +15,11 @@ public final class Turns {
 
     /** Sets the maximum number of running tasks (at least one) and of queued tasks. */
     public Turns(int atOnceMax, int waitingMax) {
-        Check.that(atOnceMax >= 1 && waitingMax >= 0, "%d turns at once, %d waiting", atOnceMax, waitingMax);
+        Check.that(
+                atOnceMax >= 1 && waitingMax >= 0,
+                "invalid turn limits: %d concurrent, %d waiting",
+                atOnceMax,
+                waitingMax);
         this.atOnceMax = atOnceMax;
         this.waitingMax = waitingMax;
     }

@@ -46,7 +46,7 @@ final class TakeoverCheckTest {
                 assertThat(said.text())
                         .startsWith(
                                 alarmed
-                                        ? "in the way: an alarm is raised"
+                                        ? "blocker: an alarm is active"
                                         : "this directory can be taken over: storage version 3.");
                 checked++;
             }
@@ -65,7 +65,7 @@ final class TakeoverCheckTest {
         assertThat(check(temp))
                 .satisfies(
                         said -> assertThat(said.exit()).isEqualTo(1),
-                        said -> assertThat(said.text()).startsWith("in the way: the log "));
+                        said -> assertThat(said.text()).startsWith("blocker: the log "));
 
         try (RandomAccessFile file = new RandomAccessFile(database.toFile(), "rw")) {
             file.write(new byte[8192]);

@@ -35,7 +35,7 @@ final class DirectoryMode {
             LOG.atDebug()
                     .addKeyValue("path", directory.toString())
                     .addKeyValue("error", unknown.toString())
-                    .log("the directory's permission is not known");
+                    .log("cannot determine the directory's permissions");
         }
     }
 }

@@ -179,7 +179,7 @@ public final class Etcd {
             flags.takeOldNames((old, now) -> LOG.atWarn()
                     .addKeyValue("flag", "--" + old)
                     .addKeyValue("instead", now)
-                    .log("the flag has another name since etcd 3.6"));
+                    .log("the flag was renamed in etcd 3.6"));
             ServerConfig config = ServerConfig.of(flags);
             if (flags.ofFile()) sayLoaded(file, flags);
             warnOfDeprecated(flags);

@@ -88,7 +88,7 @@ final class MemberThreads {
                 .addMarker(Logs.FATAL)
                 .addKeyValue("agent", where)
                 .setCause(why)
-                .log("the member cannot go on: " + why.getMessage());
+                .log("the member cannot continue: " + why.getMessage());
         fatal.accept(where + ": " + why);
     }
 
@@ -109,7 +109,7 @@ final class MemberThreads {
         } catch (Exception failed) {
             LOG.atWarn()
                     .addKeyValue("error", String.valueOf(failed.getMessage()))
-                    .log("closing a member that did not start failed");
+                    .log("failed to close the member after a failed start");
         }
     }
 }

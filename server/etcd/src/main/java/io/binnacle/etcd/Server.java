@@ -249,6 +249,6 @@ public final class Server implements AutoCloseable {
         List<String> late = threads.stop(member);
         if (member != null) member.close();
         loops.close(); // last: the components above may still respond to calls
-        if (!late.isEmpty()) throw new IllegalStateException("agents do not end their turns: " + late);
+        if (!late.isEmpty()) throw new IllegalStateException("agents did not finish their turns: " + late);
     }
 }

@@ -64,7 +64,7 @@ final class TrainingConnection implements AutoCloseable {
                     .write(("GET " + path + " HTTP/1.1\r\nHost: training\r\nConnection: close\r\n\r\n")
                             .getBytes(StandardCharsets.US_ASCII));
             if (socket.getInputStream().readNBytes(RESPONSE_BYTES_MAX).length == 0) {
-                throw new IOException("no answer for " + path);
+                throw new IOException("no response for " + path);
             }
         }
     }

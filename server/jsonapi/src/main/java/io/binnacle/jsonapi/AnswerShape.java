@@ -72,7 +72,7 @@ final class AnswerShape {
             case UINT64 -> Kind.UNSIGNED_64;
             case INT32 -> Kind.SIGNED_32;
             case UINT32 -> Kind.UNSIGNED_32;
-            default -> throw new Check.BrokenInvariant("no answer has a field of type " + field.getType());
+            default -> throw new Check.BrokenInvariant("unsupported response field type " + field.getType());
         };
     }
 

@@ -67,7 +67,7 @@ final class JsonAnswer {
 
     /** Finishes the output once the response is complete. */
     void end() {
-        Check.that(depth == 1 && part == Part.TAG && shift == 0, "an answer ends early");
+        Check.that(depth == 1 && part == Part.TAG && shift == 0, "truncated response");
         close();
     }
 
@@ -92,7 +92,7 @@ final class JsonAnswer {
     }
 
     private void varintByte(byte next) {
-        Check.that(shift < 64, "a number of more than 64 bits in an answer");
+        Check.that(shift < 64, "varint in a response exceeds 64 bits");
         varint |= (long) (next & 0x7f) << shift;
         shift += 7;
         if (next < 0) return;
@@ -106,7 +106,7 @@ final class JsonAnswer {
                 part = Part.TAG;
             }
             case LENGTH -> length(value);
-            case CONTENT, SKIPPED -> throw new Check.BrokenInvariant("a number within " + part);
+            case CONTENT, SKIPPED -> throw new Check.BrokenInvariant("unexpected varint in " + part);
         }
     }
 
@@ -115,7 +115,7 @@ final class JsonAnswer {
         wireType = (int) (tag & 7);
         field = shapes[depth - 1].field(number);
         Check.that(
-                wireType == Wire.VARINT || wireType == Wire.BYTES, "an answer with a field of wire type %s", wireType);
+                wireType == Wire.VARINT || wireType == Wire.BYTES, "unsupported wire type %s in a response", wireType);
         part = wireType == Wire.VARINT ? Part.NUMBER : Part.LENGTH;
     }
 
@@ -168,7 +168,7 @@ final class JsonAnswer {
                 String name = present.names().get((int) value);
                 out.raw(name == null ? Integer.toString((int) value) : "\"" + name + "\"");
             }
-            case MESSAGE, BASE64, TEXT -> throw new Check.BrokenInvariant("a number for " + present.label());
+            case MESSAGE, BASE64, TEXT -> throw new Check.BrokenInvariant("unexpected varint for " + present.label());
         }
     }
 

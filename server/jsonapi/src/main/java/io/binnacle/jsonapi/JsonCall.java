@@ -154,7 +154,7 @@ final class JsonCall implements Call, HttpBody {
             }
             timer = loop().schedule(() -> fail(LATE), leftNanos);
         }
-        if (!slots.take(loop(), this::start)) fail(new Status(Code.RESOURCE_EXHAUSTED, "too many calls wait"));
+        if (!slots.take(loop(), this::start)) fail(new Status(Code.RESOURCE_EXHAUSTED, "too many pending calls"));
     }
 
     private void start() {

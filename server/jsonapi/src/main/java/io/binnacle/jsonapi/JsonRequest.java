@@ -149,7 +149,7 @@ final class JsonRequest {
             case BYTES -> next == '"' && base64(field);
             case DOUBLE, FLOAT, FIXED32, FIXED64, SFIXED32, SFIXED64, SINT32, SINT64, GROUP, MESSAGE ->
                 throw new Check.BrokenInvariant(
-                        "no request has a field of type " + field.descriptor().getType());
+                        "unsupported request field type " + field.descriptor().getType());
         };
         if (read) return;
         text.seek(at);

@@ -15,7 +15,7 @@ public final class MessageJson {
         try {
             var _ = DynamicMessage.parseFrom(type, message.toByteArray()); // the code below assumes a valid message
         } catch (InvalidProtocolBufferException other) {
-            return message.length() + " bytes that cannot be read";
+            return message.length() + " unparsable bytes";
         }
         JsonOutput out = new JsonOutput(false);
         JsonAnswer json = new JsonAnswer(AnswerShape.of(type), out);

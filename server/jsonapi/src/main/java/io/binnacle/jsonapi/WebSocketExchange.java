@@ -201,7 +201,7 @@ final class WebSocketExchange implements HttpExchange {
 
     @Override
     public void readAll(int bytesMax, Consumer<Bytes> whole, Runnable tooLong) {
-        throw new UnsupportedOperationException("this body never ends");
+        throw new UnsupportedOperationException("a WebSocket body can only be streamed");
     }
 
     @Override
@@ -279,6 +279,6 @@ final class WebSocketExchange implements HttpExchange {
 
     @Override
     public void upgrade(Metadata fields, HttpBody received) {
-        throw new UnsupportedOperationException("it is a WebSocket already");
+        throw new UnsupportedOperationException("already upgraded to a WebSocket");
     }
 }

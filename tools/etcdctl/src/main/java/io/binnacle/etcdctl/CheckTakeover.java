@@ -49,7 +49,7 @@ final class CheckTakeover {
             throw failed.exit(Exits.ERROR);
         }
         List<String> obstacles = obstacles(members, alarms);
-        obstacles.forEach(obstacle -> call.out().line("in the way: " + obstacle));
+        obstacles.forEach(obstacle -> call.out().line("blocker: " + obstacle));
         if (!obstacles.isEmpty()) throw CommandFailure.silent(Exits.ERROR);
         TreeSet<String> versions = new TreeSet<>();
         for (Asked each : members) {
@@ -59,7 +59,9 @@ final class CheckTakeover {
                 .line("this cluster can be taken over member by member: " + members.size()
                         + (members.size() == 1 ? " member" : " members") + " of etcd " + String.join(", ", versions));
         if (members.size() < 3) {
-            call.out().line("it does not serve while a member is replaced; three members or more do");
+            call.out()
+                    .line("it will be unavailable while a member is replaced; staying available takes at least "
+                            + "three members");
         }
     }
 
@@ -83,22 +85,22 @@ final class CheckTakeover {
             if (each.member().getName().isEmpty()) {
                 found.add(each.name() + " has never started: start it, or remove it");
             } else if (status == null) {
-                found.add(each.name() + " does not answer (" + each.failure()
-                        + "): all members must run while one is replaced");
+                found.add(each.name() + " is not responding (" + each.failure()
+                        + "): all members must be running while one is replaced");
             } else {
                 String version = version(status.getVersion());
                 if (!version.isEmpty()) found.add(each.name() + " " + version);
                 if (status.getIsLearner()) found.add(each.name() + " is a learner: promote it, or remove it");
                 if (status.getDowngradeInfo().getEnabled()) {
-                    found.add(each.name() + " takes part in a downgrade to "
-                            + status.getDowngradeInfo().getTargetVersion() + ": end or cancel it");
+                    found.add(each.name() + " is part of a downgrade to "
+                            + status.getDowngradeInfo().getTargetVersion() + ": finish or cancel it");
                 }
             }
         }
         for (AlarmMember alarm : alarms) {
             if (alarm.getAlarm() == AlarmType.NONE) continue;
-            found.add("the alarm " + alarm.getAlarm() + " of member " + Long.toHexString(alarm.getMemberID())
-                    + ": put its cause right and disarm it");
+            found.add("alarm " + alarm.getAlarm() + " is active on member " + Long.toHexString(alarm.getMemberID())
+                    + ": fix the cause and disarm it");
         }
         return found;
     }
@@ -109,20 +111,18 @@ final class CheckTakeover {
         int minor;
         int patch;
         try {
-            if (parts.length < 3 || !parts[0].equals("3")) {
-                return "runs version " + version + ", which is not known here";
-            }
+            if (parts.length < 3 || !parts[0].equals("3")) return "runs unrecognized version " + version;
             minor = Integer.parseInt(parts[1]);
             patch = Integer.parseInt(parts[2]);
         } catch (NumberFormatException _) {
-            return "runs version " + version + ", which is not known here";
+            return "runs unrecognized version " + version;
         }
-        if (minor < 5) return "runs " + version + ": bring the cluster to 3.5 first";
+        if (minor < 5) return "runs " + version + ": upgrade the cluster to 3.5 first";
         int least = PatchReleases.firstAlike(minor);
         if (least < 0) return "runs " + version + ", which is newer than " + Release.ETCD;
         return patch >= least
                 ? ""
-                : "runs " + version + ": bring it to 3." + minor + "." + least
-                        + " first, since older patches carry out some requests in another way";
+                : "runs " + version + ": upgrade it to 3." + minor + "." + least
+                        + " first, since older patch releases apply some requests differently";
     }
 }

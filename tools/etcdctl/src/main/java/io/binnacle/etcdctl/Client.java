@@ -216,7 +216,7 @@ final class Client implements AutoCloseable {
 
     private static Status ended(Call call) {
         Status status = call.status();
-        if (status == null) throw new IllegalStateException("a call without another message has ended");
+        if (status == null) throw new IllegalStateException("the call ended without a status");
         return status;
     }
 

@@ -45,7 +45,7 @@ final class Holding {
         try {
             programs.await();
         } catch (InterruptedException e) {
-            throw new IllegalStateException("nobody interrupts the end of the process", e);
+            throw new IllegalStateException("interrupted during shutdown", e);
         }
     }
 
@@ -58,7 +58,7 @@ final class Holding {
         try {
             CompletableFuture.anyOf(signal, session.expired()).get();
         } catch (ExecutionException e) {
-            throw new IllegalStateException("neither future fails", e);
+            throw new IllegalStateException("a future failed unexpectedly", e);
         }
         return signal.isDone();
     }

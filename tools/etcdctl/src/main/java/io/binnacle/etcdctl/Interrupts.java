@@ -27,7 +27,7 @@ final class Interrupts {
             } catch (TimeoutException e) {
                 return; // keep the signal's exit code
             } catch (InterruptedException | ExecutionException e) {
-                throw new IllegalStateException("while the command ends", e);
+                throw new IllegalStateException("failed to wait for the command to exit", e);
             }
         }));
     }
@@ -50,7 +50,7 @@ final class Interrupts {
                         handler.getField("SIG_DFL").get(null));
             }
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("a JVM without signals", e);
+            throw new IllegalStateException("this JVM does not support signal handlers", e);
         }
     }
 

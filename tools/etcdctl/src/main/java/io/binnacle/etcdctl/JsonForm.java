@@ -104,7 +104,7 @@ final class JsonForm {
                         field.getType() == FieldDescriptor.Type.UINT32
                                 ? Integer.toUnsignedString(number)
                                 : number.toString());
-            default -> throw new IllegalStateException("a field of type " + field.getType());
+            default -> throw new IllegalStateException("unsupported field type " + field.getType());
         }
     }
 

@@ -249,8 +249,8 @@ final class MirrorCommand {
     /** Reports which key the destination rejected as too large. */
     private RpcFailure named(ByteString key, int bytes, RpcFailure e) {
         if (tooLarge(e)) {
-            err.line("the destination does not take the " + bytes + " bytes of " + GoQuote.quote(key.toByteArray())
-                    + ": raise its --max-request-bytes, and that of this command");
+            err.line("the destination rejected the " + bytes + " bytes of " + GoQuote.quote(key.toByteArray())
+                    + ": raise --max-request-bytes on both the destination and this command");
         }
         return e;
     }

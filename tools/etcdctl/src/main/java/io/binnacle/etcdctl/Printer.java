@@ -101,7 +101,7 @@ final class Printer {
                 }
             });
         } catch (IOException e) {
-            throw new UncheckedIOException("this stream throws none", e);
+            throw new UncheckedIOException("unexpected I/O error", e);
         }
     }
 

@@ -61,20 +61,21 @@ final class RpcFailure extends Exception {
     String hint() {
         if (!description.startsWith("latest balancer error")) return "";
         if (description.contains("tls: certificate required")) {
-            return "the member wants a certificate of its clients: name one with --cert and --key";
+            return "the member requires a client certificate: specify one with --cert and --key";
         }
         if (description.contains("use SANs instead") || description.contains("any IP SANs")) {
-            return "the member's certificate must name the host in --endpoints as a subject alternative name: make it"
-                    + " with subjectAltName=DNS:… or IP:…";
+            return "the member's certificate must list the host in --endpoints as a subject alternative "
+                    + "name: reissue it with subjectAltName=DNS:… or IP:…";
         }
         if (description.contains("handshake failed")) {
             return "check --cacert, --cert and --key, and that the certificate is for the host in --endpoints";
         }
         if (description.contains("no such host")) return "check the host names in --endpoints";
         if (description.contains("server preface")) {
-            return "something else listens there: check the ports in --endpoints, and whether they want https://";
+            return "something else is listening there: check the ports in --endpoints, and whether they "
+                    + "require https://";
         }
-        return "check that a member listens there, or name another with --endpoints";
+        return "check that a member is listening there, or specify another with --endpoints";
     }
 
     /** Converts this to a command failure with the given exit code. */

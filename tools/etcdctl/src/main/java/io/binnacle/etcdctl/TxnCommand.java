@@ -80,7 +80,7 @@ final class TxnCommand {
             call.out().print(program.help(command)).flush();
             call.err()
                     .line("fatal error: all goroutines are asleep - deadlock!")
-                    .line("an operation of a transaction has no help");
+                    .line("help is not available inside a transaction");
             throw CommandFailure.silent(CRASH_EXIT);
         }
         return switch (command.name()) {

@@ -70,7 +70,7 @@ final class Watcher implements AutoCloseable {
     private synchronized Client.Stream<WatchRequest, WatchResponse> stream() throws RpcFailure, InterruptedException {
         open();
         Client.Stream<WatchRequest, WatchResponse> now = stream;
-        if (now == null) throw new IllegalStateException("open gives a stream");
+        if (now == null) throw new IllegalStateException("the watch stream is not open");
         return now;
     }
 

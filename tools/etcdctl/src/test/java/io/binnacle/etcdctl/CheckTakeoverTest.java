@@ -37,8 +37,8 @@ class CheckTakeoverTest {
                 "3.6.0|to 3.6.14 first",
                 "3.7.0|to 3.7.1 first",
                 "3.8.0|newer than",
-                "4.0.0|not known",
-                "x|not known"
+                "4.0.0|unrecognized version",
+                "x|unrecognized version"
             })
     void othersAreBroughtToAnotherFirst(String version, String told) {
         assertThat(obstacles(StatusResponse.newBuilder().setVersion(version)))
@@ -61,8 +61,8 @@ class CheckTakeoverTest {
                 .satisfiesExactly(
                         first -> assertThat(first).startsWith("member 2b has never started"),
                         second -> assertThat(second)
-                                .startsWith("infra1 does not answer (http://127.0.0.1:1: connection refused)"),
-                        third -> assertThat(third).startsWith("the alarm NOSPACE of member 1a"));
+                                .startsWith("infra1 is not responding (http://127.0.0.1:1: connection refused)"),
+                        third -> assertThat(third).startsWith("alarm NOSPACE is active on member 1a"));
         assertThat(obstacles(StatusResponse.newBuilder()
                         .setVersion("3.7.3")
                         .setIsLearner(true)

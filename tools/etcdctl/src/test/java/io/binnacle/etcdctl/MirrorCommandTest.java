@@ -171,7 +171,7 @@ class MirrorCommandTest {
 
         assertThat(mirrored).isEmpty();
         assertThat(said.toString(StandardCharsets.UTF_8))
-                .contains("bytes of \"ka\": raise its --max-request-bytes")
+                .contains("bytes of \"ka\": raise --max-request-bytes")
                 .endsWith("Error: etcdserver: request is too large\n");
     }
 }

@@ -51,7 +51,7 @@ final class Beside implements AutoCloseable {
             begun.get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while a copy was made");
+            throw new InterruptedIOException("interrupted while copying");
         } catch (ExecutionException e) {
             if (e.getCause() instanceof IOException failed) throw failed;
             throw new IllegalStateException(e.getCause());

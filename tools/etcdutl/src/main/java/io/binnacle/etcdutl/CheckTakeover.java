@@ -40,12 +40,12 @@ final class CheckTakeover {
                         "the database has no term, so etcd 3.4 or older wrote it last: start the member once with etcd"
                                 + " 3.5");
             } else if (version.compareTo(StorageVersion.NEWEST) > 0) {
-                found.add("the database is of version " + version.shown() + ", newer than "
+                found.add("the database has version " + version.shown() + ", newer than "
                         + StorageVersion.NEWEST.shown());
             }
             BoltBucket alarms = snapshot.bucket(Bucket.ALARM.bucketName());
             if (alarms != null && alarms.cursor().first()) {
-                found.add("an alarm is raised: put its cause right and disarm it while the member still runs");
+                found.add("an alarm is active: fix the cause and disarm it while the member is running");
             }
         } catch (BoltException damaged) {
             found.add("the database cannot be read: " + damaged.getMessage());
@@ -53,7 +53,7 @@ final class CheckTakeover {
         String walDir = call.flags().string("wal-dir");
         Path wal = call.console().file(walDir.isEmpty() ? dir + "/member/wal" : walDir);
         checkLog(wal, applied, name, found);
-        found.forEach(obstacle -> call.out().line("in the way: " + obstacle));
+        found.forEach(obstacle -> call.out().line("blocker: " + obstacle));
         if (!found.isEmpty() || version == null) throw CommandFailure.silent(1);
         call.out()
                 .line("this directory can be taken over: storage version " + version.shown() + ", applied up to index "
@@ -68,9 +68,9 @@ final class CheckTakeover {
                     .lastIndex();
             if (last >= applied) return;
             found.add("the log ends at index " + last + " and the database at " + applied
-                    + ": start the member once with the etcd that wrote them, beside the others; if this is a copy of"
-                    + " a running member, found a new cluster with etcdutl snapshot restore --skip-hash-check"
-                    + " --data-dir NEW_DIRECTORY " + db);
+                    + ": start the member once in its cluster with the etcd that wrote them; if this is a "
+                    + "copy of a running member, create a new cluster with etcdutl snapshot restore "
+                    + "--skip-hash-check --data-dir NEW_DIRECTORY " + db);
         } catch (IOException unreadable) {
             found.add("the log cannot be read: " + unreadable.getMessage());
         }

@@ -64,7 +64,7 @@ final class Database {
         call.err()
                 .line("panic: failed to open database")
                 .line("")
-                .line(name + " is held by a running member: stop it first");
+                .line(name + " is locked by a running member: stop it first");
         return CommandFailure.silent(CRASH_EXIT);
     }
 

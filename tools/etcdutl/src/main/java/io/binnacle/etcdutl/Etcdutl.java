@@ -58,7 +58,7 @@ public final class Etcdutl {
                                         FlagType.STRING,
                                         "progress",
                                         "auto",
-                                        "draw progress on standard error (auto, always, never)")
+                                        "show progress on standard error (auto, always, never)")
                                 .hide())
                 .children(
                         new Command("defrag", "Defragments the storage of the etcd")
@@ -90,11 +90,11 @@ public final class Etcdutl {
     private static Command takeover() {
         return new Command("check", "Checks the directory of a stopped member")
                 .hide()
-                .children(new Command("takeover", "Checks whether Binnacle can go on with a member's directory")
+                .children(new Command("takeover", "Checks whether Binnacle can take over a member's directory")
                         .flags(
                                 Flag.of(FlagType.STRING, "data-dir", "", "Path to the etcd data dir")
                                         .offeringDirectories(),
-                                Flag.of(FlagType.STRING, "wal-dir", "", "Path to the WAL directory, if it is another")
+                                Flag.of(FlagType.STRING, "wal-dir", "", "Path to the WAL directory, if not the default")
                                         .offeringDirectories())
                         .requires("data-dir")
                         .runs(CheckTakeover::run));

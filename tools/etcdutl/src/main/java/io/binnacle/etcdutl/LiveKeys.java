@@ -29,7 +29,7 @@ final class LiveKeys {
         try {
             digest = MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
+            throw new IllegalStateException("this JDK has no SHA-256", e);
         }
     }
 
@@ -39,7 +39,7 @@ final class LiveKeys {
         try {
             digest.digest(sum, 0, SUM_BYTES);
         } catch (DigestException e) {
-            throw new IllegalStateException("there is room for it", e);
+            throw new IllegalStateException("digest buffer too small", e);
         }
         long first = numbers.getLong(0) | 1; // never looks like an empty slot
         long second = numbers.getLong(8) & ~1L;

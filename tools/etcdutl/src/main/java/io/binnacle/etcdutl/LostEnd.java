@@ -73,7 +73,7 @@ final class LostEnd extends ForwardingDisk {
         @Override
         public MemorySegment read(long offset, long length) throws IOException {
             if (offset < 0 || length < 0 || offset > committed - length) {
-                throw new IOException(length + " bytes at " + offset + " reach past " + committed);
+                throw new IOException(length + " bytes at " + offset + " extend past " + committed);
             }
             if (offset + length <= bytes) return pages.read(offset, length);
             missed = true;

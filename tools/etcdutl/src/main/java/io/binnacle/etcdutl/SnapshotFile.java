@@ -74,7 +74,7 @@ final class SnapshotFile implements AutoCloseable {
             for (long at = 0; at < content; ) {
                 piece.clear().limit((int) Math.min(COPY_BYTES, content - at));
                 int read = file.read(piece, at);
-                if (read < 0) throw new IOException(name + " became shorter while it was read");
+                if (read < 0) throw new IOException(name + " shrank while being read");
                 piece.flip();
                 if (compared) {
                     ByteBuffer bytes = piece.duplicate();
@@ -116,7 +116,7 @@ final class SnapshotFile implements AutoCloseable {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
+            throw new IllegalStateException("this JDK has no SHA-256", e);
         }
     }
 

@@ -98,8 +98,7 @@ final class SnapshotStatus {
 
     private static CommandFailure fault(Invocation call, long bytes, long whole) {
         call.err()
-                .line("unexpected fault: the file ends at byte " + bytes + " of " + whole
-                        + ": it was not copied to its end");
+                .line("unexpected fault: the file ends at byte " + bytes + " of " + whole + ": the copy is incomplete");
         return CommandFailure.silent(2);
     }
 

@@ -24,7 +24,7 @@ final class RecentBatches {
     /** Adds the batch of the next revision. */
     void add(RecentBatch batch) {
         if (count == 0) oldest = batch.revision;
-        Check.that(batch.revision == oldest + count, "recent batches with a gap");
+        Check.that(batch.revision == oldest + count, "gap in the recent batches");
         if (count == ring.length) dropOldest();
         ring[place(batch.revision)] = batch;
         count++;

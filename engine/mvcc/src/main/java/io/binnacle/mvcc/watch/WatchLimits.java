@@ -37,10 +37,10 @@ public record WatchLimits(
 
     /** Checks the bounds. */
     public WatchLimits {
-        Check.that(queueBatches > 1 && recentBatches > 0 && roundWatchers > 0, "a limit without room");
+        Check.that(queueBatches > 1 && recentBatches > 0 && roundWatchers > 0, "watch limits are too small");
         Check.that(
                 roundRecords > 0 && responseRevisions > 0 && fragmentBytes > 0 && turnSteps > 0,
-                "a limit without room");
+                "watch limits are too small");
     }
 
     /**

@@ -130,22 +130,22 @@ final class ChangeCodec {
         boolean next() {
             if (position == data.length()) return false;
             long tag = varint();
-            if (tag >>> 3 == 0 || tag >>> 32 != 0) throw new MalformedChange("field tag " + tag);
+            if (tag >>> 3 == 0 || tag >>> 32 != 0) throw new MalformedChange("invalid field tag " + tag);
             field = (int) (tag >>> 3);
             wireType = (int) (tag & 7);
             return true;
         }
 
         long number() {
-            if (wireType != VARINT) throw new MalformedChange("field " + field + " is no number");
+            if (wireType != VARINT) throw new MalformedChange("field " + field + " is not a varint");
             return varint();
         }
 
         Bytes bytes() {
-            if (wireType != BYTES) throw new MalformedChange("field " + field + " is no bytes");
+            if (wireType != BYTES) throw new MalformedChange("field " + field + " is not length-delimited");
             long length = varint();
             if (length < 0 || length > data.length() - position) {
-                throw new MalformedChange("field " + field + " is cut off");
+                throw new MalformedChange("field " + field + " is truncated");
             }
             int start = position;
             position += (int) length;
@@ -163,14 +163,14 @@ final class ChangeCodec {
         }
 
         private void advance(int bytes) {
-            if (bytes > data.length() - position) throw new MalformedChange("field " + field + " is cut off");
+            if (bytes > data.length() - position) throw new MalformedChange("field " + field + " is truncated");
             position += bytes;
         }
 
         private long varint() {
             long value = 0;
             for (int shift = 0; shift < 70; shift += 7) {
-                if (position == data.length()) throw new MalformedChange("a varint is cut off");
+                if (position == data.length()) throw new MalformedChange("truncated varint");
                 byte next = data.at(position++);
                 value |= (next & 0x7FL) << shift;
                 if (next >= 0) return value;

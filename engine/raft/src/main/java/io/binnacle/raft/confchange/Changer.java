@@ -208,17 +208,17 @@ public final class Changer {
         }
         for (int at = 0; at < configuration.learners().size(); at++) {
             long id = configuration.learners().at(at);
-            Check.that(!voters.contains(id), "a learner has a vote");
+            Check.that(!voters.contains(id), "a learner is also a voter");
             Check.that(progress.of(id).isLearner(), "a learner is tracked as a voter");
         }
         for (int at = 0; at < configuration.learnersNext().size(); at++) {
             long id = configuration.learnersNext().at(at);
-            Check.that(configuration.outgoing().contains(id), "a learner to be does not vote in the outgoing half");
-            Check.that(!progress.of(id).isLearner(), "a learner to be is tracked as one");
+            Check.that(configuration.outgoing().contains(id), "a pending learner is not an outgoing voter");
+            Check.that(!progress.of(id).isLearner(), "a pending learner is already tracked as a learner");
         }
         if (!configuration.voters().isJoint()) {
-            Check.that(configuration.learnersNext().isEmpty(), "learners to be without a joint membership");
-            Check.that(!configuration.autoLeave(), "auto-leave without a joint membership");
+            Check.that(configuration.learnersNext().isEmpty(), "pending learners outside a joint configuration");
+            Check.that(!configuration.autoLeave(), "auto-leave outside a joint configuration");
         }
     }
 }

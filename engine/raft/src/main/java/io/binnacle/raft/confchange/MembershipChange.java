@@ -32,7 +32,7 @@ public sealed interface MembershipChange permits ConfChange, ConfChangeV2 {
         return switch (type) {
             case CONF_CHANGE -> ChangeCodec.decodeV1(encoded);
             case CONF_CHANGE_V2 -> ChangeCodec.decodeV2(encoded);
-            case NORMAL -> throw new IllegalArgumentException("no membership entry");
+            case NORMAL -> throw new IllegalArgumentException("not a membership change entry");
         };
     }
 }

@@ -119,7 +119,7 @@ final class Elections {
     /** Two simultaneous pre-candidates could both win the pre-vote, so the one with the lower ID backs off. */
     private void yieldTo(Message m) {
         if (core.role() != Role.PRE_CANDIDATE || Long.compareUnsigned(core.id, m.from()) > 0) return;
-        core.info(Core.hex(core.id) + " gives up its own pre-vote for that of " + Core.hex(m.from()));
+        core.info(Core.hex(core.id) + " abandons its pre-vote in favor of " + Core.hex(m.from()));
         core.becomeFollower(core.term(), NodeId.NONE);
     }
 

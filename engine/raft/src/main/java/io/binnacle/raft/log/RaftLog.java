@@ -124,7 +124,7 @@ public final class RaftLog {
 
     /** Appends one entry without allocating a slice. */
     public void append(Entry entry) {
-        Check.that(entry.index() == lastIndex() + 1, "entry is not the next one");
+        Check.that(entry.index() == lastIndex() + 1, "entry does not follow the last index");
         unstable.append(entry);
     }
 

@@ -42,7 +42,7 @@ public final class ProgressMap {
 
     /** The progress of a member that must exist. */
     public Progress of(long id) {
-        return Objects.requireNonNull(get(id), "no member of that id");
+        return Objects.requireNonNull(get(id), "unknown member id");
     }
 
     /** Returns a map with this member added. */

@@ -73,7 +73,7 @@ public final class ProtoReader {
         if (at < end && array[at] >= 0) return array[at++];
         long value = 0;
         for (int shift = 0; shift < 64; shift += 7) {
-            if (at == end) throw new ProtoFormatException("varint ends early");
+            if (at == end) throw new ProtoFormatException("truncated varint");
             byte next = array[at++];
             value |= (long) (next & 0x7F) << shift;
             if (next >= 0) {
@@ -149,7 +149,7 @@ public final class ProtoReader {
         int depth = 0;
         open[0] = field;
         while (depth >= 0) {
-            if (at == end) throw new ProtoFormatException("group ends early");
+            if (at == end) throw new ProtoFormatException("truncated group");
             long tag = varint();
             long number = tag >>> 3;
             if (number == 0 || number > Integer.MAX_VALUE) {
@@ -161,7 +161,7 @@ public final class ProtoReader {
                 if (depth == open.length) open = Arrays.copyOf(open, 2 * depth);
                 open[depth] = (int) number;
             } else if (type == Wire.GROUP_END) {
-                if (open[depth--] != (int) number) throw new ProtoFormatException("group ends with another's number");
+                if (open[depth--] != (int) number) throw new ProtoFormatException("mismatched end-group tag");
             } else {
                 skip(type);
             }

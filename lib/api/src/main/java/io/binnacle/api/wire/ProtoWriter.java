@@ -229,7 +229,7 @@ public final class ProtoWriter {
 
     private void grow(int bytes) {
         long wanted = Math.max((long) length + bytes, 2L * array.length);
-        Check.that((long) length + bytes <= Integer.MAX_VALUE - 8, "an encoded message of more than 2 GiB");
+        Check.that((long) length + bytes <= Integer.MAX_VALUE - 8, "encoded message exceeds 2 GiB");
         array = Arrays.copyOf(array, (int) Math.min(wanted, Integer.MAX_VALUE - 8));
     }
 }

@@ -143,7 +143,7 @@ public final class StrictWalk {
         private Verdict verdict() {
             if (oddity == null) return OK;
             if (deepest < REENCODE_NESTING_MAX) return new Reencode(oddity);
-            return new Malformed(oddity + ", nested too deeply to be encoded anew");
+            return new Malformed(oddity + ", nested too deeply to re-encode");
         }
 
         private void take(int tag) {
@@ -203,7 +203,7 @@ public final class StrictWalk {
                 // reports malformed input, unlike String's constructor
                 StandardCharsets.UTF_8.newDecoder().decode(bytes);
             } catch (CharacterCodingException notUtf8) {
-                throw new ProtoFormatException("a string that is not UTF-8");
+                throw new ProtoFormatException("string is not valid UTF-8");
             }
         }
     }

@@ -55,7 +55,7 @@ public final class FlagValues {
 
     private Flag known(String name) {
         Flag flag = flags.get(name);
-        if (flag == null) throw new IllegalArgumentException("no flag --" + name);
+        if (flag == null) throw new IllegalArgumentException("undefined flag --" + name);
         return flag;
     }
 
@@ -101,7 +101,7 @@ public final class FlagValues {
 
     private Object value(String name) {
         Object value = values.get(known(name).name());
-        if (value == null) throw new IllegalArgumentException("no value of --" + name);
+        if (value == null) throw new IllegalArgumentException("no value for --" + name);
         return value;
     }
 }

@@ -143,7 +143,7 @@ public final class HostNames {
             }
             return "";
         } catch (InvalidNameException notRfc2253) {
-            throw new IllegalStateException("a name of the JDK's own making", notRfc2253);
+            throw new IllegalStateException("cannot parse a subject name formatted by the JDK", notRfc2253);
         }
     }
 }

@@ -133,7 +133,7 @@ public final class PemFile {
                 // Try the next algorithm.
             }
         }
-        throw new InvalidKeyException("a private key that is neither RSA nor of a known curve");
+        throw new InvalidKeyException("private key is neither RSA nor on a supported curve");
     }
 
     private static PublicKey x509(byte[] der) throws InvalidKeyException {
@@ -144,7 +144,7 @@ public final class PemFile {
                 // Try the next algorithm.
             }
         }
-        throw new InvalidKeyException("a public key that is neither RSA nor of a known curve");
+        throw new InvalidKeyException("public key is neither RSA nor on a supported curve");
     }
 
     private static byte[] wrapped(byte[] algorithm, byte[] key) {
@@ -158,6 +158,6 @@ public final class PemFile {
                 if (Arrays.equals(sec1, at, at + curve.length, curve, 0, curve.length)) return curve;
             }
         }
-        throw new InvalidKeyException("a key of an unknown curve");
+        throw new InvalidKeyException("key uses an unknown curve");
     }
 }

@@ -57,7 +57,7 @@ public record MemberUrl(String text, String scheme, String host, String port, St
         try {
             return of(text);
         } catch (Invalid impossible) {
-            throw new IllegalStateException("a URL that was right before", impossible);
+            throw new IllegalStateException("cannot re-parse a validated URL", impossible);
         }
     }
 

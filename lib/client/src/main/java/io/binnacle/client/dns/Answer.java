@@ -75,7 +75,7 @@ record Answer(int code, boolean lame, List<SrvRecord> records) {
             int known = AUTHORITATIVE | RECURSION_AVAILABLE;
             return new Answer(flags & CODE, (flags & known) == 0 && answers == 0 && others == 0, records);
         } catch (BufferUnderflowException | IllegalArgumentException cut) {
-            throw new Garbled("it ends too early: " + cut);
+            throw new Garbled("truncated response: " + cut);
         }
     }
 
@@ -88,7 +88,7 @@ record Answer(int code, boolean lame, List<SrvRecord> records) {
         int end = in.position() + length;
         if (type == Question.SRV) {
             records.add(new SrvRecord(unsigned(in), unsigned(in), unsigned(in), name(in)));
-            if (in.position() != end) throw new Garbled("a record's length is not that of its fields");
+            if (in.position() != end) throw new Garbled("record length does not match its fields");
         }
         in.position(end);
     }
@@ -105,12 +105,12 @@ record Answer(int code, boolean lame, List<SrvRecord> records) {
         for (int length = at.get() & 0xff; length != 0; length = at.get() & 0xff) {
             if ((length & POINTER) == POINTER) { // compression pointer
                 int place = (length & ~POINTER) << 8 | (at.get() & 0xff);
-                if (++pointers > POINTERS_MAX) throw new Garbled("a name goes in circles");
+                if (++pointers > POINTERS_MAX) throw new Garbled("compression pointer loop in a name");
                 at = in.duplicate().position(place);
                 continue;
             }
             if ((length & POINTER) != 0 || name.length() + length + 2 > NAME_BYTES_MAX) {
-                throw new Garbled("a label of no known kind, or a name that is too long");
+                throw new Garbled("unknown label type or name too long");
             }
             byte[] label = new byte[length];
             at.get(label);

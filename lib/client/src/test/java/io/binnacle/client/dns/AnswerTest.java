@@ -50,7 +50,9 @@ class AnswerTest {
         message[name] = (byte) 0xc0;
         message[name + 1] = (byte) name;
 
-        assertThatThrownBy(() -> Answer.of(message)).isInstanceOf(Garbled.class).hasMessage("a name goes in circles");
+        assertThatThrownBy(() -> Answer.of(message))
+                .isInstanceOf(Garbled.class)
+                .hasMessage("compression pointer loop in a name");
     }
 
     @Test

@@ -170,7 +170,7 @@ final class SimFile implements DiskFile {
                 if (pagesClosed) throw new IOException("read " + path + ": pages are closed");
                 if (offset < 0 || length < 0 || offset > committed - length) {
                     throw new IOException("read " + path + ": " + length + " bytes at " + offset
-                            + " reach past the committed length " + committed);
+                            + " extend past the committed length " + committed);
                 }
                 disk.meet(DiskOperation.Kind.PAGE_READ, path, offset, length);
                 if (content.length() < offset + length) {
@@ -192,8 +192,8 @@ final class SimFile implements DiskFile {
         public void committedLength(long length) throws IOException {
             synchronized (disk) {
                 if (length < 0 || length > content.length()) {
-                    throw new IOException(
-                            "commit " + path + ": length " + length + " of a file of " + content.length() + " bytes");
+                    throw new IOException("commit " + path + ": invalid length " + length + " for a file of "
+                            + content.length() + " bytes");
                 }
                 committed = length;
             }

@@ -14,7 +14,7 @@ public final class SimTime {
 
     /** Advances time. Used by the scheduler and for disk delays. */
     public void advance(long byNanos) {
-        if (byNanos < 0) throw new IllegalArgumentException("time goes back by " + byNanos);
+        if (byNanos < 0) throw new IllegalArgumentException("time cannot move backwards: " + byNanos);
         nanos += byNanos;
     }
 }

@@ -38,7 +38,7 @@ final class CallOutput {
 
     /** Sends a whole message. */
     void send(Bytes message) {
-        Check.that(body == null, "a message behind one that is still being pulled");
+        Check.that(body == null, "message sent while the previous one is still being pulled");
         Bytes payload = gzip ? Gzip.compress(message) : message;
         int length = payload.length();
         boolean small = length <= COPY_BYTES_MAX;
@@ -51,7 +51,7 @@ final class CallOutput {
 
     /** Takes ownership of a message of known length, to be pulled in chunks. Call {@link #begin} next. */
     void take(long length, MessageBody source) {
-        Check.that(body == null, "a message behind one that is still being pulled");
+        Check.that(body == null, "message sent while the previous one is still being pulled");
         body = source;
         bodyLeft = length;
     }
@@ -87,7 +87,7 @@ final class CallOutput {
                 return;
             }
             if (piece.isEmpty() || piece.length() > bytesMax) {
-                call.fail(new Status(Code.INTERNAL, "message body of another length than promised"));
+                call.fail(new Status(Code.INTERNAL, "message body does not match its declared length"));
                 return;
             }
             bodyLeft -= piece.length();

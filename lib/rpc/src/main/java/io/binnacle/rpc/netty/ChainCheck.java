@@ -154,7 +154,7 @@ final class ChainCheck {
     /** Builds the path from the leaf certificate to one of the given CAs, including both. */
     private List<X509Certificate> chain(List<X509Certificate> shown, Instant now, Set<TrustAnchor> to)
             throws GeneralSecurityException {
-        if (to.isEmpty()) throw new CertPathBuilderException("no authority");
+        if (to.isEmpty()) throw new CertPathBuilderException("no trusted CA");
         X509CertSelector target = new X509CertSelector();
         target.setCertificate(shown.getFirst());
         PKIXBuilderParameters parameters = new PKIXBuilderParameters(to, target);

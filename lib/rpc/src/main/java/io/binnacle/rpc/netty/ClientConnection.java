@@ -51,7 +51,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Net
 
     /** Starts serving the given call. */
     void serve(NettyClientCall next) {
-        Check.that(call == null, "the connection serves another call");
+        Check.that(call == null, "the connection is in use by another call");
         if (idleTimer != null) idleTimer.cancel();
         idleTimer = null;
         call = next;

@@ -27,7 +27,7 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
     static final Status DEADLINE = new Status(Code.DEADLINE_EXCEEDED, "context deadline exceeded");
     static final Status CANCELLED = new Status(Code.CANCELLED, "context canceled");
     private static final long MESSAGE_BYTES_MAX = Integer.MAX_VALUE; // as in etcd; no client accepts more
-    private static final Status BROKEN = new Status(Code.INTERNAL, "internal error; the server's log says more");
+    private static final Status BROKEN = new Status(Code.INTERNAL, "internal error; see the server log for details");
 
     private final GrpcConnection connection;
     private final Http2Stream stream;

@@ -231,7 +231,7 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
 
     @Override
     public void read(HttpBody receiver) {
-        Check.that(body == null, "the body is read already");
+        Check.that(body == null, "the body is already being read");
         body = receiver;
         if (!bodyEnded) connection.widen(stream, WINDOW_BYTES);
         loop.execute(this::deliver);
@@ -263,7 +263,7 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
     }
 
     private Http2Headers head(int status, Metadata own) {
-        Check.that(!started, "the answer has been started");
+        Check.that(!started, "the response has already started");
         Metadata fields = always.and(own);
         Http2Headers head = new DefaultHttp2Headers(false).status(Integer.toString(status));
         for (int at = 0; at < fields.size(); at++) {
@@ -292,7 +292,7 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
     @Override
     public void write(Bytes bytes) {
         if (ended || left || bytes.isEmpty() || method.equals("HEAD")) return;
-        Check.that(started, "the answer has not been started");
+        Check.that(started, "the response has not started");
         int length = bytes.length();
         queuedBytes += length;
         connection.holds(length);
@@ -325,7 +325,7 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
     @Override
     public void end() {
         if (ended || left) return;
-        Check.that(started, "the answer has not been started");
+        Check.that(started, "the response has not started");
         connection.writeLast(stream, Unpooled.EMPTY_BUFFER);
         over();
     }

@@ -28,7 +28,7 @@ final class MethodTable {
             String path = method.path();
             Entry entry = new Entry(method, path, observer.method(method, loopIndex));
             Entry before = byPath.put(AsciiString.of(path), entry);
-            Check.that(before == null, "method offered twice");
+            Check.that(before == null, "method registered twice");
             services.add(method.service());
         }
     }

@@ -64,7 +64,7 @@ final class NettyClientCall implements HttpClientCall {
     @Override
     public void write(Bytes bytes) {
         if (ended || bytes.isEmpty()) return;
-        Check.that(!bodyComplete, "the body is complete");
+        Check.that(!bodyComplete, "write after the end of the body");
         ClientConnection its = connection;
         if (its == null) {
             early.add(bytes);
@@ -83,7 +83,7 @@ final class NettyClientCall implements HttpClientCall {
             sent.run();
             return;
         }
-        Check.that(!bodyComplete, "the body is complete");
+        Check.that(!bodyComplete, "write after the end of the body");
         its.context()
                 .write(new DefaultHttpContent(Unpooled.wrappedBuffer(bytes)))
                 .addListener((ChannelFutureListener) _ -> sent.run());

@@ -179,7 +179,7 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
 
     @Override
     public void read(HttpBody receiver) {
-        Check.that(body == null, "the body is read already");
+        Check.that(body == null, "the body is already being read");
         body = receiver;
         if (continueAwaited && !started && !ended && !left) {
             connection
@@ -244,7 +244,7 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
     @Override
     public void respond(int status, Metadata fields, Bytes content) {
         if (ended || left) return;
-        Check.that(!started, "the answer has been started");
+        Check.that(!started, "the response has already started");
         DefaultFullHttpResponse answer = new DefaultFullHttpResponse(
                 version(),
                 status(status),
@@ -260,7 +260,7 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
     @Override
     public void start(int status, Metadata fields) {
         if (ended || left) return;
-        Check.that(!started, "the answer has been started");
+        Check.that(!started, "the response has already started");
         started = true;
         DefaultHttpResponse answer = new DefaultHttpResponse(version(), status(status));
         if (fields.get("content-length") == null) {
@@ -314,7 +314,7 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
         if (upgraded) {
             connection.context().write(Unpooled.wrappedBuffer(bytes.array(), bytes.offset(), bytes.length()));
         } else {
-            Check.that(started, "the answer has not been started");
+            Check.that(started, "the response has not started");
             if (headRequest) return;
             connection
                     .context()
@@ -346,7 +346,7 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
         if (upgraded) {
             mustClose = true;
         } else {
-            Check.that(started, "the answer has not been started");
+            Check.that(started, "the response has not started");
             connection.context().write(LastHttpContent.EMPTY_LAST_CONTENT);
         }
         complete();
@@ -390,7 +390,7 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
     @Override
     public void upgrade(Metadata fields, HttpBody received) {
         if (ended || left) return;
-        Check.that(!started, "the answer has been started");
+        Check.that(!started, "the response has already started");
         started = true;
         upgraded = true;
         body = received;

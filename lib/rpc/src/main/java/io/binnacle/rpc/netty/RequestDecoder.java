@@ -67,18 +67,15 @@ final class RequestDecoder extends HttpRequestDecoder {
         if (length < 0) {
             timer.start();
             if (requestLineBytes == 0 && searched > LINE_BYTES_MAX) {
-                refuse(
-                        in,
-                        out,
-                        new TooLongHttpLineException("a request line of more than " + LINE_BYTES_MAX + " bytes"));
+                refuse(in, out, new TooLongHttpLineException("request line exceeds " + LINE_BYTES_MAX + " bytes"));
             } else if (searched - requestLineBytes > headerBytesMax) {
-                refuse(in, out, new TooLongHttpHeaderException("a header of more than " + headerBytesMax + " bytes"));
+                refuse(in, out, new TooLongHttpHeaderException("header exceeds " + headerBytesMax + " bytes"));
             }
             return;
         }
         timer.stop();
         if (!isRequestLine(in)) {
-            refuse(in, out, new IllegalArgumentException("no request line"));
+            refuse(in, out, new IllegalArgumentException("malformed request line"));
         } else if (bare) {
             super.decode(ctx, withCarriageReturns(in.readSlice(length)), out);
         } else {
@@ -161,7 +158,7 @@ final class RequestDecoder extends HttpRequestDecoder {
         super.decodeLast(ctx, in, out);
         if (!lost && !inBody && in.isReadable()) {
             lost = true;
-            refuse(in, out, new IllegalArgumentException("the head is not complete"));
+            refuse(in, out, new IllegalArgumentException("incomplete request head"));
         }
     }
 }

@@ -56,7 +56,9 @@ public record RpcConfig(
         Check.that(receiveBytesMax > 0, "receiveBytesMax must be positive");
         Check.that(maxConcurrentStreams >= 0 && maxConcurrentStreams <= STREAMS_UNLIMITED, "streams out of range");
         Check.that(headerBytesMax >= 8192, "headers need at least 8 KiB");
-        Check.that(queueBytesLow >= 0 && queueBytesLow < queueBytesHigh, "water marks out of order");
+        Check.that(
+                queueBytesLow >= 0 && queueBytesLow < queueBytesHigh,
+                "low watermark must be non-negative and below the high one");
         Check.that((keepAliveMinNanos | keepAliveIntervalNanos | keepAliveTimeoutNanos) >= 0, "negative keep-alive");
     }
 

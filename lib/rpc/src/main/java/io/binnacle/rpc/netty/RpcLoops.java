@@ -75,7 +75,7 @@ public final class RpcLoops implements AutoCloseable {
      *     then been terminated, arrives as a {@link io.binnacle.rpc.RequestFailure}. The loop always keeps running
      */
     public static RpcLoops start(int count, String threadName, Consumer<Throwable> failures) {
-        Check.that(count >= 1, "at least one loop");
+        Check.that(count >= 1, "at least one event loop is required");
         boolean epoll = Epoll.isAvailable();
         IoHandlerFactory io = epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
         MultiThreadIoEventLoopGroup group =
@@ -101,13 +101,13 @@ public final class RpcLoops implements AutoCloseable {
         for (NettyLoop loop : loops) {
             if (loop.eventLoop() == eventLoop) return loop;
         }
-        throw new Check.BrokenInvariant("a channel of another group");
+        throw new Check.BrokenInvariant("channel belongs to another event loop group");
     }
 
     /** The underlying loop behind a service's view of it. */
     NettyLoop of(Loop loop) {
         NettyLoop own = loops.get(loop.index());
-        Check.that(own == (loop instanceof CallLoop view ? view.whole() : loop), "a loop of another group");
+        Check.that(own == (loop instanceof CallLoop view ? view.whole() : loop), "loop belongs to another group");
         return own;
     }
 

@@ -115,6 +115,6 @@ final class ShownCertificates extends X509ExtendedTrustManager {
     }
 
     private static IllegalStateException noEngine() {
-        return new IllegalStateException("certificates are judged for engines only");
+        return new IllegalStateException("certificate verification requires an SSLEngine");
     }
 }

@@ -77,12 +77,12 @@ public record DamageCase(String name, String base, JsonNode edits, Outcome expec
      * corruption later.
      */
     private static final Map<String, String> OUR_WORDS = Map.of(
-            "wal-behind-db", "a part of the log is missing",
-            "segments-last-missing", "a part of the log is missing",
+            "wal-behind-db", "part of the log is missing",
+            "segments-last-missing", "part of the log is missing",
             "wal-removed", "but there is no log in",
             "wal-garbage-small-frame-after-end", "no record: field longer than its message: in file",
             "wal-unknown-record-type", "unexpected block type 9: in file",
-            "db-truncated-to-8192", "file ends at 8192, its meta counts 14 pages",
+            "db-truncated-to-8192", "file ends at 8192, but its meta page declares 14 pages",
             "db-key-root-page-zeroed", "page 9: self identifies as 0",
             "db-root-page-wrong-flags", "page 10: has unexpected type/flags: 8");
 

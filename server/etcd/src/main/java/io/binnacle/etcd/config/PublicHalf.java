@@ -36,7 +36,8 @@ final class PublicHalf {
                             .generatePublic(new ECPublicKeySpec(times(ec.getS(), ec.getParams()), ec.getParams()));
                 case EdECPrivateKey ed -> edwards(ed);
                 default ->
-                    throw new InvalidKeyException("no public key can be told from a key for " + key.getAlgorithm());
+                    throw new InvalidKeyException(
+                            "cannot derive a public key from a private key of type " + key.getAlgorithm());
             };
         } catch (InvalidKeyException known) {
             throw known;
@@ -47,7 +48,8 @@ final class PublicHalf {
 
     /** The JDK derives a key pair from the bytes of its random source, so supply the private key as those bytes. */
     private static PublicKey edwards(EdECPrivateKey key) throws GeneralSecurityException {
-        byte[] seed = key.getBytes().orElseThrow(() -> new InvalidKeyException("a private key that shows no bytes"));
+        byte[] seed =
+                key.getBytes().orElseThrow(() -> new InvalidKeyException("the private key does not expose its bytes"));
         KeyPairGenerator generator = KeyPairGenerator.getInstance("Ed25519");
         generator.initialize(NamedParameterSpec.ED25519, new SecureRandom() {
             private static final long serialVersionUID = 1L;

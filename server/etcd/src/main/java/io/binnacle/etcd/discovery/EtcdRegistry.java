@@ -147,11 +147,11 @@ public final class EtcdRegistry implements Registry {
 
     private static Unanswered unanswered(Call call) {
         Status status = call.status();
-        return new Unanswered(status == null ? "more than one answer" : status.description());
+        return new Unanswered(status == null ? "more than one response" : status.description());
     }
 
     private Unanswered malformed(InvalidProtocolBufferException why) {
-        return new Unanswered("the answer cannot be read: " + why.getMessage());
+        return new Unanswered("malformed response: " + why.getMessage());
     }
 
     private static Entry entry(KeyValue pair) {

@@ -55,7 +55,7 @@ final class OldFlags {
         Map<String, Definition> old = new HashMap<>();
         for (String name : RENAMED) {
             Definition now = flags.get(name);
-            if (now == null) throw new IllegalStateException("no flag of today: " + name);
+            if (now == null) throw new IllegalStateException("renamed flag is not defined: " + name);
             old.put(PREFIX + name, new Definition(PREFIX + name, now.type(), Support.RENAMED));
         }
         for (String name : GATES.keySet()) {
@@ -111,7 +111,7 @@ final class OldFlags {
         }
         if (!List.of("", "off").contains(values.getOrDefault("proxy", ""))) {
             throw new ConfigError("--proxy=" + values.get("proxy")
-                    + ": there is no proxy of API version 2; etcd grpc-proxy and etcd gateway are there");
+                    + ": the v2 proxy is not supported; use etcd grpc-proxy or etcd gateway");
         }
     }
 }

@@ -46,10 +46,10 @@ public final class Profiles {
     private static final List<Map.Entry<String, String>> INDEX = List.of(
             Map.entry("cmdline", "the command line"),
             Map.entry("goroutine", "the stacks of all platform threads"),
-            Map.entry("heap", "instances and bytes by class, those that are not reachable any more included"),
-            Map.entry("profile", "where processor time goes: a recording of Java Flight Recorder over ?seconds=30"),
-            Map.entry("threadcreate", "as goroutine"),
-            Map.entry("trace", "what happens: a recording of Java Flight Recorder over ?seconds=1"));
+            Map.entry("heap", "instances and bytes by class, including unreachable objects"),
+            Map.entry("profile", "CPU profile: a Java Flight Recorder recording (default ?seconds=30)"),
+            Map.entry("threadcreate", "same as goroutine"),
+            Map.entry("trace", "execution trace: a Java Flight Recorder recording (default ?seconds=1)"));
 
     private final List<String> commandLine;
     private final Offload offload;
@@ -127,7 +127,7 @@ public final class Profiles {
                             arguments,
                             new String[] {String[].class.getName()});
         } catch (JMException missing) {
-            return "this JVM does not tell: " + missing.getMessage() + "\n";
+            return "not available on this JVM: " + missing.getMessage() + "\n";
         }
     }
 
@@ -144,7 +144,7 @@ public final class Profiles {
 
     private void record(HttpExchange exchange, String name, String settings, long seconds) {
         if (!recording.compareAndSet(false, true)) {
-            PlainAnswers.text(exchange, 500, "Could not enable profiling: a recording is under way\n");
+            PlainAnswers.text(exchange, 500, "Could not enable profiling: a recording is already in progress\n");
             return;
         }
         offload.run(exchange.loop().elsewhere(() -> {

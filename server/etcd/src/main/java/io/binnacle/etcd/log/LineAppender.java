@@ -28,7 +28,7 @@ final class LineAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
 
     private byte[] missing(long lines) {
         LoggingEvent event = new LoggingEvent(
-                LineAppender.class.getName(), logger, Level.WARN, "lines of the log are missing here", null, null);
+                LineAppender.class.getName(), logger, Level.WARN, "log lines were dropped", null, null);
         event.setKeyValuePairs(List.of(new KeyValuePair("lines", lines)));
         return shape.encode(event);
     }

@@ -28,6 +28,6 @@ final class StandardStream implements LineOutput {
         to.write(line, 0, line.length);
         if (!to.checkError()) return;
         own = new PrintStream(new FileOutputStream(descriptor));
-        throw new IOException("a line that was not taken");
+        throw new IOException("failed to write a log line");
     }
 }

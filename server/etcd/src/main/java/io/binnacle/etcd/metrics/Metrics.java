@@ -62,12 +62,12 @@ public final class Metrics {
         series.read(
                 "binnacle_wal_syncs_total",
                 "counter",
-                "Syncs of the log that entries, terms or votes asked for.",
+                "Number of WAL syncs required by entries, terms or votes.",
                 member.agents()::logSyncs);
         series.read(
                 "binnacle_leases",
                 "gauge",
-                "Leases that exist.",
+                "Current number of leases.",
                 () -> member.leases().all().size());
         healthSuccess = series.counter("etcd_server_health_success", "The total number of successful health checks");
         healthFailures = series.counter("etcd_server_health_failures", "The total number of failed health checks");

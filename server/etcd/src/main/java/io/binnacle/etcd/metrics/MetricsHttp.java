@@ -55,7 +55,7 @@ public final class MetricsHttp implements HttpHandler {
         try (GZIPOutputStream gzip = new GZIPOutputStream(zipped)) {
             gzip.write(body);
         } catch (IOException impossible) {
-            throw new UncheckedIOException("writing to memory", impossible);
+            throw new UncheckedIOException("in-memory write failed", impossible);
         }
         return zipped.toByteArray();
     }

@@ -93,16 +93,16 @@ public final class ProcessSeries {
         series.read(
                 "go_sched_gomaxprocs_threads",
                 "gauge",
-                "The number of processors that threads can use.",
+                "The number of available processors.",
                 () -> Runtime.getRuntime().availableProcessors());
         series.read(
                 "go_gc_gomemlimit_bytes",
                 "gauge",
-                "The largest heap that is allowed.",
+                "The maximum heap size in bytes.",
                 () -> Runtime.getRuntime().maxMemory());
         series.family(out -> {
             String name = "go_gc_duration_seconds";
-            Series.head(out, name, "summary", "The time spent in collections and their number.");
+            Series.head(out, name, "summary", "Duration and count of garbage collections.");
             Series.line(out, name + "_sum", "", collectionSeconds(collectors));
             Series.line(out, name + "_count", "", (double) collectors.stream()
                     .mapToLong(one -> Math.max(0, one.getCollectionCount()))
@@ -190,17 +190,17 @@ public final class ProcessSeries {
         series.read(
                 "jvm_memory_heap_used_bytes",
                 "gauge",
-                "Used bytes of the heap.",
+                "Used heap memory in bytes.",
                 () -> memory.getHeapMemoryUsage().getUsed());
         series.read(
                 "jvm_memory_heap_committed_bytes",
                 "gauge",
-                "Committed bytes of the heap.",
+                "Committed heap memory in bytes.",
                 () -> memory.getHeapMemoryUsage().getCommitted());
         series.read(
                 "jvm_gc_collection_seconds_total",
                 "counter",
-                "Time spent in collections.",
+                "Time spent in garbage collection.",
                 () -> collectionSeconds(collectors));
     }
 

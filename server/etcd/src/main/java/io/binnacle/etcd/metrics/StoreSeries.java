@@ -133,7 +133,7 @@ final class StoreSeries {
         series.read(
                 "binnacle_backend_uncommitted_bytes",
                 "gauge",
-                "Bytes that wait to be written to the database file.",
+                "Bytes waiting to be written to the database file.",
                 () -> member.backend().uncommittedBytes());
     }
 

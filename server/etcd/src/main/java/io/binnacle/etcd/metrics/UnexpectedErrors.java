@@ -41,7 +41,7 @@ public final class UnexpectedErrors implements Consumer<Throwable>, Series.Famil
                 out,
                 NAME,
                 "counter",
-                "Errors that nobody expected. Each ended a request or a task of an event loop; the log tells of them.");
+                "Unexpected errors that aborted a request or an event loop task. See the log for details.");
         Series.line(out, NAME, "", (double) count.sum());
     }
 
@@ -59,7 +59,7 @@ public final class UnexpectedErrors implements Consumer<Throwable>, Series.Famil
         if (leftOut > 0) line = line.addKeyValue("left-out", leftOut);
         line.addKeyValue("error", cause.toString())
                 .setCause(cause)
-                .log(ofRequest ? "a request has ended by an unexpected error" : "unexpected error on an event loop");
+                .log(ofRequest ? "request failed with an unexpected error" : "unexpected error on an event loop");
     }
 
     private static String shortened(String path) {

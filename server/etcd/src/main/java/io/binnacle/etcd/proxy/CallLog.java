@@ -100,7 +100,7 @@ final class CallLog {
                     .addKeyValue("grpc.service", rpc.service())
                     .addKeyValue("grpc.method", rpc.method())
                     .addKeyValue("peer.address", remoteAddress())
-                    .log("returned a long response");
+                    .log("returned a large response");
             delegate.send(length, body);
         }
     }

@@ -79,7 +79,7 @@ final class ProxyProcess implements AutoCloseable {
 
     /** Halts on a broken invariant, since it is unsafe to continue. */
     private static void failed(Throwable failed) {
-        LOG.atError().addMarker(Logs.FATAL).setCause(failed).log("the proxy cannot go on: " + failed.getMessage());
+        LOG.atError().addMarker(Logs.FATAL).setCause(failed).log("the proxy cannot continue: " + failed.getMessage());
         Runtime.getRuntime().halt(1);
     }
 
@@ -177,7 +177,7 @@ final class ProxyProcess implements AutoCloseable {
     private static void greet(Upstream cluster) throws InterruptedException {
         if (!cluster.connect(CONNECT_NANOS_MAX)) return;
         for (int round = 0; round < GREETINGS_MAX && !GrpcProxy.trouble(cluster).isEmpty(); round++) {
-            LOG.debug("the cluster does not answer yet");
+            LOG.debug("the cluster is not responding yet");
         }
     }
 
@@ -197,7 +197,7 @@ final class ProxyProcess implements AutoCloseable {
             throw new StartError("listen tcp: address " + address + ": missing port in address");
         }
         if (!ADDRESS.matcher(address).matches()) {
-            throw new StartError("listen tcp: address " + address + ": no host and port");
+            throw new StartError("listen tcp: address " + address + ": expected host:port");
         }
         return (secure ? "https://" : "http://") + (colon == 0 ? "0.0.0.0" : "") + address;
     }

@@ -103,7 +103,7 @@ final class Collector implements SpanExporter {
                     .addKeyValue("error", status.toString())
                     .log("traces export failed; spans are dropped");
         }
-        if (!fails && told) LOG.atInfo().addKeyValue("address", address).log("traces export works again");
+        if (!fails && told) LOG.atInfo().addKeyValue("address", address).log("traces export recovered");
         told = fails;
         missing = fails;
         return fails ? CompletableResultCode.ofFailure() : CompletableResultCode.ofSuccess();

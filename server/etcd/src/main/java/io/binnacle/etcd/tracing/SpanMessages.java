@@ -124,7 +124,7 @@ final class SpanMessages {
             case String text -> out.bytesField(1, Bytes.utf8(text));
             case Boolean flag -> out.varintField(2, flag ? 1 : 0);
             case Long number -> out.varintField(3, number);
-            default -> throw new Check.BrokenInvariant("an attribute of type " + type);
+            default -> throw new Check.BrokenInvariant("unsupported attribute type " + type);
         }
         out.end(any);
         out.end(pair);

@@ -131,7 +131,7 @@ class LogsTest {
                     .satisfiesExactly(
                             missing -> assertThat(missing)
                                     .startsWith("{\"level\":\"warn\"")
-                                    .endsWith("\"msg\":\"lines of the log are missing here\",\"lines\":3}"),
+                                    .endsWith("\"msg\":\"log lines were dropped\",\"lines\":3}"),
                             next -> assertThat(next).contains("\"msg\":\"hello\""));
         }
     }

@@ -131,7 +131,7 @@ final class AuthCommands {
                         .setEnabled(view.enabled())
                         .setAuthRevision(view.revision())
                         .build());
-            default -> throw new IllegalArgumentException("no request about users or roles: " + kind);
+            default -> throw new IllegalArgumentException("not a user or role request: " + kind);
         };
     }
 

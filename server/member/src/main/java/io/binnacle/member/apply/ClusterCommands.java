@@ -48,7 +48,7 @@ final class ClusterCommands {
                 DowngradeInfoSetRequest set = OddText.parse(request, DowngradeInfoSetRequest.parser());
                 membership.setDowngrade(set.getEnabled() ? new Downgrade(true, set.getVer()) : Downgrade.NONE);
             }
-            default -> throw new IllegalArgumentException("no request about the cluster: " + kind);
+            default -> throw new IllegalArgumentException("not a cluster request: " + kind);
         }
         return OK;
     }
@@ -71,7 +71,7 @@ final class ClusterCommands {
             LOG.atWarn()
                     .addKeyValue("method", request.getMethod())
                     .addKeyValue("path", MessageText.of(request.getPath()))
-                    .log("a member serves API version 2; its keys are not kept here");
+                    .log("a member serves the v2 API; v2 keys are not stored on this member");
         }
         toldOfOldStore = true; // log once: these can arrive twice a second
         return OK;
@@ -86,16 +86,16 @@ final class ClusterCommands {
                     attributes.get("clientURLs").texts());
         } catch (BadJson malformed) {
             throw new IllegalStateException(
-                    "attributes of member " + Member.hex(id) + " in the log are no JSON: " + json, malformed);
+                    "attributes of member " + Member.hex(id) + " in the log are not valid JSON: " + json, malformed);
         }
     }
 
     private void setVersion(String text) {
         SemVer version = SemVer.parse(text);
-        if (version == null) throw new IllegalStateException("the log sets a cluster version that is none: " + text);
+        if (version == null) throw new IllegalStateException("the log sets an invalid cluster version: " + text);
         if (SemVer.SERVER.isBelow(version)) {
             throw new IllegalStateException(
-                    "the cluster version becomes " + version + ", above this member's " + SemVer.SERVER);
+                    "the new cluster version " + version + " is above this member's " + SemVer.SERVER);
         }
         SemVer before = membership.state().clusterVersion();
         membership.setClusterVersion(version);

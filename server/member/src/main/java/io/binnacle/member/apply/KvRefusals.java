@@ -26,7 +26,8 @@ public final class KvRefusals {
             case COMPACTED -> Refusal.COMPACTED;
             case FUTURE_REVISION -> Refusal.FUTURE_REVISION;
             case NO_SORT_MEMORY -> Refusal.NO_SORT_MEMORY;
-            case STREAM_SORT, STREAM_FILTER -> throw new IllegalArgumentException(why + " is answered by the service");
+            case STREAM_SORT, STREAM_FILTER ->
+                throw new IllegalArgumentException(why + " must be handled by the service");
         };
     }
 

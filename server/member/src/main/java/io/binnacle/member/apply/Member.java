@@ -78,11 +78,11 @@ public record Member(long id, List<String> peerUrls, boolean learner, String nam
     }
 
     private static long idOf(Json id) throws IOException {
-        if (id.kind() != Json.Kind.NUMBER) throw new IOException("a member without an id");
+        if (id.kind() != Json.Kind.NUMBER) throw new IOException("member has no id");
         try {
             return Long.parseUnsignedLong(id.text());
         } catch (NumberFormatException none) {
-            throw new IOException("a member with the id " + id.text(), none);
+            throw new IOException("invalid member id " + id.text(), none);
         }
     }
 

@@ -189,7 +189,7 @@ public final class Membership {
         try {
             return Long.parseUnsignedLong(hex.toUtf8(), 16);
         } catch (NumberFormatException none) {
-            throw new IOException("no id of a member", none);
+            throw new IOException("invalid member id", none);
         }
     }
 

@@ -46,7 +46,7 @@ final class OddText {
             LOG.atWarn()
                     .addKeyValue("message", type.getName())
                     .addKeyValue("error", malformed.getMessage())
-                    .log("an odd message is read");
+                    .log("accepted a malformed message");
             return read;
         }
     }

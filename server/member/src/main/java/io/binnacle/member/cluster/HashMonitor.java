@@ -111,7 +111,7 @@ public final class HashMonitor implements Agent {
 
     /** Queues a task to run on this agent. */
     private void tell(Runnable told) {
-        Check.that(inbox.offer(told), "more answers than questions");
+        Check.that(inbox.offer(told), "more responses than requests");
         member.agents().wakeCore();
     }
 
@@ -152,7 +152,7 @@ public final class HashMonitor implements Agent {
             case HashAnswer.Hash(int hash, long revision, long compacted, long current) ->
                 new KeysHash(current, hash, compacted, revision);
             case HashAnswer.Refused(var why) ->
-                throw new IllegalStateException("no hash of the newest revision: " + why);
+                throw new IllegalStateException("cannot hash the latest revision: " + why);
         };
     }
 

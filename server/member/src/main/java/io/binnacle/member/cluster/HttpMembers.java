@@ -72,7 +72,7 @@ public final class HttpMembers implements OtherMembers {
         try {
             return reading.of(answer);
         } catch (IOException malformed) {
-            return new Reply.Unreachable<>("an answer that cannot be read: " + malformed.getMessage());
+            return new Reply.Unreachable<>("malformed response: " + malformed.getMessage());
         }
     }
 
@@ -163,7 +163,7 @@ public final class HttpMembers implements OtherMembers {
      */
     public static List<Member> members(Bytes json) throws IOException {
         Json list = Json.parse(json);
-        if (list.kind() != Json.Kind.ARRAY) throw new IOException("no list of members: " + json.toUtf8());
+        if (list.kind() != Json.Kind.ARRAY) throw new IOException("invalid member list: " + json.toUtf8());
         List<Member> members = new ArrayList<>();
         for (Json each : list.elements()) members.add(Member.of(each));
         return List.copyOf(members);
@@ -187,7 +187,7 @@ public final class HttpMembers implements OtherMembers {
                             LeaseKeepAliveResponse.parseFrom(answer.body().asByteBuffer());
                     return renewed.getID() == id
                             ? new Reply.Got<>(renewed.getTTL())
-                            : new Reply.Unreachable<>("an answer for another lease");
+                            : new Reply.Unreachable<>("response is for a different lease");
                 },
                 then);
     }
@@ -218,7 +218,7 @@ public final class HttpMembers implements OtherMembers {
     private static Reply<LeaseTimes> timesOf(long id, Bytes body) throws InvalidProtocolBufferException {
         LeaseTimeToLiveResponse times =
                 LeaseInternalResponse.parseFrom(body.asByteBuffer()).getLeaseTimeToLiveResponse();
-        if (times.getID() != id) return new Reply.Unreachable<>("an answer for another lease");
+        if (times.getID() != id) return new Reply.Unreachable<>("response is for a different lease");
         List<Bytes> attached = new ArrayList<>();
         for (ByteString key : times.getKeysList()) attached.add(Bytes.of(key.toByteArray()));
         return new Reply.Got<>(new LeaseTimes(times.getTTL(), times.getGrantedTTL(), attached));

@@ -161,12 +161,12 @@ public final class HttpRemoteCluster implements RemoteCluster {
         try {
             return answer.get(2 * timeoutNanos, TimeUnit.NANOSECONDS);
         } catch (TimeoutException late) {
-            return new PeerAnswer.Failed("no answer within its time");
+            return new PeerAnswer.Failed("timed out waiting for a response");
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return new PeerAnswer.Failed("interrupted");
         } catch (ExecutionException impossible) {
-            throw new IllegalStateException("the answer was completed with a failure", impossible);
+            throw new IllegalStateException("the response future failed unexpectedly", impossible);
         }
     }
 }

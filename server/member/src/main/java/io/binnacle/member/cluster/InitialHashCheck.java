@@ -54,7 +54,7 @@ public final class InitialHashCheck {
         } catch (TimeoutException late) {
             return List.of();
         } catch (ExecutionException impossible) {
-            throw new IllegalStateException("the answers were completed with a failure", impossible);
+            throw new IllegalStateException("collecting the responses failed unexpectedly", impossible);
         }
     }
 }

@@ -138,7 +138,7 @@ public final class VersionMonitor implements Agent {
 
     /** Queues a task to run on this agent. */
     private void tell(Runnable told) {
-        Check.that(inbox.offer(told), "more answers than questions");
+        Check.that(inbox.offer(told), "more responses than requests");
         member.agents().wakeCore();
     }
 
@@ -199,7 +199,7 @@ public final class VersionMonitor implements Agent {
             switch (outcome) {
                 case Outcome.Done _ -> then.run();
                 case Outcome.Refused(var why)
-                when why == Refusal.STOPPED -> LOG.atDebug().log("the member stops: " + failure);
+                when why == Refusal.STOPPED -> LOG.atDebug().log("the member is stopping: " + failure);
                 case Outcome.Refused(var why) ->
                     LOG.atWarn().addKeyValue("error", why.toString()).log(failure);
             }

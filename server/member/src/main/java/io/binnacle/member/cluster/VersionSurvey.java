@@ -80,8 +80,8 @@ final class VersionSurvey {
                 .addKeyValue("remote-member-id", Member.hex(of.id()))
                 .addKeyValue("remote-member-version", version.toString())
                 .addKeyValue("needed-version", needed.toString())
-                .log("a member of an old patch release carries out writes that others refuse; bring it to the"
-                        + " needed version first");
+                .log("a member on an old patch release applies writes that others reject; upgrade it to "
+                        + "the required version first");
     }
 
     private static @Nullable SemVer failed(Member of, String why) {

@@ -220,19 +220,19 @@ public final class Consensus implements Agent {
     void fetched(long low, EntrySlice entries) {
         Check.that(
                 fetched.offer(new Fetched(low, entries, entries.isEmpty())),
-                "more came back from the log than was asked for");
+                "the log returned more fetch results than requested");
     }
 
     /** Reports that a log read could not be queued. Consensus agent only. */
     void notFetched(long low) {
         Check.that(
                 fetched.offer(new Fetched(low, EntrySlice.EMPTY, false)),
-                "more came back from the log than was asked for");
+                "the log returned more fetch results than requested");
     }
 
     /** Reports that a batch is durable. Log writer only. */
     void stored(Message batch) {
-        Check.that(stored.offer(batch), "more batches came back from the log than went there");
+        Check.that(stored.offer(batch), "the log returned more batches than were submitted");
     }
 
     /**
@@ -242,7 +242,7 @@ public final class Consensus implements Agent {
     void applied(Message batch, List<ConfChange> changes, Runnable then) {
         Check.that(
                 appliedBatches.offer(new AppliedBatch(batch, changes, then)),
-                "more batches came back from apply than went there");
+                "the apply loop returned more batches than were submitted");
     }
 
     @Override
@@ -438,7 +438,7 @@ public final class Consensus implements Agent {
         for (Message message : ready.messages()) {
             if (message.to() == NodeId.APPEND_THREAD) {
                 Message batch = candidacy.isEmpty() ? message : message.andThen(candidacy);
-                Check.that(logWriter.offer(batch), "the log writer has no room");
+                Check.that(logWriter.offer(batch), "the log writer's queue is full");
                 storing++;
             } else if (message.to() == NodeId.APPLY_THREAD) {
                 apply(message);
@@ -467,7 +467,7 @@ public final class Consensus implements Agent {
 
     private void hand(Message batch) {
         applying++;
-        Check.that(apply.offer(batch), "the apply loop has no room");
+        Check.that(apply.offer(batch), "the apply loop's queue is full");
     }
 
     private void release(ReadBarriers.Released released) {

@@ -156,7 +156,7 @@ public final class DataDirectory {
             LOG.atDebug()
                     .addKeyValue("path", String.valueOf(parent))
                     .addKeyValue("error", notOurs.getMessage())
-                    .log("the directory above was not synced");
+                    .log("failed to sync the parent directory");
         }
     }
 }

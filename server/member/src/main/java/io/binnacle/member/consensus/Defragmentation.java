@@ -29,7 +29,7 @@ final class Defragmentation {
                 LOG.atWarn()
                         .addKeyValue("path", file.toString())
                         .addKeyValue("state", job.state())
-                        .log("the defragmentation has ended early");
+                        .log("defragmentation ended early");
                 return;
             }
             long sizeNow = backend.sizeBytes();

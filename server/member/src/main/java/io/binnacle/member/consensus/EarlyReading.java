@@ -75,7 +75,7 @@ final class EarlyReading {
             LOG.atInfo()
                     .addKeyValue("path", file.toString())
                     .addKeyValue("error", String.valueOf(unreadable.getMessage()))
-                    .log("a received database could not be read early");
+                    .log("failed to preload a received database");
         }
         Consumer<@Nullable Database> taker;
         synchronized (this) {

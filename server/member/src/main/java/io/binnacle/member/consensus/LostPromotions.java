@@ -51,7 +51,7 @@ final class LostPromotions {
             LOG.atWarn()
                     .addKeyValue("member-id", Member.hex(learner.id()))
                     .addKeyValue("snapshot-index", at.index())
-                    .log("the database has a member as learner that is a voter by the log; it is one from now on");
+                    .log("a member is a learner in the database but a voter in the log; treating it as a voter");
             membership.promote(learner.id());
             backend.maintained();
         }

@@ -17,6 +17,6 @@ public record MemberLimits(StoreLimits store, int logBatches, long applyLag) {
 
     /** Checks that the limits allow progress. */
     public MemberLimits {
-        Check.that(logBatches >= 4 && applyLag > 0, "limits of a member that cannot work");
+        Check.that(logBatches >= 4 && applyLag > 0, "invalid member limits");
     }
 }

@@ -119,7 +119,8 @@ public final class MemberStart {
             return backend;
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new StartError("interrupted while another process holds " + directory.db(), interrupted);
+            throw new StartError(
+                    "interrupted while waiting for another process to release " + directory.db(), interrupted);
         } catch (BoltException unusable) {
             throw StartError.database(directory.db(), unusable);
         }
@@ -191,19 +192,19 @@ public final class MemberStart {
             throw new StartError(
                     refused.getMessage() + "; the database " + directory.db() + " holds entries up to "
                             + consistentIndex
-                            + ": a part of the log is missing, as in a copy of a running member. Replace this member;"
-                            + " or, if etcd ran here last and the other members are well, start etcd here once, which"
-                            + " heals it; or " + wayOut(),
+                            + ": part of the log is missing, as in a copy of a running member. Replace this member;"
+                            + " or, if etcd ran here last and the other members are healthy, start etcd here once "
+                            + "to repair it; or " + wayOut(),
                     refused);
         }
     }
 
     /** Recovery advice for a database that has no usable log. */
     private String wayOut() {
-        return "found a new cluster with what is in the database: etcdutl snapshot restore --skip-hash-check"
-                + " --data-dir NEW_DIRECTORY "
-                + directory.db()
-                + ", and the --name, --initial-cluster and --initial-advertise-peer-urls that it will be started with";
+        return "create a new cluster from the database: etcdutl snapshot restore --skip-hash-check "
+                + "--data-dir NEW_DIRECTORY " + directory.db()
+                + ", adding the --name, --initial-cluster and --initial-advertise-peer-urls that it "
+                + "will be started with";
     }
 
     /**
@@ -212,12 +213,11 @@ public final class MemberStart {
      */
     private void checkSame(Metadata metadata, ClusterBootstrap.Decision configured) throws StartError {
         if (configured.memberId() == metadata.getNodeID() && configured.clusterId() == metadata.getClusterID()) return;
-        throw new StartError("the log in " + directory.wal() + " was begun by member "
-                + Member.hex(metadata.getNodeID())
-                + " of cluster " + Member.hex(metadata.getClusterID()) + " and holds no entry, but the configuration "
-                + (configured.founds() ? "founds" : "joins as") + " member "
-                + Member.hex(configured.memberId()) + " of cluster " + Member.hex(configured.clusterId())
-                + ": start with the configuration of the first start, or with an empty directory");
+        throw new StartError("the log in " + directory.wal() + " was created by member "
+                + Member.hex(metadata.getNodeID()) + " of cluster " + Member.hex(metadata.getClusterID())
+                + " and has no entries, but the configuration " + (configured.founds() ? "bootstraps" : "joins as")
+                + " member " + Member.hex(configured.memberId()) + " of cluster " + Member.hex(configured.clusterId())
+                + ": start with the original configuration, or with an empty directory");
     }
 
     private static Metadata metadataOf(WalContents contents) throws StartError {

@@ -171,7 +171,7 @@ final class SnapshotTransfers {
         @Override
         public void read(long offset, ByteBuffer target) throws IOException {
             if (receiver.outgrown()) {
-                throw new IOException("more was written meanwhile than another snapshot would take");
+                throw new IOException("writes during the transfer exceeded the size of a new snapshot");
             }
             checkpoint.copyTo(offset, target);
         }

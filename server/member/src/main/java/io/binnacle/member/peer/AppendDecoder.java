@@ -113,7 +113,7 @@ final class AppendDecoder implements StreamDecoder {
     private void whole(Bytes encoded) throws BadFrame {
         part = Part.FORM;
         Message message = RaftMessages.decode(encoded);
-        if (message == null) throw new BadFrame("a message of an unknown type in msgappv2 stream");
+        if (message == null) throw new BadFrame("unknown message type in msgappv2 stream");
         term = message.term();
         index = message.entries().isEmpty()
                 ? message.index()

@@ -31,7 +31,7 @@ final class Incoming {
     }
 
     void connect(TransportInbox to) {
-        Check.that(inbox == null, "the transport is connected already");
+        Check.that(inbox == null, "the transport is already connected");
         inbox = to;
     }
 

@@ -54,7 +54,7 @@ public final class PeerRequests {
                         body,
                         loop.nanoTime() + timeoutNanos,
                         then)
-                .next("no URL to ask at"));
+                .next("no URL to try"));
     }
 
     /** One request. Confined to its event loop. */
@@ -149,7 +149,7 @@ public final class PeerRequests {
         @Override
         public void chunk(Bytes bytes) {
             if (collected.size() + bytes.length() > ANSWER_BYTES_MAX) {
-                breakOff("the answer is too long");
+                breakOff("response too large");
             } else {
                 collected.write(bytes.array(), bytes.offset(), bytes.length());
             }

@@ -108,7 +108,7 @@ final class Prober {
             driftNanos = apartNanos - roundTripNanos / 2;
             return "";
         } catch (BadJson | DateTimeParseException | ArithmeticException strange) {
-            return "no answer to a probe: " + strange.getMessage();
+            return "invalid probe response: " + strange.getMessage();
         }
     }
 

@@ -40,7 +40,7 @@ final class RaftMessages {
         try {
             wire = Message.decode(bytes);
         } catch (ProtoFormatException broken) {
-            throw new BadFrame("no raft message: " + broken.getMessage());
+            throw new BadFrame("malformed raft message: " + broken.getMessage());
         }
         MessageType type = MessageType.ofNumber(wire.type());
         if (type == null) return null;
@@ -79,7 +79,7 @@ final class RaftMessages {
 
     private static io.binnacle.raft.Entry entry(Entry wire) throws BadFrame {
         EntryType type = EntryType.ofNumber(wire.type());
-        if (type == null) throw new BadFrame("an entry of the unknown type " + wire.type());
+        if (type == null) throw new BadFrame("unknown entry type " + wire.type());
         return new io.binnacle.raft.Entry(type, wire.typeSet(), wire.term(), wire.index(), wire.data());
     }
 

@@ -41,7 +41,7 @@ final class SnapshotEnvelope {
         }
         if (!gather.has(length)) return null;
         Message decoded = RaftMessages.decode(gather.take(length));
-        if (decoded == null) throw new BadFrame("a message of an unknown type");
+        if (decoded == null) throw new BadFrame("unknown message type");
         message = decoded;
         return gather.rest();
     }

@@ -199,7 +199,7 @@ final class Candidacy {
         try {
             return WatchResponse.parseFrom(message.asByteBuffer());
         } catch (InvalidProtocolBufferException impossible) {
-            throw new IllegalStateException("an answer of our own", impossible);
+            throw new IllegalStateException("cannot parse a locally built response", impossible);
         }
     }
 

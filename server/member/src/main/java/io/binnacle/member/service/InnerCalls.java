@@ -71,7 +71,7 @@ final class InnerCalls {
                 try {
                     then.answered(response.parseFrom(answer.asByteBuffer()));
                 } catch (InvalidProtocolBufferException impossible) {
-                    throw new IllegalStateException("an answer of our own", impossible);
+                    throw new IllegalStateException("cannot parse a locally built response", impossible);
                 }
             }
         });

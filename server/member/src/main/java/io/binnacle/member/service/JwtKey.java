@@ -66,7 +66,7 @@ public final class JwtKey {
     }
 
     byte[] sign(byte[] text) {
-        if (signing == null) throw new IllegalStateException("there is only the public half of the key");
+        if (signing == null) throw new IllegalStateException("cannot sign with a public key");
         try {
             if (isMac()) return mac(signing, text);
             Signature signature = signature();

@@ -34,7 +34,7 @@ record LongReads(Offload offload, int loopKeysMax) {
      */
     <T> void read(
             Call call, MvccView view, BooleanSupplier wanted, Function<BooleanSupplier, T> read, Consumer<T> then) {
-        Check.that(view.acquire(), "a read of a view that nobody holds");
+        Check.that(view.acquire(), "read from a released view");
         offload.run(call.loop().elsewhere(() -> {
             try {
                 if (!wanted.getAsBoolean()) return;

@@ -26,7 +26,7 @@ public final class RefusalStatus {
     static final Status STREAM_SORT = status(Code.UNIMPLEMENTED, "RangeStream does not support custom sort orders");
     static final Status UNKNOWN_SERVICE = status(Code.NOT_FOUND, "unknown service");
     static final Status VERIFY_ONLY_KEY = unknown("auth: token signing attempted with verify-only key");
-    static final Status WATCH_STREAM_BROKEN = unavailable("the member can't go on with this stream");
+    static final Status WATCH_STREAM_BROKEN = unavailable("the member cannot continue this stream");
 
     private static final Map<Refusal, Status> BY_REFUSAL = new EnumMap<>(Refusal.class);
 

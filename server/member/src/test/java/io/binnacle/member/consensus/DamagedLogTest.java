@@ -101,7 +101,7 @@ class DamagedLogTest {
 
         assertThatThrownBy(this::start)
                 .isInstanceOf(StartError.class)
-                .hasMessageContaining("a part of the log is missing")
+                .hasMessageContaining("part of the log is missing")
                 .hasMessageContaining("unexpected EOF")
                 .hasMessageContaining("etcdutl snapshot restore --skip-hash-check --data-dir NEW_DIRECTORY "
                         + SimMember.DATA.resolve("member/snap/db"));

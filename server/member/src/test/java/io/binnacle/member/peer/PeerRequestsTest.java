@@ -133,6 +133,6 @@ class PeerRequestsTest {
                 .isEqualTo(new PeerAnswer.Failed("dial tcp 127.0.0.1:1: connect: connection refused"));
         assertThat(ask(List.of(), "GET", "/", Bytes.EMPTY, 2000)).isInstanceOf(PeerAnswer.Failed.class);
         assertThat(ask(List.of(here()), "GET", "/long", Bytes.EMPTY, 20_000))
-                .isEqualTo(new PeerAnswer.Failed("the answer is too long"));
+                .isEqualTo(new PeerAnswer.Failed("response too large"));
     }
 }

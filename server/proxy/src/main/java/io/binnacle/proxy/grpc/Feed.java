@@ -28,7 +28,7 @@ final class Feed implements Runnable {
             .toByteArray());
     private static final Logger LOG = LoggerFactory.getLogger(Feed.class);
     /** Makes clients reconnect and resume from the last event they received. */
-    private static final Status BROKEN = new Status(Code.UNAVAILABLE, "the proxy can't go on with this stream");
+    private static final Status BROKEN = new Status(Code.UNAVAILABLE, "the proxy cannot continue this stream");
 
     private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
@@ -137,7 +137,7 @@ final class Feed implements Runnable {
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException | Error unexpected) { // otherwise the clients would wait forever
-            LOG.atError().setCause(unexpected).log("a watcher at a member has failed; its clients begin anew");
+            LOG.atError().setCause(unexpected).log("an upstream watcher failed; its clients must watch again");
             group.fail(this, BROKEN);
         } finally {
             group.ended(this);

@@ -36,10 +36,7 @@ record LastingTask(String name, Runnable task, long pauseNanos) implements Runna
             task.run();
             return true;
         } catch (RuntimeException | Error unexpected) {
-            LOG.atError()
-                    .addKeyValue("task", name)
-                    .setCause(unexpected)
-                    .log("a task of the proxy has failed and begins anew");
+            LOG.atError().addKeyValue("task", name).setCause(unexpected).log("a proxy task failed; restarting it");
             return false;
         }
     }

@@ -63,7 +63,9 @@ final class LeasingKv implements Runnable {
                     long askedAt = System.nanoTime();
                     hold(new LeasingSession(calls, ClusterLease.grant(upstream, TTL_SECONDS), askedAt, TTL_SECONDS));
                 } catch (Refused refused) {
-                    LOG.atWarn().addKeyValue("error", refused.getMessage()).log("keys cannot be held");
+                    LOG.atWarn()
+                            .addKeyValue("error", refused.getMessage())
+                            .log("leasing session failed; keys cannot be cached");
                 }
                 TimeUnit.SECONDS.sleep(PAUSE_SECONDS);
             }
@@ -245,7 +247,7 @@ final class LeasingKv implements Runnable {
             case RESPONSE_TXN ->
                 op.getResponseTxn().toBuilder().setHeader(header).build();
             case RESPONSE_RANGE, RESPONSE_NOT_SET ->
-                throw new IllegalStateException("a write was answered with " + op.getResponseCase());
+                throw new IllegalStateException("unexpected response to a write: " + op.getResponseCase());
         };
         return Bytes.of(reply.toByteArray());
     }

@@ -65,7 +65,7 @@ final class LeasingSession implements Runnable {
             }
             return true;
         } catch (Refused refused) {
-            LOG.atDebug().addKeyValue("error", refused.getMessage()).log("the lease of the held keys was not renewed");
+            LOG.atDebug().addKeyValue("error", refused.getMessage()).log("failed to renew the leasing session's lease");
             return false;
         }
     }
@@ -82,7 +82,7 @@ final class LeasingSession implements Runnable {
         } catch (Refused refused) {
             LOG.atDebug()
                     .addKeyValue("error", refused.getMessage())
-                    .log("the marks of the held keys stay until their lease ends");
+                    .log("ownership markers remain until their lease expires");
         }
     }
 
@@ -99,7 +99,7 @@ final class LeasingSession implements Runnable {
                         if (!watching.gone()) {
                             LOG.atWarn()
                                     .addKeyValue("error", refused.getMessage())
-                                    .log("keys cannot be held");
+                                    .log("leasing session failed; keys cannot be cached");
                         }
                         return;
                     }
@@ -150,9 +150,7 @@ final class LeasingSession implements Runnable {
                 release(calls.marked(mark), mark.getCreateRevision(), Caller.self(ASK_SECONDS_MAX));
                 return;
             } catch (Refused refused) {
-                LOG.atDebug()
-                        .addKeyValue("error", refused.getMessage())
-                        .log("a key that others want is not given back yet");
+                LOG.atDebug().addKeyValue("error", refused.getMessage()).log("failed to release a contended key");
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
             }
         }

@@ -51,7 +51,7 @@ final class Onward {
     /** The final status, available after the last message. */
     Status end() {
         io.binnacle.client.Status status = call.status();
-        if (status == null) return new Status(Code.INTERNAL, "the call goes on");
+        if (status == null) return new Status(Code.INTERNAL, "the call has not finished");
         return new Status(Code.valueOf(status.code().name()), status.description());
     }
 

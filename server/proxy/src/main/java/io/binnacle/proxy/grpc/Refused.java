@@ -12,10 +12,10 @@ final class Refused extends Exception {
     static final Status TOO_MANY = new Status(Code.RESOURCE_EXHAUSTED, "etcdserver: too many requests");
 
     /** The member ended the call without a response. */
-    static final Status UNANSWERED = new Status(Code.INTERNAL, "a member has answered nothing");
+    static final Status UNANSWERED = new Status(Code.INTERNAL, "the member sent no response");
 
     /** An unexpected error occurred. */
-    static final Status FAILED = new Status(Code.INTERNAL, "the proxy has failed on this request");
+    static final Status FAILED = new Status(Code.INTERNAL, "the proxy failed to handle the request");
 
     private final transient Status status;
 

@@ -112,7 +112,7 @@ final class Registration implements Runnable {
         } catch (Refused refused) {
             LOG.atWarn()
                     .addKeyValue("error", refused.getMessage())
-                    .log("the proxy stays registered until its lease ends");
+                    .log("the proxy stays registered until its lease expires");
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
@@ -152,7 +152,7 @@ final class Registration implements Runnable {
                     : Json.parse(Bytes.utf8(metadata.text())).get("name").text();
             members.addMembers(Member.newBuilder().setName(who).addClientURLs(url));
         } catch (BadJson other) {
-            LOG.atDebug().addKeyValue("value", value).log("an entry that is no proxy's");
+            LOG.atDebug().addKeyValue("value", value).log("invalid proxy registration entry");
         }
     }
 }

@@ -82,7 +82,7 @@ public final class Upstream implements AutoCloseable {
             Bytes reply = call.take();
             if (reply != null && call.take() != null) {
                 call.cancel();
-                throw new Refused(Code.INTERNAL, "a member has answered twice");
+                throw new Refused(Code.INTERNAL, "the member sent more than one response");
             }
             Status end = call.end();
             if (end.ok() && reply != null) return reply;

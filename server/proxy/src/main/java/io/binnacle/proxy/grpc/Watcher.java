@@ -147,7 +147,7 @@ final class Watcher {
             System.arraycopy(bytes, header, labelled, header + label, bytes.length - header);
             return Bytes.of(labelled);
         } catch (IOException impossible) {
-            throw new UncheckedIOException("a response that was read before", impossible);
+            throw new UncheckedIOException("cannot re-encode a parsed response", impossible);
         }
     }
 }
