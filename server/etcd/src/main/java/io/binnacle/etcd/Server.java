@@ -90,12 +90,12 @@ public final class Server implements AutoCloseable {
             CompactionPolicy compaction = config.ops().autoCompaction();
             StartLine.log(config, restarted, founders, from == null ? "" : from.getHostAddress(), compaction);
             PeerSide peerSide = new PeerSide(config, peerTls, from, loops, clock, disk, offload);
-            MemberAssembly assembly = new MemberAssembly(config, disk, clock, threads);
+            MemberWiring wiring = new MemberWiring(config, disk, clock, threads);
             TokenScheme tokens = AuthTokenFlag.read(config.auth().token(), secrets);
             StartNotes.early(config);
-            this.member = assembly.open(founders, restarted, peerSide);
+            this.member = wiring.open(founders, restarted, peerSide);
             StartNotes.late(config, tokens);
-            assembly.configure(member);
+            wiring.configure(member);
             member.agents().onRemoved(afterRemoval);
             this.handover =
                     new LeadershipHandover(member, why -> RefusalStatus.of(why).message());
@@ -111,7 +111,7 @@ public final class Server implements AutoCloseable {
             // Members that start together request each other's hashes, so each must serve its peers first.
             peers.serveQuietly();
             if (restarted && config.gates().initialCorruptCheck()) InitialHashCheck.run(member, others);
-            threads.start(member, assembly.duties(member, others, compaction));
+            threads.start(member, wiring.duties(member, others, compaction));
             BootDefragmentation.begin(member, config.storage().bootstrapDefragMegabytes());
             sayOfPeers("serving peer traffic");
             clientTls.announce();

@@ -31,9 +31,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Turns the configuration into a member and its background duties. Confined to the startup thread. */
-final class MemberAssembly {
+final class MemberWiring {
 
-    private static final Logger LOG = LoggerFactory.getLogger(MemberAssembly.class);
+    private static final Logger LOG = LoggerFactory.getLogger(MemberWiring.class);
     /** Maximum size of the in-memory Raft log. */
     private static final long LOG_BYTES_MAX = 256L << 20;
     /** Each batch holds 1,000 keys. */
@@ -46,7 +46,7 @@ final class MemberAssembly {
     private final Clock clock;
     private final MemberThreads threads;
 
-    MemberAssembly(ServerConfig config, Disk disk, Clock clock, MemberThreads threads) {
+    MemberWiring(ServerConfig config, Disk disk, Clock clock, MemberThreads threads) {
         this.config = config;
         this.disk = disk;
         this.clock = clock;
