@@ -4,6 +4,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.tngtech.archunit.ArchConfiguration;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -26,12 +27,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(120)
 class ThreadRuleTest {
 
-    private static final JavaClasses CLASSES = new ClassFileImporter()
-            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .withImportOption(location -> !location.contains("-tests.jar")
-                    && !location.contains("binnacle-api")
-                    && !location.contains("/lib/api/"))
-            .importPackages("io.binnacle");
+    private static final JavaClasses CLASSES = ArchConfiguration.withThreadLocalScope(configuration -> {
+        configuration.setResolveMissingDependenciesFromClassPath(false); // names are enough, and much faster
+        return new ClassFileImporter()
+                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                .withImportOption(location -> !location.contains("-tests.jar")
+                        && !location.contains("binnacle-api")
+                        && !location.contains("/lib/api/"))
+                .importPackages("io.binnacle");
+    });
 
     /** These hand every failure to their owner by other means, and each has its own test of that. */
     private static final String SELF_REPORTING =
