@@ -1,6 +1,7 @@
 package io.binnacle.etcd.config;
 
 import io.binnacle.etcd.flags.Flags;
+import io.binnacle.member.service.Services;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -17,11 +18,14 @@ public record GrpcFlags(
         long keepaliveTimeoutNanos,
         long watchProgressNanos) {
 
+    /** The largest limit that still fits an {@code int} once the allowance for gRPC is added. */
+    private static final int REQUEST_BYTES_MAX = Integer.MAX_VALUE - Services.GRPC_OVERHEAD_BYTES;
+
     static GrpcFlags of(Flags flags) {
         return new GrpcFlags(
                 flags.integer("max-txn-ops", 128),
                 flags.number("max-concurrent-streams", 4_294_967_295L),
-                flags.integer("max-request-bytes", 1_572_864),
+                Math.min(flags.integer("max-request-bytes", 1_572_864), REQUEST_BYTES_MAX),
                 flags.number("grpc-keepalive-min-time", TimeUnit.SECONDS.toNanos(5)),
                 flags.number("grpc-keepalive-interval", TimeUnit.HOURS.toNanos(2)),
                 flags.number("grpc-keepalive-timeout", TimeUnit.SECONDS.toNanos(20)),
