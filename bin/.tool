@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The slow way into a command line tool: becomes one java process, and leaves a note on how to get there quickly next time.
+# The slow path for starting a tool: saves a fast path for next time, then execs java.
 #
 #   .tool ctl|utl MAIN_CLASS TRAINING_CLASS ARGUMENTS…
 set -eu
@@ -14,7 +14,7 @@ build_once "$root" "$dist"
 java=$(find_java)
 unicode_locale
 tool_flags "$tool"
-[ "$main" != io.binnacle.etcdctl.Resident ] || flags[1]=-XX:TieredStopAtLevel=4 # one process does the work of many
+[ "$main" != io.binnacle.etcdctl.Resident ] || flags[1]=-XX:TieredStopAtLevel=4 # long-lived, so worth optimizing
 plain=("${flags[@]}")
 if [ -n "${BINNACLE_JAVA_OPTS:-}" ]; then
   # shellcheck disable=SC2206
@@ -22,14 +22,15 @@ if [ -n "${BINNACLE_JAVA_OPTS:-}" ]; then
 fi
 use_aot_cache "$java" "$dist" "$training" "${flags[@]}"
 
-# Prints words for a shell.
+# Prints its arguments shell-quoted.
 quoted() {
   local word
   for word in "$@"; do printf " '%s'" "${word//\'/\'\\\'\'}"; done
 }
 
-# What the quick way relies on is checked by it with what a shell has in itself: the JDK's name and version, the build, the cache. The
-# launcher says where this build lies (dist), so that a copy of the whole runs its own files; a JDK in somebody's home is for them alone.
+# The fast path checks its assumptions (JDK path and version, build, cache) using only shell builtins. The launcher
+# supplies the build's location (dist), so a copied checkout runs its own files. A JDK in a home directory is used only
+# by that user.
 note() {
   local release="${java%/bin/java}/release" one two jar class_path='' whose=''
   { IFS= read -r one && IFS= read -r two; } <"$release" || return 0

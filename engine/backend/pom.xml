@@ -11,7 +11,7 @@
 
   <artifactId>binnacle-backend</artifactId>
   <name>Binnacle backend</name>
-  <description>The store below all replicated state: buckets over the bbolt file.</description>
+  <description>Storage for all replicated state: buckets on top of the bbolt file.</description>
 
   <dependencies>
     <dependency>

@@ -11,7 +11,7 @@
 
   <artifactId>binnacle-bolt</artifactId>
   <name>Binnacle bolt</name>
-  <description>The bbolt file: readers, one transactional writer, freelist, check.</description>
+  <description>The bbolt file: readers, one transactional writer, the freelist and integrity checks.</description>
 
   <dependencies>
     <dependency>

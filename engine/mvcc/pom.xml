@@ -11,7 +11,7 @@
 
   <artifactId>binnacle-mvcc</artifactId>
   <name>Binnacle mvcc</name>
-  <description>Revisions: key index, transactions, compaction, watch, hash.</description>
+  <description>The multi-version store: key index, transactions, compaction, watches and hashes.</description>
 
   <dependencies>
     <dependency>
@@ -35,7 +35,7 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
-      <!-- Bounded queues between the apply thread, the event loops and the agent of watching. -->
+      <!-- Bounded queues between the apply thread, the event loops and the watch agent. -->
       <groupId>org.jctools</groupId>
       <artifactId>jctools-core-jdk11</artifactId>
     </dependency>

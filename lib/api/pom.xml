@@ -11,7 +11,7 @@
 
   <artifactId>binnacle-api</artifactId>
   <name>Binnacle api</name>
-  <description>The wire contracts: proto files, generated classes, hand-made codecs.</description>
+  <description>etcd's messages: proto files, generated classes and specialized codecs.</description>
 
   <dependencies>
     <dependency>
@@ -42,7 +42,7 @@
           <sourceDirectories>
             <sourceDirectory>src/main/proto</sourceDirectory>
           </sourceDirectories>
-          <!-- Not a source root: the generated classes are compiled by an execution of their own, below. -->
+          <!-- Not a source root: a separate execution below compiles the generated classes. -->
           <registerAsCompilationRoot>false</registerAsCompilationRoot>
         </configuration>
         <executions>
@@ -57,7 +57,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>
-          <!-- Generated classes are compiled first and without lint: they are not ours to mend. Ours get every check. -->
+          <!-- Generated classes are compiled first, without lint, because we cannot fix their warnings. -->
           <execution>
             <id>compile-generated</id>
             <phase>process-resources</phase>

@@ -11,7 +11,7 @@
 
   <artifactId>binnacle-base</artifactId>
   <name>Binnacle base</name>
-  <description>Leaf values that several rooms need.</description>
+  <description>Value types and parsers shared by several modules.</description>
 
   <dependencies>
     <dependency>
@@ -26,8 +26,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
-          <!-- For io.binnacle.base.Release. Above the root of the repository there is nothing that tells of these sources: then git prints a
-               way up before the commit, and the commit stays unknown, as it does without git. -->
+          <!-- Records the commit for io.binnacle.base.Release. If these sources sit inside another repository, git
+               prints a relative path before the commit, and the commit is treated as unknown, as it is without git. -->
           <execution>
             <id>release</id>
             <phase>process-resources</phase>

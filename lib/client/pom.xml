@@ -11,7 +11,7 @@
 
   <artifactId>binnacle-client</artifactId>
   <name>Binnacle client</name>
-  <description>A small client side of gRPC over HTTP/2, which is quick to load.</description>
+  <description>A small, fast-loading gRPC client.</description>
 
   <dependencies>
     <dependency>
@@ -19,7 +19,7 @@
       <artifactId>binnacle-base</artifactId>
       <version>${project.version}</version>
     </dependency>
-    <!-- Another reader and writer of header fields, to compare with. -->
+    <!-- An independent header codec for tests to compare against. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-http2</artifactId>

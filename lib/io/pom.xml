@@ -11,7 +11,7 @@
 
   <artifactId>binnacle-io</artifactId>
   <name>Binnacle io</name>
-  <description>Files, pages, clock, random and agents: real and fault-injecting.</description>
+  <description>Files, pages, clocks, randomness and agents, in real and fault-injecting forms.</description>
 
   <dependencies>
     <dependency>

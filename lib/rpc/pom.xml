@@ -11,7 +11,7 @@
 
   <artifactId>binnacle-rpc</artifactId>
   <name>Binnacle rpc</name>
-  <description>gRPC and HTTP server transport on Netty; knows nothing of etcd.</description>
+  <description>gRPC and HTTP server transport on Netty, independent of etcd.</description>
 
   <dependencies>
     <dependency>
@@ -41,7 +41,7 @@
       <classifier>linux-x86_64</classifier>
       <scope>runtime</scope>
     </dependency>
-    <!-- TLS by BoringSSL where its library loads. -->
+    <!-- BoringSSL provides TLS where its native library loads. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-tcnative-classes</artifactId>
@@ -56,7 +56,7 @@
       <groupId>org.jctools</groupId>
       <artifactId>jctools-core-jdk11</artifactId>
     </dependency>
-    <!-- Its own tree is that of every grpc-java part there is; the cases need only what follows. -->
+    <!-- This would pull in all of grpc-java; the test cases need only the dependencies below. -->
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-interop-testing</artifactId>

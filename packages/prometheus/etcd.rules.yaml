@@ -9,7 +9,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot be scraped"
       - alert: EtcdQuorumAtRisk
-        # N members need floor(N / 2) + 1 of them; with so many lost there are no more than that.
+        # Quorum is floor(N / 2) + 1. With this many members down, there are none to spare.
         expr: count by (job) (up{job="etcd"} == 0) >= floor((count by (job) (up{job="etcd"}) - 1) / 2)
         for: 1m
         labels: {severity: critical}
@@ -76,7 +76,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot send to {{ $labels.To }}"
       - alert: EtcdQuotaLow
-        # The quota counts the pages in use; that of real etcd counts all, etcd_mvcc_db_total_size_in_bytes.
+        # Binnacle's quota counts pages in use; etcd's counts all pages (etcd_mvcc_db_total_size_in_bytes).
         expr: etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd"} / (etcd_server_quota_backend_bytes{job="etcd"} > 0) > 0.9
         for: 10m
         labels: {severity: critical}

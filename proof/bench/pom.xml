@@ -11,7 +11,7 @@
 
   <artifactId>binnacle-bench</artifactId>
   <name>Binnacle bench</name>
-  <description>Two servers under the same load in turns, and JMH for the hot paths.</description>
+  <description>Load tests that compare two servers, and JMH benchmarks for the hot paths.</description>
 
   <properties>
     <dist.phase>package</dist.phase>
@@ -28,7 +28,7 @@
       <artifactId>binnacle-api</artifactId>
       <version>${project.version}</version>
     </dependency>
-    <!-- The rooms whose hot paths JMH measures. -->
+    <!-- The modules whose hot paths JMH measures. -->
     <dependency>
       <groupId>io.binnacle</groupId>
       <artifactId>binnacle-io</artifactId>

@@ -11,9 +11,10 @@
 
   <artifactId>binnacle-jetcd</artifactId>
   <name>Binnacle proof with jetcd</name>
-  <description>The server, as a process, under the Java client jetcd; a module and a JVM of its own, for jetcd brings Vert.x and guava.</description>
+  <description>Tests a server process with the jetcd client. It has its own module and JVM because jetcd depends on
+    Vert.x and Guava.</description>
 
-  <!-- jetcd's parts ask for three versions of guava; this settles it here and nowhere else. -->
+  <!-- jetcd's dependencies require three versions of Guava. Pin one, for this module only. -->
   <dependencyManagement>
     <dependencies>
       <dependency>
@@ -31,13 +32,13 @@
       <version>0.8.7</version>
       <scope>test</scope>
     </dependency>
-    <!-- guava's classes carry its annotations, and javac warns where it cannot find them. -->
+    <!-- Guava's classes use these annotations, and javac warns if they are missing. -->
     <dependency>
       <groupId>com.google.errorprone</groupId>
       <artifactId>error_prone_annotations</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Only what starts and watches processes. -->
+    <!-- Used only to start and monitor processes. -->
     <dependency>
       <groupId>io.binnacle</groupId>
       <artifactId>binnacle-prove</artifactId>

@@ -11,7 +11,8 @@
 
   <artifactId>binnacle-prove</artifactId>
   <name>Binnacle prove</name>
-  <description>Proofs on whole server processes: transcripts, kill, swap, damage, real clients; a client and a watcher of processes only.</description>
+  <description>Black-box proofs on server processes: transcripts, kills, swaps, corruption and real
+    clients.</description>
 
   <properties>
     <dist.phase>package</dist.phase>
@@ -28,7 +29,7 @@
       <artifactId>binnacle-api</artifactId>
       <version>${project.version}</version>
     </dependency>
-    <!-- The tools, which recorded runs are replayed with inside the JVM of the tests. -->
+    <!-- The tools, for replaying recorded runs inside the test JVM. -->
     <dependency>
       <groupId>io.binnacle</groupId>
       <artifactId>binnacle-etcdctl</artifactId>
@@ -39,7 +40,7 @@
       <artifactId>binnacle-etcdutl</artifactId>
       <version>${project.version}</version>
     </dependency>
-    <!-- Members inside the JVM of the tests, which start in a fraction of the time of a process. -->
+    <!-- Embedded members, which start much faster than processes. -->
     <dependency>
       <groupId>io.binnacle</groupId>
       <artifactId>binnacle-server</artifactId>
@@ -61,7 +62,7 @@
       <groupId>io.grpc</groupId>
       <artifactId>grpc-netty-shaded</artifactId>
     </dependency>
-    <!-- Raw HTTP/2 frames of the transcripts; grpc-java's own Netty is shaded and out of sight. -->
+    <!-- For the transcripts' raw HTTP/2 frames; grpc-java's own Netty is shaded. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-http2</artifactId>
@@ -70,13 +71,13 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
-    <!-- Reads what a collector is sent. -->
+    <!-- Decodes the spans sent to a collector. -->
     <dependency>
       <groupId>io.opentelemetry.proto</groupId>
       <artifactId>opentelemetry-proto</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Makes certificates for tests; members inside of a proof need it as well. -->
+    <!-- Generates test certificates. Embedded members need it too. -->
     <dependency>
       <groupId>io.binnacle</groupId>
       <artifactId>binnacle-rpc</artifactId>

@@ -11,7 +11,7 @@
 
   <artifactId>binnacle-sim</artifactId>
   <name>Binnacle sim</name>
-  <description>A deterministic simulator of whole clusters, their clients and their misfortunes.</description>
+  <description>A deterministic simulator of whole clusters, with clients and faults.</description>
 
   <properties>
     <dist.phase>package</dist.phase>

@@ -109,7 +109,7 @@
       <groupId>io.opentelemetry</groupId>
       <artifactId>opentelemetry-sdk-trace</artifactId>
     </dependency>
-    <!-- Holds the arrows between the packages of this module, which Maven cannot. -->
+    <!-- Enforces dependency rules between packages, which Maven cannot. -->
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>

@@ -11,7 +11,7 @@
 
   <artifactId>binnacle-etcdctl</artifactId>
   <name>Binnacle etcdctl</name>
-  <description>etcdctl: a client of any etcd v3 cluster.</description>
+  <description>etcdctl: a client for any etcd v3 cluster.</description>
 
   <properties>
     <dist.phase>package</dist.phase>
@@ -43,7 +43,7 @@
       <version>${project.version}</version>
       <scope>test</scope>
       <exclusions>
-        <!-- Maven takes what these need for needed at run time, and all of it would go into the tool's folder. -->
+        <!-- Maven would give their dependencies runtime scope and copy them into the tool's distribution. -->
         <exclusion>
           <groupId>io.netty</groupId>
           <artifactId>netty-transport-native-epoll</artifactId>

@@ -11,7 +11,7 @@
 
   <artifactId>binnacle-etcdutl</artifactId>
   <name>Binnacle etcdutl</name>
-  <description>etcdutl: work on the files of a stopped member and on snapshot files.</description>
+  <description>etcdutl: operates on snapshots and on the files of a stopped member.</description>
 
   <properties>
     <dist.phase>package</dist.phase>

@@ -1,4 +1,4 @@
-// Package records is the loop of the programs that tell what a decoder makes of encoded messages.
+// Package records implements the request loop of the unmarshal commands.
 package records
 
 import (
@@ -9,12 +9,11 @@ import (
 	"os"
 )
 
-// Decoder tells whether it can decode a message of the kind, and encodes it anew without unknown fields.
+// Decoder reports whether a message of the given kind can be decoded, and re-encodes it without unknown fields.
 type Decoder func(kind byte, record []byte) (again []byte, ok bool)
 
-// Answer reads records from standard input: one byte that names the message type, four bytes of length (big-endian), the
-// message. For each it writes one byte, 1 if the message could be decoded and 0 if not, four bytes of length, and the
-// message encoded anew. It ends at the end of its input.
+// Answer reads records from standard input until EOF: a one-byte message type, a four-byte big-endian length and the
+// message. For each it writes a status byte (1 if decoded, otherwise 0), a four-byte length and the re-encoded message.
 func Answer(decode Decoder) {
 	in := bufio.NewReaderSize(os.Stdin, 1<<20)
 	out := bufio.NewWriterSize(os.Stdout, 1<<20)

@@ -1,5 +1,4 @@
-// Command unmarshal tells what etcd 3.6's own decoder makes of encoded messages.
-// How it is asked is told in package records.
+// Command unmarshal reports how etcd 3.6 decodes messages. Package records describes the protocol.
 package main
 
 import (
@@ -10,7 +9,7 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 )
 
-// generated is what gogo's generated messages have in common.
+// generated is the interface shared by gogo's generated messages.
 type generated interface {
 	proto.Message
 	Marshal() ([]byte, error)
@@ -44,7 +43,7 @@ func blank(kind byte) generated {
 	return nil
 }
 
-// As the server decodes: the generated method. Unknown fields are dropped for the second encoding alone.
+// Decodes with the generated method, as the server does. Unknown fields are dropped only for re-encoding.
 func decode(kind byte, record []byte) ([]byte, bool) {
 	message := blank(kind)
 	if err := message.Unmarshal(record); err != nil {

@@ -1,5 +1,4 @@
-// Command unmarshal tells what etcd 3.7's own decoder makes of encoded messages.
-// How it is asked is told in package records.
+// Command unmarshal reports how etcd 3.7 decodes messages. Package records describes the protocol.
 package main
 
 import (
@@ -37,7 +36,7 @@ func blank(kind byte) proto.Message {
 	return nil
 }
 
-// As the server decodes, unknown fields kept; they are dropped for the second encoding alone.
+// Decodes as the server does, keeping unknown fields. They are dropped only for re-encoding.
 func decode(kind byte, record []byte) ([]byte, bool) {
 	if err := proto.Unmarshal(record, blank(kind)); err != nil {
 		return nil, false
