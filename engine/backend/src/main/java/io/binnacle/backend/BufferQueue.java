@@ -22,29 +22,55 @@ import org.jspecify.annotations.Nullable;
  */
 final class BufferQueue {
     private final BackendConfig config;
+    /**
+     * Checkpoints still open. {@link #checkpoint} increments it and fails those beyond {@link Checkpoint#OPEN_MAX};
+     * each checkpoint decrements it once, from any thread.
+     */
     private final AtomicInteger openCheckpoints = new AtomicInteger();
-    /** Written only by the apply thread; {@link #committedBytes} is written only by the committer. */
+    /** Total bytes ever buffered. Written only by the apply thread. */
     private final AtomicLong writtenBytes = new AtomicLong();
 
+    /**
+     * The part of {@link #writtenBytes} that has left the buffers, so never more than that. Advanced by the holder of
+     * the file: in {@link #committed}, or in {@link #restart}, which discards the rest.
+     */
     private final AtomicLong committedBytes = new AtomicLong();
+    /**
+     * The buffer that receives writes; its last index is the applied index. Only the apply thread fills it, but either
+     * thread may seal and replace it between entries.
+     */
     private WriteBuffer active;
-    /** Whether something was written since the last entry ended; set by the apply thread only. */
+    /**
+     * Whether an entry is partly written. The apply thread sets it on the entry's first write and clears it at its end.
+     */
     private boolean entryOpen;
-    /** Whether the committer knows the active buffer's deadline, or has been woken to ask for it. */
+    /**
+     * Whether the committer knows the active buffer's deadline, or has been woken to ask for it. Set at the end of an
+     * entry; cleared for each new buffer and when the committer asks in the middle of an entry.
+     */
     private boolean deadlineKnown;
-    /** Oldest first. Buffers being committed stay here until their writes are visible in the file. */
+    /**
+     * Frozen buffers in log order. {@link #seal} appends; {@link #committed} removes from the front in the same step
+     * that replaces {@link #pin}, so a view never misses a write.
+     */
     private final Deque<WriteBuffer> sealed = new ArrayDeque<>();
-    /** The file state that views are based on. The queue holds one reference to it. */
+    /**
+     * The newest committed file state, on which views layer the buffers. The queue holds one reference to it. Replaced
+     * only by the holder of the file.
+     */
     private FilePin pin;
     /** The number of times {@link #pin} has been replaced; written under the monitor. */
     private volatile long fileStates;
-    /** Whether a thread has claimed the file. */
+    /**
+     * Whether a thread holds the file; at most one does. Set by {@link #take} or a claim and cleared by {@link #idle}.
+     * Stays set once the file is closed.
+     */
     private boolean busy;
-    /** No more work is accepted: the disk failed or the backend was closed. */
+    /** No more work is accepted: the disk failed or the backend was closed. Set for good by {@link #end}. */
     private boolean ended;
-    /** The file can no longer be claimed. */
+    /** The file can no longer be claimed. Set for good by {@link #close}. */
     private boolean closed;
-    /** The action to run on the file once the current claim is released. */
+    /** The closing action that {@link #close} left for {@link #idle} to run; non-null only while {@link #busy}. */
     private @Nullable Runnable last;
 
     /** Takes ownership of one reference to the pin. */

@@ -244,12 +244,12 @@ public final class ModelBackend implements Backend {
         return durable.consistentTerm();
     }
 
-    /** There is no space to reclaim, so a defragmentation job is already done when it is returned. */
     @Override
     public BackendCounts counts() {
         return counts;
     }
 
+    /** There is no space to reclaim, so a defragmentation job is already done when it is returned. */
     @Override
     public DefragmentJob defragment() {
         return new ModelDefragmentJob(sizeBytes());

@@ -4,7 +4,7 @@ package io.binnacle.mvcc;
  * Summary of a compaction that has finished all its deletions.
  *
  * @param revision the compact revision
- * @param previousRevision the previous compact revision, 0 if there was none
+ * @param previousRevision the previous compact revision, -1 if there was none
  * @param nanos time taken to scan all records, including pauses
  * @param deleted the number of stored revisions deleted
  * @param hash the hash of the scanned records

@@ -51,11 +51,6 @@ public final class RangeBody implements ResponseBody {
         return lengthBytes;
     }
 
-    /** The revision of the held view, used to detect readers that hold a view for a long time. */
-    public long viewRevision() {
-        return state.revision();
-    }
-
     /** Whether the body has been fully read or abandoned. */
     public boolean closed() {
         return closed;

@@ -41,7 +41,6 @@ public final class StoredKeys {
 
     private long last;
     private final Progress progress;
-
     private final StoreLimits limits;
 
     private StoredKeys(Backend backend, ReadAhead ahead, StoreLimits limits) {

@@ -5,7 +5,7 @@ package io.binnacle.raft;
  *
  * @param messageBytesMax encoded bytes of entries per append
  * @param applyingBytesMax encoded bytes of committed entries handed out but not yet acknowledged as applied
- * @param uncommittedBytesMax data bytes of a leader's uncommitted proposals
+ * @param uncommittedBytesMax data bytes of the proposals a leader has appended but not yet applied
  * @param inflightMessagesMax in-flight appends per follower
  * @param inflightBytesMax in-flight data bytes per follower
  */

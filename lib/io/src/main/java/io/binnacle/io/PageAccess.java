@@ -4,8 +4,8 @@ package io.binnacle.io;
 public sealed interface PageAccess {
 
     /**
-     * Maps the file, reserving the given number of bytes of address space for growth. The file is remapped when it
-     * outgrows them.
+     * Maps the file into {@code reserveBytes} of address space in total, or its own length if that is more. Less is
+     * reserved if the system refuses. The file is remapped when it outgrows the mapping.
      */
     record Mapped(long reserveBytes) implements PageAccess {
         /** Checks the size. */

@@ -14,9 +14,22 @@ public final class KeyIndex {
     /** The default maximum number of keys per leaf. */
     public static final int LEAF_KEYS = 32;
 
+    /** The most keys a leaf holds between operations; one more splits it. */
     private final int leafKeys;
+    /**
+     * The current write generation, from 1; only {@link #view} increments it. A node with this number is unseen by
+     * readers and may change in place. A node with a lower one is immutable and is copied first.
+     */
     private long batch = 1;
+    /**
+     * The tree; an empty leaf if there are no keys. {@link #add} and {@link #trim} replace it when it is copied, splits
+     * or collapses. Views keep the root they were taken with.
+     */
     private Node root = Leaf.empty(batch);
+    /**
+     * The keys in all leaves, including deleted ones, so at least {@code root.live}. {@link #add} counts each new key;
+     * {@link #trim} subtracts those left without a revision.
+     */
     private int keys;
     /** Scratch state for a descent: the smallest key to the right of the leaf reached, or null if there is none. */
     private byte @Nullable [] rightBound;

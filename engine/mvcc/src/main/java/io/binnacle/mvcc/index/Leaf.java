@@ -56,7 +56,7 @@ final class Leaf extends Node {
                 keys,
                 ends,
                 Arrays.copyOf(newest, count * KeyRevision.LONGS),
-                grown(older, count));
+                resized(older, count));
     }
 
     private int start(int slot) {
@@ -142,7 +142,7 @@ final class Leaf extends Node {
         if (count == capacity) {
             capacity = Math.min(leafKeys + 1, count + 3);
             newest = Arrays.copyOf(newest, capacity * KeyRevision.LONGS);
-            older = grown(older, capacity);
+            older = resized(older, capacity);
         }
         int longs = KeyRevision.LONGS;
         System.arraycopy(newest, slot * longs, newest, (slot + 1) * longs, (count - slot) * longs);
@@ -252,7 +252,7 @@ final class Leaf extends Node {
         kept.keys = Arrays.copyOf(kept.keys, bytes);
         kept.ends = Arrays.copyOf(kept.ends, kept.count);
         kept.newest = Arrays.copyOf(kept.newest, kept.count * KeyRevision.LONGS);
-        kept.older = grown(histories, kept.count);
+        kept.older = resized(histories, kept.count);
         kept.live = live; // only tombstones vanish
         return kept;
     }

@@ -24,7 +24,7 @@ abstract sealed class Node permits Leaf, Inner {
     /** Whether the node is small enough to be merged with a sibling; {@code leafKeys} is the leaf capacity. */
     abstract boolean small(int leafKeys);
 
-    /** Whether the next put into this subtree may require splitting this node. */
+    /** Whether the node exceeds its capacity and must be split now. */
     abstract boolean overfull(int leafKeys);
 
     /** Moves the upper part into a new node owned by the batch. */
@@ -55,8 +55,8 @@ abstract sealed class Node permits Leaf, Inner {
                 left, 0, left.length, right.array(), right.offset(), right.offset() + right.length());
     }
 
-    /** Copies an optional array to a new length, to add or remove a slot. */
-    static @Nullable KeyHistory @Nullable [] grown(@Nullable KeyHistory @Nullable [] older, int capacity) {
+    /** Copies an optional array to any length, truncating it or padding it with nulls. */
+    static @Nullable KeyHistory @Nullable [] resized(@Nullable KeyHistory @Nullable [] older, int capacity) {
         return older == null ? null : Arrays.copyOf(older, capacity);
     }
 }

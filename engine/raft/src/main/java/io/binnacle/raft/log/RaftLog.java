@@ -13,21 +13,53 @@ import org.jspecify.annotations.Nullable;
 /**
  * The complete log: the storage followed by the unstable tail.
  *
- * <p>Invariant: {@code applied <= applying <= committed <= lastIndex}.
+ * <p>Invariant: {@code applied <= applying <= committed <= lastIndex}. Confined to the thread that drives the core.
  */
 public final class RaftLog {
 
+    /**
+     * Durable entries, consulted below {@code unstable.offset()}. Only the owner of the node appends to it or compacts
+     * it.
+     */
     private final Storage storage;
+    /**
+     * Entries and a snapshot not yet known to be durable; they take precedence over the storage. Appends and
+     * {@link #restore} fill it, {@link #stableTo} and {@link #stableSnapshotTo} drain it.
+     */
     private final UnstableLog unstable;
+
     private final RaftLogger logger;
-    private final boolean applyUnstable; // synchronous mode: entries are persisted before being applied anyway
+    /** Whether unstable entries may be handed out. Safe only if the owner persists each batch before applying it. */
+    private final boolean applyUnstable;
+    /** The limit on {@link #applyingBytes}; positive. */
     private final long applyingBytesMax;
 
-    private long committed; // highest index known to be in the logs of a quorum
-    private long applying; // highest index handed out to be applied
-    private long applied; // highest index applied to the state machine
-    private long applyingBytes; // encoded bytes of (applied, applying]
-    private boolean applyingPaused; // nothing more is handed out until some entries are applied
+    /**
+     * The highest index known to be committed, in {@code [firstIndex - 1, lastIndex]}. Never decreases, and no append
+     * overwrites an entry at or below it. Advanced by {@link #commitTo}, by a snapshot, and at startup by
+     * {@link #restoreCommitted}.
+     */
+    private long committed;
+    /**
+     * The highest index handed out to be applied, in {@code [applied, committed]}. Advanced by {@link #acceptApplying},
+     * or by {@link #appliedTo} when a snapshot or a restart skips entries.
+     */
+    private long applying;
+    /**
+     * The highest index the state machine has acknowledged. Advanced only by {@link #appliedTo}. It is below
+     * {@code firstIndex - 1} while a received snapshot awaits installation.
+     */
+    private long applied;
+    /**
+     * Encoded bytes handed out and not yet acknowledged; never negative, and over the limit by at most one entry.
+     * {@link #acceptApplying} adds to it and {@link #appliedTo} subtracts.
+     */
+    private long applyingBytes;
+    /**
+     * Whether no more entries are handed out. Set by {@link #acceptApplying} at the limit or when a batch was cut
+     * short; cleared by {@link #appliedTo} once there is room.
+     */
+    private boolean applyingPaused;
 
     /** Creates a log over the storage. Entries after its snapshot are not yet considered committed. */
     public RaftLog(Storage storage, RaftLogger logger, boolean applyUnstable, long applyingBytesMax) {

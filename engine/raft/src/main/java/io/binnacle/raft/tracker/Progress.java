@@ -8,14 +8,38 @@ package io.binnacle.raft.tracker;
  */
 public final class Progress {
 
+    /**
+     * The highest index up to which the member's log is known to equal the leader's; 0 if unknown. Within a term only
+     * {@link #acknowledged} changes it, and only upwards.
+     */
     private long match;
+    /**
+     * The first index of the next append; always above {@code match}. Advanced by acknowledgements, by a snapshot and,
+     * in REPLICATE, by sending. A rejection or a change of state may move it back.
+     */
     private long next;
-    private long sentCommit; // highest commit index in flight; below next
-    private long pendingSnapshot; // index of the in-flight snapshot; 0 outside SNAPSHOT
+    /**
+     * The commit index last sent, used to avoid redundant empty appends. Set on each send, and capped at {@code next -
+     * 1} by a rejection or a return to PROBE, since that message may have been lost.
+     */
+    private long sentCommit;
+    /** The index of the snapshot in flight. Set by {@link #becomeSnapshot}; 0 outside SNAPSHOT. */
+    private long pendingSnapshot;
+    /**
+     * How entries are sent: one append at a time (PROBE), pipelined (REPLICATE) or not at all (SNAPSHOT). Every
+     * transition goes through {@link #enter}, which resets flow control.
+     */
     private ProgressState state = ProgressState.PROBE;
-    private boolean recentActive; // responded since the last quorum check
-    private boolean appendPaused; // until an append or heartbeat response arrives
+    /** Whether the member has been heard from lately. Its responses set it; the leader's quorum check clears it. */
+    private boolean recentActive;
+    /**
+     * Whether appends wait for a response. Set after a probe or a snapshot, or when the window fills; cleared by a
+     * fresh append response, a heartbeat response or a change of state.
+     */
+    private boolean appendPaused;
+    /** Whether the member has no vote. Mirrors the configuration and changes only with it. */
     private boolean learner;
+    /** The window of unacknowledged appends; empty outside REPLICATE. Sending fills it and acknowledgements free it. */
     private final Inflights inflights;
 
     /** Creates the progress of a member whose log may match at any index below {@code next}. */

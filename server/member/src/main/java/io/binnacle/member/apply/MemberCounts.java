@@ -25,7 +25,7 @@ public final class MemberCounts {
     public final LongAdder leasesRenewed = new LongAdder();
     /** Leases that this member revoked as leader because they expired. */
     public final LongAdder leasesExpired = new LongAdder();
-    /** Requested TTLs, in seconds. */
+    /** Granted TTLs in seconds, after short ones are raised to the minimum. */
     public final Histogram leaseTtls = Histogram.doubling(1, 24);
     /** Activations minus deactivations for each alarm. */
     public final Map<AlarmOf, LongAdder> alarms = new ConcurrentHashMap<>();

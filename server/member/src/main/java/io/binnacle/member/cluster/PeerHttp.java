@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The peer port's non-Raft endpoints: members, versions, promotion, hashes and leases (conformance/http.tsv). */
+/** The peer port's non-Raft endpoints: members, versions, promotion, hashes and leases. */
 public final class PeerHttp {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerHttp.class);

@@ -170,7 +170,7 @@ final class LogWriter implements Agent {
     }
 
     /**
-     * Follows durability rule 4: with the database durable, persists the hard state, the snapshot file and the log
+     * With the database durable, persists the hard state, the snapshot file and the log
      * record in that order, then releases old segments.
      */
     private void save(SnapshotTask task) throws IOException {

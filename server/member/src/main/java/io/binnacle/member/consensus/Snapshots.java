@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides when a snapshot is due and takes it: first the database is made durable at exactly this entry, then the log
- * writer writes the snapshot file and log record (durability rule 4). Part of the apply agent.
+ * writer writes the snapshot file and log record. Part of the apply agent.
  */
 final class Snapshots {
 

@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * Sends messages to the other members. Non-blocking: a message that cannot be queued is dropped, which Raft tolerates,
  * and reported through {@link TransportInbox#unreachable}. Called only by the consensus agent, except for
- * {@link #activeSince}.
+ * {@link #connect} at startup and the thread-safe {@link #removeAll} and {@link #activeSince}.
  */
 public interface Transport {
 
