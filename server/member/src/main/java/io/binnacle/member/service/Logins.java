@@ -49,13 +49,10 @@ public final class Logins {
         PasswordAsker asker = PasswordAsker.of(call);
         if (!auth.enabled()) {
             Services.refuse(call, Refusal.AUTH_NOT_ENABLED);
-        } else if (user == null) {
+        } else if (user == null || user.getOptions().getNoPassword()) {
+            Refusal why = user == null ? Refusal.AUTHENTICATION_FAILED : Refusal.NO_PASSWORD_USER;
             passwords.checkNobodys(
-                    asker,
-                    request.getPassword(),
-                    () -> call.loop().execute(() -> deny(call, request, Refusal.AUTHENTICATION_FAILED)));
-        } else if (user.getOptions().getNoPassword()) {
-            deny(call, request, Refusal.NO_PASSWORD_USER);
+                    asker, request.getPassword(), () -> call.loop().execute(() -> deny(call, request, why)));
         } else {
             Bytes hash = Bytes.of(user.getPassword().toByteArray());
             passwords.check(

@@ -84,8 +84,8 @@ public final class Passwords {
     }
 
     /**
-     * For an unknown user, takes as long as checking a wrong password, so that timing does not reveal which users
-     * exist.
+     * For a user who is unknown or has no password, takes as long as checking a wrong password, so that timing does not
+     * reveal which users exist.
      */
     void checkNobodys(PasswordAsker asker, String password, Runnable then) {
         submit(new Job(asker, () -> {

@@ -46,6 +46,7 @@ class StrangersTest {
     private final LocalMember member;
     private final List<RpcMethod> methods = new ArrayList<>();
     private final Metadata root;
+    private int passwordJobs;
 
     StrangersTest() throws Exception {
         SimDisk disk = new SimDisk(new Random(1));
@@ -54,7 +55,14 @@ class StrangersTest {
         SecureRandom secrets = new SecureRandom();
         Services services = new Services(
                 member, new Identities(member, new TokenScheme.Simple(secrets), false), REQUEST_BYTES_MAX, 128);
-        Passwords passwords = new Passwords(Runnable::run, secrets, 4, 1);
+        Passwords passwords = new Passwords(
+                job -> {
+                    passwordJobs++;
+                    job.run();
+                },
+                secrets,
+                4,
+                1);
         methods.addAll(new KvService(services, Runnable::run).methods());
         methods.addAll(new AuthService(services, passwords, new Logins(services, passwords, Runnable::run)).methods());
         auth(
@@ -187,5 +195,24 @@ class StrangersTest {
         auth(root, "AuthDisable", AuthDisableRequest.getDefaultInstance());
 
         assertThat(told(call(Metadata.EMPTY, PUT, put("k", 1).encoded()))).isEmpty();
+    }
+
+    @Test
+    void aUserWithoutAPasswordIsRefusedOnlyAfterAPasswordCheck() throws Exception {
+        AuthUserAddRequest.Builder user = AuthUserAddRequest.newBuilder().setName("certified");
+        user.getOptionsBuilder().setNoPassword(true);
+        assertThat(told(auth(root, "UserAdd", user.build()))).isEmpty();
+        passwordJobs = 0;
+
+        FakeCall login = auth(
+                Metadata.EMPTY,
+                "Authenticate",
+                AuthenticateRequest.newBuilder()
+                        .setName("certified")
+                        .setPassword("x")
+                        .build());
+
+        assertThat(told(login)).isEqualTo("auth: authentication failed, password was given for no password user");
+        assertThat(passwordJobs).isEqualTo(1);
     }
 }
