@@ -19,6 +19,7 @@ import io.binnacle.base.Check;
  * @param turnSteps responses and batches a shard processes before yielding its loop
  * @param pauseNanos the minimum pause between a shard's rounds, in nanoseconds; the last round's duration is used if
  *     longer
+ * @param responseBytes a watcher that does not accept fragments is cancelled if a streamed response would be larger
  */
 public record WatchLimits(
         int queueBatches,
@@ -33,7 +34,8 @@ public record WatchLimits(
         int responseRevisions,
         int fragmentBytes,
         int turnSteps,
-        long pauseNanos) {
+        long pauseNanos,
+        int responseBytes) {
 
     /** Checks the bounds. */
     public WatchLimits {
@@ -50,6 +52,38 @@ public record WatchLimits(
      */
     public static WatchLimits defaults(int fragmentBytes) {
         return new WatchLimits(
-                1024, 32 << 20, 256, 4 << 20, 128, 1 << 20, 512, 10_000, 8 << 20, 1000, fragmentBytes, 512, 5_000_000);
+                1024,
+                32 << 20,
+                256,
+                4 << 20,
+                128,
+                1 << 20,
+                512,
+                10_000,
+                8 << 20,
+                1000,
+                fragmentBytes,
+                512,
+                5_000_000,
+                Integer.MAX_VALUE);
+    }
+
+    /** Returns a copy with another response limit. */
+    WatchLimits withResponseBytes(int bytes) {
+        return new WatchLimits(
+                queueBatches,
+                queueBytes,
+                recentBatches,
+                recentBytes,
+                waitingResponses,
+                waitingBytes,
+                roundWatchers,
+                roundRecords,
+                roundBytes,
+                responseRevisions,
+                fragmentBytes,
+                turnSteps,
+                pauseNanos,
+                bytes);
     }
 }

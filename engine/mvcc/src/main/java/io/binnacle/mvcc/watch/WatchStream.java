@@ -340,7 +340,7 @@ public final class WatchStream {
         try {
             if (!isAllowed(watcher)) return;
             LongAnswer answer = new LongAnswer(watcher, events, shard.source());
-            if (!watcher.fragment && answer.lengthBytes() > Integer.MAX_VALUE) {
+            if (!watcher.fragment && answer.lengthBytes() > limits.responseBytes()) {
                 cancel(watcher, TOO_LONG);
                 return;
             }

@@ -104,8 +104,10 @@ class WatchHistoryTest {
                             1 + random.nextInt(3),
                             80,
                             1 + random.nextInt(4),
-                            5)
-                    : new WatchLimits(64, 100_000, 16, 10_000, 128, 1000, 512, 100, 10_000, 10, 120, 512, 5);
+                            5,
+                            Integer.MAX_VALUE)
+                    : new WatchLimits(
+                            64, 100_000, 16, 10_000, 128, 1000, 512, 100, 10_000, 10, 120, 512, 5, Integer.MAX_VALUE);
             for (int loop = 0; loop < 2; loop++) loops.add(new ArrayDeque<>());
             List<WatchLoop> watchLoops = new ArrayList<>();
             for (ArrayDeque<Runnable> loop : loops) watchLoops.add(loop::add);

@@ -35,11 +35,19 @@ class WatchStepsTest {
         final List<RuntimeException> thrown = new ArrayList<>();
         private final ModelBackend backend = new ModelBackend();
         private final MvccStore store = MvccStore.restore(backend, MvccConfig.DEFAULT, (key, lease) -> {});
-        final WatchHub hub = new WatchHub(List.of(tasks::add), this, LIMITS, this, () -> {});
+        final WatchHub hub;
         private MvccView view = store.view();
         private long nanos;
         Object rights = new Object();
         boolean headersFail;
+
+        Bed() {
+            this(LIMITS);
+        }
+
+        Bed(WatchLimits limits) {
+            hub = new WatchHub(List.of(tasks::add), this, limits, this, () -> {});
+        }
 
         @Override
         public long nanoTime() {
@@ -234,6 +242,25 @@ class WatchStepsTest {
             assertThat(event.getKv().getKey().toStringUtf8()).isEqualTo("k%05d".formatted(key));
             assertThat(event.getPrevKv().getValue().toStringUtf8()).isEqualTo(previous ? "value " + key : "");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100000, false, true", "100000, true, false", "10000000, false, false"})
+    void aRevisionOverTheSizeLimitCancelsOnlyWatchersWithoutFragments(int limit, boolean fragment, boolean cancelled)
+            throws Exception {
+        Bed bed = new Bed(WatchLimits.defaults(50_000).withResponseBytes(limit));
+        Client client = new Client();
+        WatchStream stream = bed.open(client);
+        stream.request(all(0, false, fragment));
+
+        putMany(bed);
+        mostAtOnce(bed, client, stream);
+
+        assertThat(client.heard.getLast().getCanceled()).isEqualTo(cancelled);
+        if (cancelled) assertThat(client.heard.getLast().getCancelReason()).contains("too long");
+        assertThat(client.events).isEqualTo(cancelled ? 0 : KEYS);
+        assertThat(bed.hub.watchers()).isEqualTo(cancelled ? 0 : 1);
+        assertThat(client.brokenOff).isFalse();
     }
 
     /** One client requests progress while 200 revisions are pending for 500 clients. */

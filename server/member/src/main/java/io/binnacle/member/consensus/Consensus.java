@@ -114,7 +114,7 @@ public final class Consensus implements Agent {
         this.fromPeers = fromPeers;
         this.peers = peers;
         this.transport = transport;
-        this.kept = new KeptLog(raft, log, clock, setup.log());
+        this.kept = new KeptLog(raft, log, clock, setup.log(), limits.catchupBytes());
         this.transfers = new SnapshotTransfers(raft, apply, transport, clock, waker, ends.counts(), kept);
         this.outbound = new Outbound(raft.id(), transport, transfers, heartbeats);
         this.leader = new LeaderView(raft.id());

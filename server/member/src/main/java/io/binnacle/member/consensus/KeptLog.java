@@ -19,26 +19,18 @@ final class KeptLog {
     private static final long TRIM_ENTRIES_MAX = 100;
     /** How long a member may go without progress after receiving its snapshot. */
     private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(30);
-    /**
-     * The log retained for one member is limited to this plus twice the database size. Beyond that, sending another
-     * snapshot is faster.
-     */
-    private static final long BYTES_MIN = 1L << 30;
 
     private final RaftNode raft;
     private final MemoryStorage log;
     private final Clock clock;
     private final long catchupEntries;
     private final long trimEntries;
+    /** See {@link MemberLimits#catchupBytes}. */
     private final long bytesMin;
     /** Keyed by member id. */
     private final Map<Long, Latecomer> latecomers = new HashMap<>();
 
     private volatile long firstIndex;
-
-    KeptLog(RaftNode raft, MemoryStorage log, Clock clock, MemberSetup.Log retention) {
-        this(raft, log, clock, retention, BYTES_MIN);
-    }
 
     KeptLog(RaftNode raft, MemoryStorage log, Clock clock, MemberSetup.Log retention, long bytesMin) {
         this.bytesMin = bytesMin;

@@ -9,14 +9,21 @@ import io.binnacle.mvcc.StoreLimits;
  * @param store the store's limits
  * @param logBatches maximum batches queued for the log writer
  * @param applyLag maximum entries by which apply may trail commit before new requests are rejected, as in etcd
+ * @param catchupBytes the log retained for a member receiving a snapshot is limited to this plus twice the database
+ *     size; beyond that, another snapshot is faster and the transfer is aborted
  */
-public record MemberLimits(StoreLimits store, int logBatches, long applyLag) {
+public record MemberLimits(StoreLimits store, int logBatches, long applyLag, long catchupBytes) {
 
     /** The production limits. */
     public static final MemberLimits DEFAULT = new MemberLimits(StoreLimits.DEFAULT, 256, 5000);
 
     /** Checks that the limits allow progress. */
     public MemberLimits {
-        Check.that(logBatches >= 4 && applyLag > 0, "invalid member limits");
+        Check.that(logBatches >= 4 && applyLag > 0 && catchupBytes >= 0, "invalid member limits");
+    }
+
+    /** Uses the production limit for catching up. */
+    public MemberLimits(StoreLimits store, int logBatches, long applyLag) {
+        this(store, logBatches, applyLag, 1L << 30);
     }
 }

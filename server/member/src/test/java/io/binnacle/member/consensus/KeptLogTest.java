@@ -1,8 +1,13 @@
 package io.binnacle.member.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.base.Check;
+import io.binnacle.mvcc.StoreLimits;
 import io.binnacle.wal.WalConfig;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -41,6 +46,42 @@ class KeptLogTest {
 
         assertThat(away.replaced).as("snapshots taken").isEqualTo(1);
         assertThat(group.network.snapshots()).isEqualTo(1);
+        assertThat(away.hash()).isEqualTo(leader.hash());
+    }
+
+    @Test
+    void aTransferThatTheLogOutgrowsIsAbortedAndRepeated() throws Exception {
+        group.limits = new MemberLimits(StoreLimits.DEFAULT, 256, 5000, 10_000);
+        group.found("m1", "m2", "m3");
+        group.awaitReady();
+        SimGroup.Node leader = group.awaitLeader();
+        SimGroup.Node away = group.running().stream()
+                .filter(node -> node != leader)
+                .findFirst()
+                .orElseThrow();
+        away.crash(false);
+        write(leader, 30);
+        List<SnapshotSource> transfers = new ArrayList<>();
+        group.network.divertNextSnapshot(transfers::add);
+        away.start();
+        group.until("a transfer", () -> !transfers.isEmpty());
+
+        try (SnapshotSource slow = transfers.getFirst()) {
+            int batchesPerDatabase = (int) (slow.length() / 2000);
+            write(leader, batchesPerDatabase);
+            slow.read(0, ByteBuffer.allocate(100)); // still within the limit
+
+            write(leader, batchesPerDatabase + 10);
+
+            assertThatThrownBy(() -> slow.read(100, ByteBuffer.allocate(100)))
+                    .isInstanceOf(IOException.class)
+                    .hasMessageContaining("exceeded the size of a new snapshot");
+        }
+        Check.present(group.network.port(leader.member().id()))
+                .inbox()
+                .snapshotSent(away.member().id(), false);
+        group.settle();
+        assertThat(away.replaced).isEqualTo(1);
         assertThat(away.hash()).isEqualTo(leader.hash());
     }
 

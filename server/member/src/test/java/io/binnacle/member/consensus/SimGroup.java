@@ -62,6 +62,8 @@ final class SimGroup {
     Function<LocalMember, List<Agent>> duties = made -> List.of();
     /** The log configuration for subsequently started members. */
     WalConfig log = WalConfig.DEFAULT;
+    /** The limits for subsequently started members. */
+    MemberLimits limits = MemberLimits.DEFAULT;
 
     private final long seed;
     private final List<String> failures = new ArrayList<>();
@@ -141,7 +143,8 @@ final class SimGroup {
                     ReadAhead.BY_TURNS,
                     (id, cluster) -> network.transport(
                             id, new ArrayList<>(), clock::nanoTime, inbox -> network.up(id, port(inbox))),
-                    remote);
+                    remote,
+                    limits);
             LocalMember made = new MemberStart(setup, world).start();
             member = made;
             made.agents().onRemoved(() -> removed = true);

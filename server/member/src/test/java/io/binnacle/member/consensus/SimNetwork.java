@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,7 @@ final class SimNetwork {
     /** Whether messages from the first member to the second are dropped. */
     private BiPredicate<Long, Long> cut = (from, to) -> false;
 
+    private @Nullable Consumer<SnapshotSource> nextSnapshot;
     private boolean inOrder;
     private long latencyNanos;
     private long snapshotNanos;
@@ -58,6 +60,11 @@ final class SimNetwork {
     /** Adds a one-way delay to subsequent messages. */
     void latency(long nanos) {
         latencyNanos = nanos;
+    }
+
+    /** Diverts the next snapshot to a test, which must close it and report the outcome. */
+    void divertNextSnapshot(Consumer<SnapshotSource> to) {
+        nextSnapshot = to;
     }
 
     /** Sets the transfer time for subsequent snapshots. */
@@ -130,10 +137,7 @@ final class SimNetwork {
 
     /** The transport of one member. */
     Transport transport(
-            long self,
-            List<Long> reached,
-            java.util.function.LongSupplier nanos,
-            java.util.function.Consumer<TransportInbox> inbox) {
+            long self, List<Long> reached, java.util.function.LongSupplier nanos, Consumer<TransportInbox> inbox) {
         return new Transport() {
             @Override
             public void connect(TransportInbox to) {
@@ -149,6 +153,11 @@ final class SimNetwork {
 
             @Override
             public void sendSnapshot(Message message, SnapshotSource database) {
+                if (nextSnapshot != null) {
+                    nextSnapshot.accept(database);
+                    nextSnapshot = null;
+                    return;
+                }
                 try (database) {
                     java.nio.ByteBuffer bytes = java.nio.ByteBuffer.allocate(Math.toIntExact(database.length()));
                     while (bytes.hasRemaining()) database.read(bytes.position(), bytes);
