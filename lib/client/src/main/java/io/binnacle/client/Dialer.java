@@ -11,11 +11,14 @@ import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
+import java.util.Collections;
 import java.util.Locale;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+import javax.net.ssl.SSLSessionContext;
 import javax.net.ssl.SSLSocket;
 
 /** Opens sockets to endpoints, with TLS if configured. Thread-safe and blocking. */
@@ -76,6 +79,7 @@ final class Dialer {
         parameters.setNamedGroups(GROUPS);
         secured.setSSLParameters(parameters);
         secured.setSoTimeout(STEP_MILLIS_MAX);
+        forgetSessions(tls.getClientSessionContext());
         secured.startHandshake();
         if (settings.namesChecked()) checkName(secured, name);
         if (!PROTOCOLS[0].equals(secured.getApplicationProtocol())) {
@@ -91,6 +95,14 @@ final class Dialer {
     private static void checkName(SSLSocket secured, String name) throws SSLException {
         String flaw = HostNames.mismatch((X509Certificate) secured.getSession().getPeerCertificates()[0], name);
         if (!flaw.isEmpty()) throw new SSLPeerUnverifiedException(UNVERIFIED + flaw);
+    }
+
+    /** Forces a full handshake, since a resumed session would keep a client certificate that has been replaced. */
+    private static void forgetSessions(SSLSessionContext sessions) {
+        for (byte[] id : Collections.list(sessions.getIds())) {
+            SSLSession session = sessions.getSession(id);
+            if (session != null) session.invalidate();
+        }
     }
 
     private static String shown(SocketAddress address) {

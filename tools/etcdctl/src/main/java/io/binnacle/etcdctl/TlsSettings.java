@@ -2,8 +2,8 @@ package io.binnacle.etcdctl;
 
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Console;
-import io.binnacle.base.pem.CertifiedKey;
 import io.binnacle.base.pem.OwnKey;
+import io.binnacle.base.pem.RotatingKey;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -50,7 +50,7 @@ record TlsSettings(boolean configured, String certificate, String key, String au
     SSLContext context(Console console) throws CommandFailure {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            KeyManager[] keys = certificate.isEmpty() ? null : keys(console.file(certificate), console.file(key));
+            KeyManager[] keys = certificate.isEmpty() ? null : keys(console);
             TrustManager[] trust = null; // system default
             if (unchecked) {
                 trust = new TrustManager[] {new TrustEverybody()};
@@ -64,10 +64,15 @@ record TlsSettings(boolean configured, String certificate, String key, String au
         }
     }
 
-    private static KeyManager[] keys(Path certificate, Path key) throws IOException, CommandFailure {
+    private KeyManager[] keys(Console console) throws IOException, CommandFailure {
+        JsonLog log = new JsonLog(console.err(), "etcd-client");
         try {
-            return new KeyManager[] {new OwnKey(CertifiedKey.of(CertifiedKey.read(certificate), CertifiedKey.read(key)))
-            };
+            RotatingKey own = new RotatingKey(
+                    console.file(certificate),
+                    console.file(key),
+                    _ -> {},
+                    reason -> log.line("warn", RotatingKey.WARNING, "error", reason));
+            return new KeyManager[] {new OwnKey(own)};
         } catch (GeneralSecurityException e) {
             throw Exits.badArguments(String.valueOf(e.getMessage()));
         }

@@ -66,7 +66,7 @@ public final class TlsDialling implements NettyHttpClient.Encryption {
                 .endpointIdentificationAlgorithm(null) // host names are verified by the judge
                 .trustManager(
                         new ShownCertificates((certificates, host) -> judge(chains, certificates, host), List.of()));
-        if (own != null) builder.keyManager(new OwnKey(own));
+        if (own != null) builder.keyManager(new OwnKey(() -> own));
         boolean common = !settings.authorities().isEmpty() && TlsEncryption.allCommon(own, settings.authorities());
         return TlsEncryption.build(builder, common, settings.versions(), settings.suites());
     }

@@ -1,7 +1,9 @@
 package io.binnacle.etcd.net;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.pem.OwnKey;
 import io.binnacle.base.pem.PemFile;
+import io.binnacle.base.pem.RotatingKey;
 import io.binnacle.rpc.TlsDialSettings;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
@@ -9,15 +11,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import javax.net.ssl.KeyManager;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * TLS files for connecting to another etcd's client port.
@@ -29,10 +31,15 @@ import org.jspecify.annotations.Nullable;
  */
 public record ClientFiles(String certificate, String key, String authorities, boolean unchecked) {
 
-    private static final char[] PASSWORD = {'-'}; // the key store never leaves this process
+    private static final Logger LOG = LoggerFactory.getLogger(ClientFiles.class);
 
-    /** Loads the files into an SSL context. */
+    /** Creates an SSL context that rereads the certificate and key at each handshake. */
     public SSLContext context() throws IOException, GeneralSecurityException {
+        return context(_ -> {});
+    }
+
+    /** Like {@link #context()}, but only ever presents certificates that pass the rule. */
+    public SSLContext context(RotatingKey.Rule rule) throws IOException, GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
         TrustManager @Nullable [] trust = null; // system default
         if (unchecked) {
@@ -40,7 +47,7 @@ public record ClientFiles(String certificate, String key, String authorities, bo
         } else if (!authorities.isEmpty()) {
             trust = trusted();
         }
-        context.init(certificate.isEmpty() ? null : keys(), trust, null);
+        context.init(certificate.isEmpty() ? null : keys(rule), trust, null);
         return context;
     }
 
@@ -63,18 +70,16 @@ public record ClientFiles(String certificate, String key, String authorities, bo
         return PemFile.certificates(Bytes.of(Files.readAllBytes(Path.of(file))));
     }
 
-    private KeyManager[] keys() throws IOException, GeneralSecurityException {
-        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-        store.load(null, null);
-        List<X509Certificate> chain = certificates(certificate);
-        store.setKeyEntry(
-                "member",
-                PemFile.privateKey(Bytes.of(Files.readAllBytes(Path.of(key)))),
-                PASSWORD,
-                chain.toArray(new Certificate[0]));
-        KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        factory.init(store, PASSWORD);
-        return factory.getKeyManagers();
+    private KeyManager[] keys(RotatingKey.Rule rule) throws IOException, GeneralSecurityException {
+        RotatingKey own = new RotatingKey(
+                Path.of(certificate),
+                Path.of(key),
+                rule,
+                reason -> LOG.atWarn()
+                        .addKeyValue("cert-file", certificate)
+                        .addKeyValue("error", reason)
+                        .log(RotatingKey.WARNING));
+        return new KeyManager[] {new OwnKey(own)};
     }
 
     private TrustManager[] trusted() throws IOException, GeneralSecurityException {

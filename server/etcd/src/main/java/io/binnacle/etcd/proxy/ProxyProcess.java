@@ -40,6 +40,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
@@ -115,7 +116,9 @@ final class ProxyProcess implements AutoCloseable {
         boolean said = !(files.certificate() + files.authorities()).isEmpty() || files.unchecked();
         // The first endpoint's scheme decides whether to use TLS. Without a scheme, use TLS if any certificate option
         // is set.
-        SSLContext context = Endpoint.of(endpoints.getFirst()).secured(said) ? files.context() : null;
+        SSLContext context = Endpoint.of(endpoints.getFirst()).secured(said)
+                ? files.context(pair -> refuseNamed(pair.chain(), files.certificate()))
+                : null;
         Upstream upstream = upstream(endpoints, context, !files.unchecked());
         GrpcProxy proxy = new GrpcProxy(upstream, settings());
         endings.add(proxy::close);
@@ -264,15 +267,17 @@ final class ProxyProcess implements AutoCloseable {
             throw new StartError(
                     "KeyFile and CertFile must both be present[key: " + key + ", cert: " + certificate + "]");
         }
-        if (!certificate.isEmpty()) refuseNamed(certificate);
+        if (!certificate.isEmpty()) refuseNamed(ClientFiles.certificates(certificate), certificate);
         return new ClientFiles(certificate, key, flags.string("cacert"), flags.bool("insecure-skip-tls-verify"));
     }
 
     /** If the certificate had a common name, the cluster would authenticate every client of the proxy as that user. */
-    private static void refuseNamed(String file) throws IOException, GeneralSecurityException, StartError {
-        for (X509Certificate certificate : ClientFiles.certificates(file)) {
+    private static void refuseNamed(List<X509Certificate> chain, String file) throws GeneralSecurityException {
+        for (X509Certificate certificate : chain) {
             String name = HostNames.commonName(certificate);
-            if (!name.isEmpty()) throw new StartError("cert has non empty Common Name (" + name + "): " + file);
+            if (!name.isEmpty()) {
+                throw new CertificateException("cert has non empty Common Name (" + name + "): " + file);
+            }
         }
     }
 
