@@ -3,6 +3,7 @@ package io.binnacle.etcd;
 import io.binnacle.base.Release;
 import io.binnacle.base.Threads;
 import io.binnacle.base.command.ShownLine;
+import io.binnacle.client.dns.NameCache;
 import io.binnacle.etcd.config.DiscoveryFlags;
 import io.binnacle.etcd.config.LogFlags;
 import io.binnacle.etcd.config.ServerConfig;
@@ -23,7 +24,6 @@ import io.binnacle.member.consensus.StartError;
 import io.binnacle.proxy.tcp.GatewayCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.security.Security;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,21 +46,10 @@ public final class Etcd {
 
     private Etcd() {}
 
-    /**
-     * Disables the JVM's positive and negative DNS caches so that a member that has moved is dialled at its new
-     * address.
-     */
-    private static void lookUpNamesAnew() {
-        if (Security.getProperty("networkaddress.cache.ttl") == null) {
-            Security.setProperty("networkaddress.cache.ttl", "0");
-        }
-        Security.setProperty("networkaddress.cache.negative.ttl", "0");
-    }
-
     /** Runs until terminated by a signal. */
     public static void main(String[] arguments) throws LogError {
         Ending ending = Ending.prepared();
-        lookUpNamesAnew();
+        NameCache.disable();
         setUp(LogSettings.BUILT_IN);
         Thread.setDefaultUncaughtExceptionHandler(Threads.handler(LOG::error)); // for the threads of libraries
         Thread.currentThread().setUncaughtExceptionHandler(Threads.handler(Etcd::crashed));

@@ -8,6 +8,7 @@ import io.binnacle.base.command.Invocation;
 import io.binnacle.base.command.NativeLine;
 import io.binnacle.base.command.Output;
 import io.binnacle.base.command.Program;
+import io.binnacle.client.dns.NameCache;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ public final class Etcdctl {
 
     /** Runs the program and exits the JVM with its exit code. */
     public static void main(String[] arguments) {
+        NameCache.disable();
         Console console = new Console(
                 System.getenv(),
                 Path.of(""),

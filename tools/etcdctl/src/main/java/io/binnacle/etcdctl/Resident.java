@@ -4,6 +4,7 @@ import io.binnacle.base.command.Console;
 import io.binnacle.base.command.FlagParser;
 import io.binnacle.base.command.NativeLine;
 import io.binnacle.base.command.Output;
+import io.binnacle.client.dns.NameCache;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -53,6 +54,7 @@ public final class Resident {
 
     /** Takes one argument: a directory containing the named pipe {@code ask}, which no other process is serving. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
+        NameCache.disable();
         Path folder = Path.of(arguments[0]);
         Path known = folder.resolve("pid");
         KeptOutput.clean(folder);

@@ -8,6 +8,9 @@ import java.util.concurrent.CompletableFuture;
 /**
  * A member that runs inside another program. It takes etcd's flags, ignores the environment and logs through the
  * program's SLF4J. Thread-safe.
+ *
+ * <p>Unlike {@code etcd}, it leaves the JVM's DNS cache on. If peers can change address, set the security properties
+ * {@code networkaddress.cache.ttl} and {@code networkaddress.cache.negative.ttl} to 0 before the first lookup.
  */
 public final class EmbeddedMember implements AutoCloseable {
     private final InProcessMember member;

@@ -1,0 +1,45 @@
+package io.binnacle.client.dns;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Uses a child JVM, since cache settings are global and read once. */
+class NameCacheTest {
+    static final class Child {
+        private Child() {}
+
+        public static void main(String[] arguments) throws IOException {
+            NameCache.disable();
+            for (String hosts : List.of("", "127.0.0.2 member.test", "127.0.0.3 member.test")) {
+                Files.writeString(Path.of(System.getProperty("jdk.net.hosts.file")), hosts);
+                try {
+                    System.out.println(InetAddress.getAllByName("member.test")[0].getHostAddress());
+                } catch (UnknownHostException unknown) {
+                    System.out.println("unknown");
+                }
+            }
+        }
+    }
+
+    @Test
+    void neitherFailuresNorAddressesAreRemembered(@TempDir Path folder) throws IOException {
+        Process child = new ProcessBuilder(
+                        ProcessHandle.current().info().command().orElseThrow(),
+                        "-Djdk.net.hosts.file=" + folder.resolve("hosts"),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Child.class.getName())
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+
+        assertThat(child.inputReader().readAllLines()).containsExactly("unknown", "127.0.0.2", "127.0.0.3");
+    }
+}
