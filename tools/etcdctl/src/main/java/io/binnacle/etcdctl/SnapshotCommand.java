@@ -19,6 +19,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** {@code snapshot save}: writes to a temporary file and renames it once it is complete and durable. */
 final class SnapshotCommand {
@@ -138,8 +139,8 @@ final class SnapshotCommand {
     }
 
     /** The first chunk shows whether the stream could be opened at all. */
-    private @org.jspecify.annotations.Nullable SnapshotResponse first(
-            Client.Stream<SnapshotRequest, SnapshotResponse> stream) throws RpcFailure, InterruptedException {
+    private @Nullable SnapshotResponse first(Client.Stream<SnapshotRequest, SnapshotResponse> stream)
+            throws RpcFailure, InterruptedException {
         try {
             SnapshotResponse part = stream.next();
             clientLog.line("info", "opened snapshot stream; downloading");

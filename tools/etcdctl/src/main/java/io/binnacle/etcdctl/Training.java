@@ -17,6 +17,7 @@ import io.binnacle.base.command.NativeLine;
 import io.binnacle.base.command.Output;
 import io.binnacle.client.TrainingServer;
 import io.binnacle.client.TrainingTls;
+import io.binnacle.client.dns.NameCache;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -44,6 +45,11 @@ public final class Training {
             .setModRevision(3)
             .setVersion(2)
             .build();
+    private static final RangeResponse RANGE = RangeResponse.newBuilder()
+            .setHeader(HEADER)
+            .addKvs(PAIR)
+            .setCount(1)
+            .build();
     private static final List<String> FORMS = List.of("simple", "json", "fields", "protobuf", "table");
     private static final String TRANSACTION = "mod(\"key\") > \"0\"\n\nput key value\n\nget key\n\n";
 
@@ -54,101 +60,61 @@ public final class Training {
      * cleaned up.
      */
     public static void main(String[] arguments) throws IOException, GeneralSecurityException, InterruptedException {
+        NameCache.disable();
         try (TrainingServer server = new TrainingServer()) {
             for (String form : FORMS) {
-                RangeResponse range = RangeResponse.newBuilder()
-                        .setHeader(HEADER)
-                        .addKvs(PAIR)
-                        .setCount(1)
-                        .build();
-                run(server, range, "", "get", "key", "--prefix", "-w", form);
-                run(
-                        server,
-                        PutResponse.newBuilder()
-                                .setHeader(HEADER)
-                                .setPrevKv(PAIR)
-                                .build(),
-                        "",
-                        "put",
-                        "key",
-                        "value",
-                        "-w",
-                        form);
-                run(
-                        server,
-                        DeleteRangeResponse.newBuilder()
-                                .setHeader(HEADER)
-                                .setDeleted(1)
-                                .addPrevKvs(PAIR)
-                                .build(),
-                        "",
-                        "del",
-                        "key",
-                        "-w",
-                        form);
-                run(
-                        server,
-                        TxnResponse.newBuilder()
-                                .setHeader(HEADER)
-                                .setSucceeded(true)
-                                .build(),
-                        TRANSACTION,
-                        "txn",
-                        "-w",
-                        form);
-                run(
-                        server,
-                        StatusResponse.newBuilder()
-                                .setHeader(HEADER)
-                                .setVersion(Release.ETCD)
-                                .setDbSize(1 << 20)
-                                .setDbSizeInUse(1 << 19)
-                                .build(),
-                        "",
-                        "endpoint",
-                        "status",
-                        "-w",
-                        form);
-                run(server, RangeResponse.newBuilder().setHeader(HEADER).build(), "", "endpoint", "health", "-w", form);
-                Member member = Member.newBuilder()
-                        .setID(2)
-                        .setName("default")
-                        .addPeerURLs("http://localhost:2380")
-                        .build();
-                run(
-                        server,
-                        MemberListResponse.newBuilder()
-                                .setHeader(HEADER)
-                                .addMembers(member)
-                                .build(),
-                        "",
-                        "member",
-                        "list",
-                        "-w",
-                        form);
+                keyCommands(server, form);
+                clusterCommands(server, form);
             }
-            run(server, RangeResponse.getDefaultInstance(), "", "version");
-            run(server, RangeResponse.getDefaultInstance(), "", "--help");
-            run(server, RangeResponse.getDefaultInstance(), "", "get", "--help");
-            run(server, RangeResponse.getDefaultInstance(), "", "get", "--no-such-flag");
-            run(
-                    server,
-                    RangeResponse.getDefaultInstance(),
-                    "",
-                    "get",
-                    "a",
-                    "--endpoints=127.0.0.1:1",
-                    "--command-timeout=100ms");
+            helpAndErrors(server);
         }
         TrainingTls tls = TrainingTls.make(Path.of(arguments[0]));
-        if (tls == null) return;
+        if (tls != null) overTls(tls);
+    }
+
+    private static void keyCommands(TrainingServer server, String form) {
+        Message put = PutResponse.newBuilder().setHeader(HEADER).setPrevKv(PAIR).build();
+        Message deleted = DeleteRangeResponse.newBuilder()
+                .setHeader(HEADER)
+                .setDeleted(1)
+                .addPrevKvs(PAIR)
+                .build();
+        Message txn =
+                TxnResponse.newBuilder().setHeader(HEADER).setSucceeded(true).build();
+        run(server, RANGE, "", "get", "key", "--prefix", "-w", form);
+        run(server, put, "", "put", "key", "value", "-w", form);
+        run(server, deleted, "", "del", "key", "-w", form);
+        run(server, txn, TRANSACTION, "txn", "-w", form);
+    }
+
+    private static void clusterCommands(TrainingServer server, String form) {
+        Message status = StatusResponse.newBuilder()
+                .setHeader(HEADER)
+                .setVersion(Release.ETCD)
+                .setDbSize(1 << 20)
+                .setDbSizeInUse(1 << 19)
+                .build();
+        Message members = MemberListResponse.newBuilder()
+                .setHeader(HEADER)
+                .addMembers(Member.newBuilder().setID(2).setName("default").addPeerURLs("http://localhost:2380"))
+                .build();
+        run(server, status, "", "endpoint", "status", "-w", form);
+        run(server, RangeResponse.newBuilder().setHeader(HEADER).build(), "", "endpoint", "health", "-w", form);
+        run(server, members, "", "member", "list", "-w", form);
+    }
+
+    private static void helpAndErrors(TrainingServer server) {
+        Message none = RangeResponse.getDefaultInstance();
+        run(server, none, "", "version");
+        run(server, none, "", "--help");
+        run(server, none, "", "get", "--help");
+        run(server, none, "", "get", "--no-such-flag");
+        run(server, none, "", "get", "a", "--endpoints=127.0.0.1:1", "--command-timeout=100ms");
+    }
+
+    private static void overTls(TrainingTls tls) throws IOException, GeneralSecurityException {
         try (TrainingServer server = new TrainingServer(tls.listen())) {
-            RangeResponse range = RangeResponse.newBuilder()
-                    .setHeader(HEADER)
-                    .addKvs(PAIR)
-                    .setCount(1)
-                    .build();
-            server.answer(range.toByteArray());
+            server.answer(RANGE.toByteArray());
             run(
                     Map.of(
                             "ETCDCTL_ENDPOINTS",

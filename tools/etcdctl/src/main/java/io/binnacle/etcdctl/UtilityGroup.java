@@ -1,0 +1,180 @@
+package io.binnacle.etcdctl;
+
+import io.binnacle.base.command.Command;
+import io.binnacle.base.command.Completion;
+import io.binnacle.base.command.Flag;
+import io.binnacle.base.command.FlagType;
+
+/** The flags and help text of the utility commands. */
+final class UtilityGroup {
+    static final String HEADING = "Utility commands";
+
+    private UtilityGroup() {}
+
+    static Command version() {
+        return new Command("version", "Prints the version of etcdctl")
+                .group(HEADING)
+                .runs(Etcdctl::version);
+    }
+
+    static Command makeMirror() {
+        return new Command("make-mirror [options] <destination>", "Makes a mirror at the destination etcd cluster")
+                .group(HEADING)
+                .flags(
+                        Flag.of(
+                                FlagType.STRING,
+                                "dest-cacert",
+                                "",
+                                "Verify certificates of TLS enabled secure servers using this CA bundle"),
+                        Flag.of(
+                                FlagType.STRING,
+                                "dest-cert",
+                                "",
+                                "Identify secure client using this TLS certificate file for the destination cluster"),
+                        Flag.of(
+                                FlagType.BOOL,
+                                "dest-insecure-transport",
+                                "true",
+                                "Disable transport security for client connections"),
+                        Flag.of(FlagType.STRING, "dest-key", "", "Identify secure client using this TLS key file"),
+                        Flag.of(
+                                FlagType.STRING,
+                                "dest-password",
+                                "",
+                                "Destination password for authentication (if this option is used, --user option"
+                                        + " shouldn't include password)"),
+                        Flag.of(
+                                FlagType.STRING,
+                                "dest-prefix",
+                                "",
+                                "destination prefix to mirror a prefix to a different prefix in the destination"
+                                        + " cluster"),
+                        Flag.of(
+                                FlagType.STRING,
+                                "dest-user",
+                                "",
+                                "Destination username[:password] for authentication (prompt if password is not"
+                                        + " supplied)"),
+                        Flag.of(
+                                FlagType.UINT,
+                                "max-txn-ops",
+                                "128",
+                                "Maximum number of operations permitted in a transaction during syncing updates."),
+                        Flag.bool("no-dest-prefix", "mirror key-values to the root of the destination cluster"),
+                        Flag.of(FlagType.STRING, "prefix", "", "Key-value prefix to mirror"),
+                        Flag.of(FlagType.INT, "rev", "0", "Specify the kv revision to start to mirror"))
+                .runs(MirrorCommand::run);
+    }
+
+    static Command check() {
+        return new Command(
+                        "check",
+                        "commands for checking properties of the etcd cluster. Use `etcdctl check --help` to see"
+                                + " subcommands")
+                .describes("commands for checking properties of the etcd cluster")
+                .group(HEADING)
+                .children(
+                        new Command("perf [options]", "Check the performance of the etcd cluster")
+                                .flags(
+                                        Flag.bool(
+                                                "auto-compact",
+                                                "Compact storage with last revision after test is finished."),
+                                        Flag.bool("auto-defrag", "Defragment storage after test is finished."),
+                                        Flag.of(
+                                                        FlagType.STRING,
+                                                        "load",
+                                                        "s",
+                                                        "The performance check's workload model. Accepted workloads:"
+                                                            + " s(small), m(medium), l(large), xl(xLarge). Different"
+                                                            + " workload models use different configurations in terms"
+                                                            + " of number of clients and expected throughput.")
+                                                .offering("small", "medium", "large", "xLarge"),
+                                        Flag.of(
+                                                FlagType.STRING,
+                                                "prefix",
+                                                "/etcdctl-check-perf/",
+                                                "The prefix for writing the performance check's keys."))
+                                .runs(CheckPerf::run),
+                        new Command(
+                                        "datascale [options]",
+                                        "Check the memory usage of holding data for different workloads on a given"
+                                                + " server endpoint.")
+                                .describes(
+                                        "If no endpoint is provided, localhost will be used. If multiple endpoints are"
+                                                + " provided, first endpoint will be used.")
+                                .flags(
+                                        Flag.bool(
+                                                "auto-compact",
+                                                "Compact storage with last revision after test is finished."),
+                                        Flag.bool("auto-defrag", "Defragment storage after test is finished."),
+                                        Flag.of(
+                                                        FlagType.STRING,
+                                                        "load",
+                                                        "s",
+                                                        "The datascale check's workload model. Accepted workloads:"
+                                                                + " s(small), m(medium), l(large), xl(xLarge)")
+                                                .offering("small", "medium", "large", "xLarge"),
+                                        Flag.of(
+                                                FlagType.STRING,
+                                                "prefix",
+                                                "/etcdctl-check-datascale/",
+                                                "The prefix for writing the datascale check's keys."))
+                                .runs(CheckDatascale::run),
+                        new Command("takeover", "Check whether the cluster can be moved to Binnacle member by member")
+                                .hide() // the help text must match etcd's exactly
+                                .runs(CheckTakeover::run));
+    }
+
+    static Command completion() {
+        return new Command("completion [bash|zsh|fish|powershell]", "Generate completion script")
+                .describes("""
+                    To load completions:
+
+                    Bash:
+
+                      $ source <(etcdctl completion bash)
+
+                      # To load completions for each session, execute once:
+                      # Linux:
+                      $ etcdctl completion bash > /etc/bash_completion.d/etcdctl
+                      # macOS:
+                      $ etcdctl completion bash > /usr/local/etc/bash_completion.d/etcdctl
+
+                    Zsh:
+
+                      # If shell completion is not already enabled in your environment,
+                      # you will need to enable it.  You can execute the following once:
+
+                      $ echo "autoload -U compinit; compinit" >> ~/.zshrc
+
+                      # To load completions for each session, execute once:
+                      $ etcdctl completion zsh > "${fpath[1]}/_etcdctl"
+
+                      # You will need to start a new shell for this setup to take effect.
+
+                    fish:
+
+                      $ etcdctl completion fish | source
+
+                      # To load completions for each session, execute once:
+                      $ etcdctl completion fish > ~/.config/fish/completions/etcdctl.fish
+
+                    PowerShell:
+
+                      PS> etcdctl completion powershell | Out-String | Invoke-Expression
+
+                      # To load completions for every new session, run:
+                      PS> etcdctl completion powershell > etcdctl.ps1
+                      # and source this file from your PowerShell profile.\
+                    """)
+                .group(HEADING)
+                .word(Completion.SHELLS)
+                .runs(Etcdctl::completion);
+    }
+
+    static Command options() {
+        return new Command("options", "Show the global command-line flags")
+                .group(HEADING)
+                .runs(Etcdctl::options);
+    }
+}
