@@ -8,6 +8,7 @@ import io.binnacle.bench.load.Request;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** All scenarios, in the order they run. */
 public final class Scenarios {
@@ -16,13 +17,19 @@ public final class Scenarios {
     private static final int VALUE_BYTES = Throughput.VALUE_BYTES;
     private static final long KEY_SPACE = 1_000_000;
     private static final long WARM_UP = 300_000;
+    private static final Request PUT = Request.put(ONE, VALUE_BYTES);
+    private static final Request GET = Request.get(ONE, false);
 
     private Scenarios() {}
 
     /** Returns all scenarios. */
     public static List<Scenario> all() {
-        Request put = Request.put(ONE, VALUE_BYTES);
-        Request get = Request.get(ONE, false);
+        return Stream.of(throughput(), etcdBenchmark(), oneMember(), threeMembers())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static List<Scenario> throughput() {
         Request random = Request.put("bench/random/", VALUE_BYTES);
         return List.of(
                 new Throughput(
@@ -31,7 +38,7 @@ public final class Scenarios {
                         WARM_UP,
                         500_000,
                         true,
-                        (_, _) -> new H2Load(put, 10, 100)),
+                        (_, _) -> new H2Load(PUT, 10, 100)),
                 new Throughput(
                         "put-random",
                         "own generator, 10 × 100, puts of 256 bytes to random keys of a million",
@@ -52,7 +59,7 @@ public final class Scenarios {
                         WARM_UP,
                         500_000,
                         false,
-                        (_, _) -> new H2Load(get, 10, 100)),
+                        (_, _) -> new H2Load(GET, 10, 100)),
                 new Throughput(
                         "get-serializable",
                         "h2load, 10 × 100, serializable gets of one key of 256 bytes",
@@ -66,7 +73,11 @@ public final class Scenarios {
                         WARM_UP,
                         500_000,
                         true,
-                        (_, _) -> new H2Load(Request.guardedUpdate(ONE, VALUE_BYTES), 10, 100)),
+                        (_, _) -> new H2Load(Request.guardedUpdate(ONE, VALUE_BYTES), 10, 100)));
+    }
+
+    private static List<Scenario> etcdBenchmark() {
+        return List.of(
                 new Throughput(
                         "tool-put",
                         "etcd's benchmark, 10 connections, 1,000 clients, puts of 256 bytes to random keys of a"
@@ -87,11 +98,16 @@ public final class Scenarios {
                         100_000,
                         200_000,
                         false,
-                        (bed, _) -> benchmark(bed, Method.RANGE, "range", "--consistency=l", ONE + "0000000000")),
+                        (bed, _) -> benchmark(bed, Method.RANGE, "range", "--consistency=l", ONE + "0000000000")));
+    }
+
+    private static List<Scenario> oneMember() {
+        return List.of(
                 new LoneStream(
-                        "put-lone", "h2load, 1 × 1, puts of 256 bytes to one key, server warm", put, 20_000, true),
+                        "put-lone", "h2load, 1 × 1, puts of 256 bytes to one key, server warm", PUT, 20_000, true),
                 new LoneStream(
-                        "get-lone", "h2load, 1 × 1, linearizable gets of one key, server warm", get, 20_000, false),
+                        "get-lone", "h2load, 1 × 1, linearizable gets of one key, server warm", GET, 20_000, false),
+                new DistantPuts(),
                 new EmptyStart(),
                 new MillionKeys(),
                 new SlowReaders(),
@@ -99,17 +115,21 @@ public final class Scenarios {
                 new ManyWatchers(),
                 new Maintenance(),
                 new Snapshots(),
-                new ColdReads(),
+                new ColdReads());
+    }
+
+    private static List<Scenario> threeMembers() {
+        return List.of(
                 new ThreeMembers(
                         "put-three",
                         "h2load, 10 × 100, puts of 256 bytes to one key, to the leader of three",
-                        put,
+                        PUT,
                         true,
                         true),
                 new ThreeMembers(
                         "get-follower",
                         "h2load, 10 × 100, linearizable gets of one key, to a follower of three",
-                        get,
+                        GET,
                         false,
                         false),
                 new CatchUp());
