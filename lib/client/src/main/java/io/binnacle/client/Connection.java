@@ -14,8 +14,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One HTTP/2 connection (RFC 9113). The thread that calls {@link #run} reads frames and dispatches them to calls;
- * callers do the writing. Only one lock is held at a time, except that the writer's lock is held while a call is
- * registered, because streams must start in id order.
+ * callers do the writing.
+ *
+ * <p>Locks are taken in the order writer, connection, call. The writer's lock is held while a call is registered,
+ * because streams must start in id order, and a sender checks its call's status under the connection's lock. A call
+ * never enters the connection while holding its own lock.
  */
 final class Connection implements AutoCloseable {
     private static final int SETTING_TABLE = 1;

@@ -3,7 +3,7 @@ package io.binnacle.base.command;
 import java.util.Locale;
 import java.util.function.LongSupplier;
 
-/** A single-line terminal progress bar. Draws nothing without a terminal. Not thread-safe. */
+/** A single-line progress bar on standard error, by default drawn only on a terminal. Not thread-safe. */
 public final class ProgressBar {
     private static final long REDRAW_NANOS = 100_000_000;
     private static final int WIDTH = 30;

@@ -52,12 +52,11 @@ final class HeldKeys {
     private static final long ASKED_FOR = Long.MIN_VALUE;
 
     private final LongSupplier clock;
-    // Guarded by this.
-    // least recently used first
+    // Guarded by this. Entries are ordered least recently used first.
     private final Map<Bytes, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
     private long bytes;
 
-    /** {@code clock} supplies nanoseconds, counting from 0. */
+    /** {@code clock} supplies monotonic nanoseconds from an arbitrary origin. */
     HeldKeys(LongSupplier clock) {
         this.clock = clock;
     }
@@ -76,7 +75,8 @@ final class HeldKeys {
     /** Call before reading a key from the cluster. Returns its entry, or null if the response will not be cached. */
     synchronized @Nullable Entry ask(Bytes key) {
         Entry entry = entries.get(key);
-        if (entry == null || (entry.isNew() && entry.restsUntil != ASKED_FOR && clock.getAsLong() > entry.restsUntil)) {
+        if (entry == null
+                || (entry.isNew() && entry.restsUntil != ASKED_FOR && clock.getAsLong() - entry.restsUntil > 0)) {
             Entry asked = new Entry(0, 0, null, ASKED_FOR);
             put(key, asked);
             return asked;
