@@ -18,6 +18,7 @@ import java.util.Arrays;
 public final class ProtoWriter {
 
     private static final long[] NO_GAPS = {};
+    private static final int VARINT_BYTES_MAX = 10;
 
     private byte[] array;
     private int length;
@@ -78,7 +79,8 @@ public final class ProtoWriter {
 
     /** Writes a varint in its shortest form. */
     public void varint(long value) {
-        reserve(10);
+        // Near the end, reserving the maximum would double an array that was sized exactly.
+        if (array.length - length < VARINT_BYTES_MAX) reserve(Wire.sizeOfVarint(value));
         byte[] target = array;
         int to = length;
         long rest = value;

@@ -126,4 +126,15 @@ class ProtoWireTest {
         ProtoReader reader = new ProtoReader(Bytes.of(HexFormat.of().parseHex(hex)));
         for (int tag; (tag = reader.next()) != 0; ) reader.skip(tag);
     }
+
+    @Test
+    void aWriterOfTheExactSizeDoesNotGrow() {
+        for (long last : new long[] {0, 127, 128, Long.MAX_VALUE, -1}) {
+            int size = Wire.sizeOfBytesField(1, 100) + Wire.sizeOfVarintField(2, last);
+            ProtoWriter writer = new ProtoWriter(size);
+            writer.bytesField(1, Bytes.of(new byte[100]));
+            writer.varintField(2, last);
+            assertThat(writer.array()).hasSize(size);
+        }
+    }
 }
