@@ -38,6 +38,7 @@ public final class MemoryStorage implements Storage {
     }
 
     private static final int FIRST_CAPACITY = 64;
+    private static final int DROPPED_PART = 8; // dropped entries may linger up to this fraction of the byte limit
     private static final int FETCHES_MAX = 16;
     private static final int FETCHED_RANGES_MAX = 8;
     private static final long FETCH_BYTES_MAX = 4L << 20;
@@ -56,6 +57,7 @@ public final class MemoryStorage implements Storage {
     private int end;
     private long memoryFirst = 1; // index of the entry at start
     private long bytes; // encoded bytes in memory
+    private long droppedBytes; // of the entries before start, which slots still references
     private long appendedBytes;
 
     /** Runs of equal terms among the evicted entries, oldest first. */
@@ -209,6 +211,7 @@ public final class MemoryStorage implements Storage {
         end -= start;
         start = 0;
         slots = fresh;
+        droppedBytes = 0;
     }
 
     private void clear(long nextIndex) {
@@ -216,6 +219,7 @@ public final class MemoryStorage implements Storage {
         start = 0;
         end = 0;
         bytes = 0;
+        droppedBytes = 0;
         memoryFirst = nextIndex;
     }
 
@@ -230,9 +234,12 @@ public final class MemoryStorage implements Storage {
     }
 
     private void dropOldest() {
-        bytes -= slots[start].encodedBytes();
+        long dropped = slots[start].encodedBytes();
+        bytes -= dropped;
+        droppedBytes += dropped;
         start++;
         memoryFirst++;
+        if (droppedBytes > bytesMax / DROPPED_PART) move(0); // exposed slots cannot be cleared
     }
 
     /**

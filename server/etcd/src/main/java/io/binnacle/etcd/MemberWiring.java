@@ -35,7 +35,8 @@ final class MemberWiring {
 
     private static final Logger LOG = LoggerFactory.getLogger(MemberWiring.class);
     /** Maximum size of the in-memory Raft log. */
-    private static final long LOG_BYTES_MAX = 256L << 20;
+    private static final long LOG_BYTES_MAX =
+            Math.min(256L << 20, Runtime.getRuntime().maxMemory() / 8);
     /** Each batch holds 1,000 keys. */
     private static final int READ_AHEAD_BATCHES = 4;
     /** Half the clock's range, so that deadline arithmetic cannot overflow. */

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class UnstableLog {
 
     private static final int FIRST_CAPACITY = 64;
+    private static final long STABLE_BYTES_MAX = 1 << 20;
 
     private @Nullable Snapshot snapshot;
     private boolean snapshotInProgress;
@@ -30,6 +31,7 @@ public final class UnstableLog {
     private Entry[] slots = new Entry[FIRST_CAPACITY];
     private int start;
     private int end;
+    private long stableBytes; // of the persisted entries before start, which slots still references
 
     private final RaftLogger logger;
 
@@ -126,10 +128,12 @@ public final class UnstableLog {
             }
             return;
         }
+        stableBytes += slice(offset, index + 1).encodedBytes();
         start += (int) (index + 1 - offset);
         offset = index + 1;
         offsetInProgress = Math.max(offsetInProgress, offset);
         if (start == end) release();
+        if (stableBytes > STABLE_BYTES_MAX) move(size());
     }
 
     /** Marks the snapshot as persisted. */
@@ -190,6 +194,7 @@ public final class UnstableLog {
         end -= start;
         start = 0;
         slots = fresh;
+        stableBytes = 0;
     }
 
     /**
@@ -202,6 +207,7 @@ public final class UnstableLog {
             slots = new Entry[FIRST_CAPACITY];
             start = 0;
             end = 0;
+            stableBytes = 0;
         }
     }
 }
