@@ -33,6 +33,7 @@ public final class RangeBody implements ResponseBody {
     private long left;
     private Bytes head = Bytes.EMPTY;
     private Bytes record = Bytes.EMPTY;
+    private int loadedBytes;
     private int part = -1;
     private boolean partEnded = true;
     private @Nullable Pairs pairs;
@@ -49,6 +50,11 @@ public final class RangeBody implements ResponseBody {
     @Override
     public long lengthBytes() {
         return lengthBytes;
+    }
+
+    @Override
+    public int loadedBytes() {
+        return loadedBytes;
     }
 
     /** Whether the body has been fully read or abandoned. */
@@ -117,6 +123,7 @@ public final class RangeBody implements ResponseBody {
         scratch.reset();
         if (pairs != null && pairs.next()) {
             record = read.record(pairs);
+            loadedBytes = record.length();
             scratch.message(RANGE_PAIR_FIELD, record.length());
         } else {
             new ResponseWriter(scratch).rangeTotals(read.more(), read.count());
@@ -129,6 +136,8 @@ public final class RangeBody implements ResponseBody {
     public void close() {
         if (closed) return;
         closed = true;
+        record = Bytes.EMPTY; // a timer may still refer to this body
+        loadedBytes = 0;
         for (Part each : parts) each.read().close();
         state.view().release();
     }

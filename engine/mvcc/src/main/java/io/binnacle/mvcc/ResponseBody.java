@@ -20,6 +20,11 @@ public sealed interface ResponseBody extends AutoCloseable permits ResponseBody.
     /** The next chunk, of 1 to {@code maxBytes} bytes; empty once the body is exhausted. */
     Bytes next(int maxBytes);
 
+    /** The size of the stored value that a body produced on demand currently keeps in memory. */
+    default int loadedBytes() {
+        return 0;
+    }
+
     /** Releases any held resources. Idempotent. */
     @Override
     void close();

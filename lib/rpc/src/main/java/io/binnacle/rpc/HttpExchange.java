@@ -93,6 +93,15 @@ public interface HttpExchange {
     /** False while the bytes queued for the client exceed the high-water mark. */
     boolean writable();
 
+    /**
+     * Accounts for heap that the handler retains for the response; a negative amount gives it back.
+     *
+     * @return false if the connection is being closed to free memory, in which case the handler must release it now
+     */
+    default boolean holds(int moreBytes) {
+        return true;
+    }
+
     /** Called each time {@link #writable} becomes true again. */
     void onWritable(Runnable resumed);
 

@@ -13,6 +13,11 @@ public interface MessageBody extends AutoCloseable {
      */
     Bytes next(int maxBytes);
 
+    /** The heap bytes retained between calls of {@link #next}, which count against the client's connection. */
+    default int heldBytes() {
+        return 0;
+    }
+
     /** Releases the body's resources. Called once, early if the client disconnects. */
     @Override
     void close();

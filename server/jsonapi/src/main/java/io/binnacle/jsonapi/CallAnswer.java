@@ -30,6 +30,7 @@ final class CallAnswer {
     private @Nullable MessageBody body;
     private @Nullable JsonAnswer bodyJson;
     private long bodyLeft;
+    private int bodyHeldBytes;
     private boolean endsWithBody;
 
     /** {@code resumed} runs when the response becomes writable again. */
@@ -92,6 +93,11 @@ final class CallAnswer {
                 closeBody();
                 return;
             }
+            if (!bodyHolds(source.heldBytes())) {
+                closeBody();
+                exchange.abort();
+                return;
+            }
             if (!exchange.writable()) return;
             Bytes piece;
             try {
@@ -117,7 +123,14 @@ final class CallAnswer {
         if (endsWithBody) exchange.end();
     }
 
+    private boolean bodyHolds(int bytes) {
+        int more = bytes - bodyHeldBytes;
+        bodyHeldBytes = bytes;
+        return exchange.holds(more);
+    }
+
     void closeBody() {
+        bodyHolds(0);
         MessageBody source = body;
         body = null;
         bodyJson = null;
@@ -130,6 +143,7 @@ final class CallAnswer {
             endsWithBody = true;
         } else if (only != null) {
             exchange.respond(200, GOOD, only);
+            only = null;
         } else {
             if (!started) exchange.start(200, Metadata.EMPTY); // an empty stream
             exchange.end();

@@ -8,7 +8,9 @@ import java.nio.charset.StandardCharsets;
 /** Buffers JSON output for a client. Confined to one event loop. */
 final class JsonOutput {
 
-    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
+    private static final int INITIAL_BYTES = 256;
+
+    private ByteArrayOutputStream bytes = new ByteArrayOutputStream(INITIAL_BYTES);
     private final boolean forHtml;
 
     /** {@code forHtml} escapes HTML-significant characters in strings, as Go does for streamed lines. */
@@ -19,7 +21,7 @@ final class JsonOutput {
     /** Returns and clears the buffered output. */
     Bytes take() {
         Bytes taken = Bytes.of(bytes.toByteArray());
-        bytes.reset();
+        bytes = new ByteArrayOutputStream(INITIAL_BYTES); // an open call must not keep its largest buffer
         return taken;
     }
 

@@ -250,6 +250,11 @@ final class WebSocketExchange implements HttpExchange {
     }
 
     @Override
+    public boolean holds(int moreBytes) {
+        return outer.holds(moreBytes);
+    }
+
+    @Override
     public void onWritable(Runnable resumed) {
         outer.onWritable(resumed);
     }

@@ -45,6 +45,11 @@ public final class LongAnswer {
         return lengthBytes;
     }
 
+    /** The size of the buffer that the next chunk starts in. */
+    public int loadedBytes() {
+        return made.array().length;
+    }
+
     /** Whether the whole response has been delivered. */
     public boolean isWhole() {
         return watcher.fragment ? run == events.places().count() : given == lengthBytes;

@@ -27,6 +27,7 @@ final class CallOutput {
     private long queuedBytes; // handed to the connection, not yet to the socket
     private @Nullable MessageBody body; // the message that is being pulled
     private long bodyLeft;
+    private int bodyHeldBytes;
 
     CallOutput(GrpcCall call, GrpcConnection connection, Http2Stream stream, boolean gzip, boolean unary) {
         this.call = call;
@@ -76,7 +77,7 @@ final class CallOutput {
         MessageBody source = body;
         if (source == null) return;
         int high = connection.config().queueBytesHigh();
-        while (bodyLeft > 0 && queuedBytes < high) {
+        while (bodyLeft > 0 && queuedBytes < high && !connection.givenUp()) {
             int bytesMax = (int) Math.min(bodyLeft, PIECE_BYTES);
             Bytes piece;
             try {
@@ -93,9 +94,18 @@ final class CallOutput {
             bodyLeft -= piece.length();
             write(piece);
         }
-        if (bodyLeft > 0) return;
+        if (bodyLeft > 0) {
+            bodyHolds(body == null ? 0 : source.heldBytes());
+            if (connection.givenUp()) close();
+            return;
+        }
         close();
         call.pulled();
+    }
+
+    private void bodyHolds(int bytes) {
+        connection.holds(bytes - bodyHeldBytes);
+        bodyHeldBytes = bytes;
     }
 
     /** Releases the message being pulled. */
@@ -103,6 +113,7 @@ final class CallOutput {
         MessageBody source = body;
         body = null;
         if (source == null) return;
+        bodyHolds(0);
         try {
             source.close();
         } catch (RuntimeException | Error thrown) { // the body is no longer needed
@@ -137,7 +148,7 @@ final class CallOutput {
 
     /** Whether the client can accept more data; see {@link io.binnacle.rpc.Call#writable}. */
     boolean writable() {
-        if (queuedBytes >= connection.config().queueBytesHigh() || body != null) {
+        if (queuedBytes >= connection.config().queueBytesHigh() || body != null || connection.givenUp()) {
             refill = true;
             return false;
         }

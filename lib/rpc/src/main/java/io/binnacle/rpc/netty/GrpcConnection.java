@@ -339,6 +339,11 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
         if (gate != null) gate.holdsBefore(more);
     }
 
+    /** See {@link WriteGate#givenUp}. */
+    boolean givenUp() {
+        return gate != null && gate.givenUp();
+    }
+
     ChannelPromise promise() {
         return context().newPromise();
     }
@@ -349,12 +354,22 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
     }
 
     void writeData(Http2Stream stream, ByteBuf data, ChannelPromise promise) {
-        encoder().writeData(context(), stream.id(), data, 0, false, promise);
+        if (givenUp()) {
+            data.release(); // the promise stays pending, which keeps the stream's producer paused
+        } else {
+            encoder().writeData(context(), stream.id(), data, 0, false, promise);
+        }
     }
 
     /** Writes data that ends our side of the stream. */
     void writeLast(Http2Stream stream, ByteBuf data) {
-        encoder().writeData(context(), stream.id(), data, 0, true, context().newPromise());
+        int bytes = data.readableBytes();
+        holds(bytes);
+        if (givenUp()) {
+            data.release();
+        } else {
+            encoder().writeData(context(), stream.id(), data, 0, true, promise().addListener(_ -> holds(-bytes)));
+        }
     }
 
     /** Whether the client's flow control windows are blocking data written to the stream. */

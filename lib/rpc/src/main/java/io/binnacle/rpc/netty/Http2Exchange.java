@@ -318,6 +318,12 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
     }
 
     @Override
+    public boolean holds(int moreBytes) {
+        connection.holds(moreBytes);
+        return !connection.givenUp();
+    }
+
+    @Override
     public void onWritable(Runnable task) {
         resumed = task;
     }

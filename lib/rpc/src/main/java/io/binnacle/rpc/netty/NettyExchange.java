@@ -42,6 +42,7 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
     private static final Metadata PLAIN_TEXT = Metadata.of("Content-Type", "text/plain; charset=utf-8");
 
     private final HttpConnection connection;
+    private final @Nullable WriteGate gate;
     private final String method;
     private final String target;
     private final boolean http10;
@@ -64,6 +65,7 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
 
     NettyExchange(HttpConnection connection, HttpRequest request, boolean http10) {
         this.connection = connection;
+        this.gate = connection.context().pipeline().get(WriteGate.class);
         this.method = request.method().name();
         this.target = request.uri();
         this.http10 = http10;
@@ -327,6 +329,13 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
     @Override
     public boolean writable() {
         return !left && connection.context().channel().isWritable();
+    }
+
+    @Override
+    public boolean holds(int moreBytes) {
+        if (gate == null) return true;
+        gate.holdsBefore(moreBytes);
+        return !gate.givenUp();
     }
 
     @Override

@@ -20,6 +20,7 @@ final class Outflow {
 
     private static final int SHARE = 4; // divisor for both direct memory and the heap
 
+    private static final int MARGIN = 4; // divisor for the excess allowed while connections are closing
     private static final int LARGE_BYTES = 16 * 1024; // connections holding less are never closed
 
     private final long socketBytesMax;
@@ -27,6 +28,7 @@ final class Outflow {
     private final Set<WriteGate> holders = Collections.newSetFromMap(new IdentityHashMap<>());
     private long socketBytes;
     private long heldBytes;
+    private long closingBytes; // still held by connections that are about to be closed
 
     Outflow(long socketBytesMax, long heldBytesMax) {
         this.socketBytesMax = socketBytesMax;
@@ -66,7 +68,14 @@ final class Outflow {
                 holders.remove(by);
             }
         }
-        if (heldBytes > heldBytesMax) closeLargest();
+        // Closing frees memory only after this turn of the loop, which may yet serve any number of requests. Once
+        // the margin for that is used up, the only remedy is not to buffer what is being added.
+        boolean overrun = closingBytes > 0 && heldBytes + closingBytes > heldBytesMax + heldBytesMax / MARGIN;
+        if (overrun && large && after > before) {
+            close(by);
+        } else if (heldBytes > heldBytesMax) {
+            closeLargest();
+        }
     }
 
     private void closeLargest() {
@@ -74,8 +83,14 @@ final class Outflow {
         for (WriteGate each : holders) {
             if (largest == null || each.heldBytes() > largest.heldBytes()) largest = each;
         }
-        if (largest == null) return;
-        holders.remove(largest);
-        heldBytes -= largest.giveUp();
+        if (largest != null) close(largest);
+    }
+
+    private void close(WriteGate holder) {
+        long bytes = holder.heldBytes();
+        holders.remove(holder);
+        heldBytes -= bytes;
+        closingBytes += bytes;
+        holder.giveUp(() -> closingBytes -= bytes);
     }
 }

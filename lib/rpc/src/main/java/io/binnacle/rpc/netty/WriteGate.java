@@ -62,29 +62,42 @@ final class WriteGate extends ChannelDuplexHandler {
     }
 
     /**
-     * Schedules the connection to close and returns the number of bytes it held. The connection is excluded from
-     * further accounting.
+     * Schedules the connection to close. From now on its output is discarded and it is excluded from accounting.
+     *
+     * @param released runs once its handlers have let go of their buffers
      */
-    long giveUp() {
+    void giveUp(Runnable released) {
         givenUp = true;
-        // skips the TLS shutdown, which would stall too
-        ChannelHandlerContext first = Check.present(context).pipeline().firstContext();
-        first.executor().execute(() -> first.close()); // not from within a write
-        return heldBytes();
+        ChannelHandlerContext own = Check.present(context);
+        own.executor()
+                .execute(
+                        () -> { // not from within a write
+                            // skips the TLS shutdown, which would stall too
+                            if (own.channel().isOpen()) {
+                                own.pipeline().firstContext().close();
+                            }
+                            own.executor().execute(released); // queued behind channelInactive
+                        });
+    }
+
+    /** Whether the connection is being closed to free memory, so that nothing more may be buffered for it. */
+    boolean givenUp() {
+        return givenUp;
     }
 
     @Override
     public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
         ByteBuf bytes = (ByteBuf) message;
         int length = bytes.readableBytes();
-        if (queue.isEmpty() && given + length <= outflow.pieceBytes()) {
+        if (!givenUp && queue.isEmpty() && given + length <= outflow.pieceBytes()) {
             given += length;
             if (slow) outflow.inSockets(length);
             ctx.write(bytes, promise);
             return;
         }
-        queue.add(new Held(bytes, promise));
         queued(length);
+        if (givenUp) bytes.release(); // the promise fails when the connection closes
+        queue.add(new Held(givenUp ? Unpooled.EMPTY_BUFFER : bytes, promise));
         if (!full && queuedBytes >= RpcConfig.SOCKET_BYTES_HIGH) writable(ctx, false);
     }
 
@@ -106,7 +119,7 @@ final class WriteGate extends ChannelDuplexHandler {
                 return;
             }
             given = 0;
-            if (queue.isEmpty()) return;
+            if (givenUp || queue.isEmpty()) return;
             give(ctx);
             ctx.flush();
         }
@@ -122,7 +135,7 @@ final class WriteGate extends ChannelDuplexHandler {
         outflow.inSockets(-given);
         given = 0;
         slow = false;
-        if (!open || queue.isEmpty()) return;
+        if (!open || givenUp || queue.isEmpty()) return;
         give(ctx);
         flush(ctx);
     }

@@ -9,6 +9,8 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
@@ -108,5 +110,26 @@ class WriteGateTest {
 
         assertThat(largest.isOpen()).isFalse();
         assertThat(others).allMatch(SlowChannel::isOpen);
+    }
+
+    @Test
+    void aBurstWithinOneTurnOfTheLoopStaysNearTheLimit() {
+        Outflow outflow = new Outflow(PLENTY, 10_000_000);
+        List<Runnable> closings = new ArrayList<>();
+        int buffered = 0;
+        for (int at = 0; at < 100; at++) {
+            SlowChannel channel = new SlowChannel(outflow);
+            ByteBuf answer = Unpooled.wrappedBuffer(new byte[1_000_000]);
+            channel.pipeline().write(answer);
+            buffered += answer.refCnt();
+            closings.add(channel::runPendingTasks);
+        }
+        assertThat(buffered).isEqualTo(12);
+
+        closings.forEach(Runnable::run);
+        SlowChannel later = new SlowChannel(outflow);
+        later.writeAndFlush(Unpooled.wrappedBuffer(new byte[900_000]));
+        later.runPendingTasks();
+        assertThat(later.isOpen()).isTrue();
     }
 }

@@ -1,6 +1,7 @@
 package io.binnacle.prove.process;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The command that starts a server, without its flags.
@@ -14,5 +15,13 @@ public record ServerCommand(String name, String version, List<String> command) {
     /** Copies the list. */
     public ServerCommand {
         command = List.copyOf(command);
+    }
+
+    /** The same server, started through a wrapper such as {@code env} or {@code unshare}. */
+    public ServerCommand under(String... wrapper) {
+        return new ServerCommand(
+                name,
+                version,
+                Stream.concat(Stream.of(wrapper), command.stream()).toList());
     }
 }

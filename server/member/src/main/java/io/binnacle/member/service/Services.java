@@ -254,6 +254,11 @@ public final class Services {
         }
 
         @Override
+        public int heldBytes() {
+            return body.loadedBytes();
+        }
+
+        @Override
         public void close() {
             body.close();
         }

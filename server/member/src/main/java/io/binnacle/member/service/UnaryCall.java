@@ -62,7 +62,7 @@ final class UnaryCall implements ForwardingCall {
         return ambiguous ? reencoded.get() : request;
     }
 
-    /** The response; empty if it has not been sent yet or was produced in chunks. */
+    /** The response; empty before it is sent, after the call has ended, or if it was produced in chunks. */
     Bytes responseMessage() {
         return response;
     }
@@ -152,5 +152,6 @@ final class UnaryCall implements ForwardingCall {
             case TXN -> services.member().slow().readTxn(request, error, nanos, response, responseBytes);
         }
         services.ends().ended(this, status, nanos);
+        response = Bytes.EMPTY; // the stream may outlive what the transport has accounted for
     }
 }

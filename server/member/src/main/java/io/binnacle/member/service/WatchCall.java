@@ -129,6 +129,11 @@ final class WatchCall implements CallReceiver {
                 }
 
                 @Override
+                public int heldBytes() {
+                    return answer.loadedBytes();
+                }
+
+                @Override
                 public void close() {
                     call.loop().execute(resumed);
                 }
