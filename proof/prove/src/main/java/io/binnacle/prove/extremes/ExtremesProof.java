@@ -112,7 +112,7 @@ public final class ExtremesProof {
         return Optional.empty();
     }
 
-    /** Compares the two servers' data and restarts the one under test. */
+    /** Compares the two servers' data, checks the one under test for leaked descriptors and restarts it. */
     private static Optional<String> end(List<Target> targets) throws StartFailure {
         Target ours = targets.getFirst();
         targets.forEach(Target::write);
@@ -123,6 +123,7 @@ public final class ExtremesProof {
                 return Optional.of("etcd's data became another here: " + brief(differences.toString()));
             }
         }
+        ours.awaitDescriptorsClosed();
         ours.restart();
         List<String> lost = before.differences(ours.facts());
         return lost.isEmpty() ? Optional.empty() : Optional.of("after a restart " + brief(lost.toString()));

@@ -17,6 +17,7 @@ import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.StartFailure;
+import io.binnacle.prove.process.Waiting;
 import io.binnacle.prove.wire.OpenCall;
 import io.binnacle.prove.wire.Outcome;
 import io.binnacle.prove.wire.RawCalls;
@@ -27,9 +28,14 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A member that receives the unusual requests. Not thread-safe. */
@@ -50,6 +56,7 @@ final class Target implements AutoCloseable {
 
     private final ServerSetup setup;
     private final ServerCommand command;
+    private final List<String> descriptorsAtStart;
     private ServerProcess process;
     private EtcdClient client;
     private RawCalls calls;
@@ -70,6 +77,8 @@ final class Target implements AutoCloseable {
         this.client = new EtcdClient(setup.clientAddress(), "");
         this.calls = new RawCalls(setup.clientAddress());
         client.awaitReads();
+        calls.unary("/etcdserverpb.Maintenance/Status", new byte[0], Map.of(), ANSWER_MAX); // opens its connection
+        this.descriptorsAtStart = descriptors();
     }
 
     Heard call(ExtremeCalls.Request request) {
@@ -241,6 +250,43 @@ final class Target implements AutoCloseable {
                         .setKey(ByteString.copyFromUtf8("last"))
                         .build())
                 .orThrow();
+    }
+
+    /** Waits until the member has no more descriptors open than at its start, and throws if it keeps any. */
+    void awaitDescriptorsClosed() {
+        try {
+            Waiting.until(
+                    "descriptors closed", ANSWER_MAX, () -> addedDescriptors().isEmpty());
+        } catch (IllegalStateException late) {
+            throw new IllegalStateException("descriptors left open: " + addedDescriptors(), late);
+        }
+    }
+
+    private List<String> addedDescriptors() {
+        List<String> added = descriptors();
+        descriptorsAtStart.forEach(added::remove);
+        return added;
+    }
+
+    /** What the member's descriptors refer to, with sockets and pipes named only by their kind. */
+    private List<String> descriptors() {
+        List<String> open = new ArrayList<>();
+        try (var links = Files.newDirectoryStream(Path.of("/proc/" + process.pid() + "/fd"))) {
+            for (Path link : links) {
+                try {
+                    open.add(Files.readSymbolicLink(link).toString().replaceFirst(":\\[\\d+]$", ""));
+                } catch (NoSuchFileException closed) {
+                    // closed since the directory was listed
+                }
+            }
+        } catch (IOException unreadable) {
+            throw new IllegalStateException("cannot list the member's descriptors", unreadable);
+        }
+        // Each jar is opened on first use and each log segment stays locked, so only a second descriptor is a leak.
+        for (String file : Set.copyOf(open)) {
+            if (file.matches(".*\\.jar|.*/member/wal/.*")) open.remove(file);
+        }
+        return open;
     }
 
     Facts facts() {
