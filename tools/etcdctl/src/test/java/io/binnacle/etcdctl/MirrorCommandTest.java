@@ -42,11 +42,12 @@ class MirrorCommandTest {
 
     private final List<String> mirrored = Collections.synchronizedList(new ArrayList<>());
     private final ByteArrayOutputStream said = new ByteArrayOutputStream();
+    private int firstValueBytes = VALUE_BYTES;
 
-    private static KeyValue pair(int number) {
+    private KeyValue pair(int number) {
         return KeyValue.newBuilder()
                 .setKey(key(number))
-                .setValue(ByteString.copyFrom(new byte[VALUE_BYTES]))
+                .setValue(ByteString.copyFrom(new byte[number == 0 ? firstValueBytes : VALUE_BYTES]))
                 .setModRevision(22)
                 .build();
     }
@@ -56,7 +57,7 @@ class MirrorCommandTest {
     }
 
     /** A source that holds all keys, changes them all in one transaction, and reports later revisions as compacted. */
-    private static List<RpcMethod> source() {
+    private List<RpcMethod> source() {
         return List.of(
                 ScriptedMember.method("KV", "Range", CallKind.UNARY, (call, message) -> {
                     RangeRequest request = RangeRequest.parseFrom(message.toByteArray());
@@ -173,5 +174,16 @@ class MirrorCommandTest {
         assertThat(said.toString(StandardCharsets.UTF_8))
                 .contains("bytes of \"ka\": raise --max-request-bytes")
                 .endsWith("Error: etcdserver: request is too large\n");
+    }
+
+    @Test
+    void aRaisedRequestLimitAppliesToTheDestination() throws Exception {
+        firstValueBytes = 3_000_000;
+        mirror(8 << 20, 128);
+        assertThat(mirrored).as("with the default limit").isEmpty();
+
+        mirror(8 << 20, 128, "--max-request-bytes=" + (8 << 20));
+
+        assertThat(mirrored).hasSize(2 * KEYS).contains("put ka", "txn ka");
     }
 }

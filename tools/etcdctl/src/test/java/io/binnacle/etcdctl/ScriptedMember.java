@@ -10,6 +10,7 @@ import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.CallReceiver;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.Status;
+import io.binnacle.rpc.netty.RpcConfig;
 import io.binnacle.rpc.netty.RpcLoops;
 import io.binnacle.rpc.netty.RpcServer;
 import java.io.ByteArrayInputStream;
@@ -43,6 +44,7 @@ final class ScriptedMember implements AutoCloseable {
     ScriptedMember(List<RpcMethod> methods, Credentials who) throws Exception {
         server = RpcServer.builder(loops)
                 .methods(methods)
+                .config(RpcConfig.defaults().withReceiveBytesMax(8 << 20))
                 .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
         server.serve();
         Output err = new Output(new ByteArrayOutputStream());
