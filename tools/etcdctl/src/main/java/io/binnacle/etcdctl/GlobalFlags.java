@@ -75,7 +75,7 @@ final class GlobalFlags {
                             "set the output format (fields, json, protobuf, simple, table)")
                     .letter('w')
                     .offering("fields", "json", "protobuf", "simple", "table"),
-            Flag.of(FlagType.STRING, "progress", "auto", "draw progress on standard error (auto, always, never)")
+            Flag.of(FlagType.STRING, "progress", "auto", "show progress on standard error (auto, always, never)")
                     .hide());
 
     private GlobalFlags() {}
