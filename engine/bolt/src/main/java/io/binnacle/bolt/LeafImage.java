@@ -8,9 +8,11 @@ import org.jspecify.annotations.Nullable;
 /** A bulk copy of a leaf page, whose keys and values are slices of one array. */
 final class LeafImage {
 
+    private final long id;
     private final byte[] bytes;
 
-    private LeafImage(byte[] bytes) {
+    private LeafImage(long id, byte[] bytes) {
+        this.id = id;
         this.bytes = bytes;
     }
 
@@ -24,17 +26,24 @@ final class LeafImage {
         int length = (int) (page.memory.byteSize() - page.base);
         byte[] bytes = used != null && used.bytes.length == length ? used.bytes : new byte[length];
         MemorySegment.copy(page.memory, ValueLayout.JAVA_BYTE, page.base, bytes, 0, bytes.length);
-        return new LeafImage(bytes);
+        return new LeafImage(page.id, bytes);
     }
 
     Bytes key(int index) {
         int element = Page.HEADER_BYTES + index * Page.ELEMENT_BYTES;
-        return Bytes.of(bytes, element + number(element + 4), number(element + 8));
+        return slice(index, element + number(element + 4), number(element + 8));
     }
 
     Bytes value(int index) {
         int element = Page.HEADER_BYTES + index * Page.ELEMENT_BYTES;
-        return Bytes.of(bytes, element + number(element + 4) + number(element + 8), number(element + 12));
+        return slice(index, element + number(element + 4) + number(element + 8), number(element + 12));
+    }
+
+    private Bytes slice(int index, int at, int length) {
+        if (at < 0 || length < 0 || length > bytes.length - at) {
+            throw BoltException.corrupt(id, "element " + index + " lies outside");
+        }
+        return Bytes.of(bytes, at, length);
     }
 
     /** Reads a little-endian int. Done by hand, since this runs long before the JIT has optimized it. */

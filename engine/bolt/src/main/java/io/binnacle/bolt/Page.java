@@ -75,11 +75,13 @@ final class Page {
 
     long keyAt(int index) {
         long element = element(index);
-        return element + Integer.toUnsignedLong(memory.get(U32, leaf ? element + 4 : element));
+        long at = element + Integer.toUnsignedLong(memory.get(U32, leaf ? element + 4 : element));
+        inside(index, at, 0);
+        return at;
     }
 
     int keyLength(int index) {
-        return memory.get(U32, leaf ? element(index) + 8 : element(index) + 4);
+        return inside(index, keyAt(index), memory.get(U32, leaf ? element(index) + 8 : element(index) + 4));
     }
 
     long valueAt(int index) {
@@ -87,7 +89,15 @@ final class Page {
     }
 
     int valueLength(int index) {
-        return memory.get(U32, element(index) + 12);
+        return inside(index, valueAt(index), memory.get(U32, element(index) + 12));
+    }
+
+    /** Returns the length if that range lies in the page. A validated page can be evicted and come back damaged. */
+    private int inside(int index, long at, int length) {
+        if (at + Integer.toUnsignedLong(length) > memory.byteSize()) {
+            throw BoltException.corrupt(id, "element " + index + " lies outside");
+        }
+        return length;
     }
 
     long child(int index) {
@@ -119,7 +129,7 @@ final class Page {
             long element = element(middle) + (leaf ? 4 : 0);
             long place = memory.get(U64, element); // pos and key length are adjacent
             long at = element(middle) + (place & 0xffffffffL);
-            int order = compare(memory, at, (int) (place >>> 32), key, keyAt, keyLength);
+            int order = compare(memory, at, inside(middle, at, (int) (place >>> 32)), key, keyAt, keyLength);
             if (order < 0) {
                 low = middle + 1;
             } else if (order > 0) {

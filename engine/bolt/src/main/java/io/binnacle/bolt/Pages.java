@@ -44,11 +44,11 @@ final class Pages {
         long header = memory.get(Page.U64, 8); // flags, count and overflow
         int overflow = (int) (header >>> 32);
         boolean sound = isChecked(id);
-        if (!sound) checkHeader(memory.get(Page.U64, 0), header, id, hwm);
+        checkHeader(memory.get(Page.U64, 0), header, id, hwm);
         int span = 1 + overflow;
         if (overflow != 0) memory = bytes(id * pageSize, (long) span * pageSize);
         Page page = new Page(memory, 0, id, (header & 0xffff) == Page.LEAF, (int) header >>> 16, span);
-        if (!sound) {
+        if (!sound || Page.HEADER_BYTES + (long) page.count * Page.ELEMENT_BYTES > memory.byteSize()) {
             check(page, hwm);
             markChecked(id);
         }
