@@ -7,20 +7,24 @@ import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.etcdserverpb.HashKVRequest;
 import io.binnacle.api.etcdserverpb.HashKVResponse;
 import io.binnacle.bolt.BoltException;
+import io.binnacle.io.sim.DiskOperation;
 import io.binnacle.member.consensus.StartError;
 import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A bit flips in a member's database while it is down. Either the member stops and reports why, or the others detect it
- * by hash and raise an alarm naming it, or the bit is irrelevant. In every case the others retain the written data.
+ * A bit flips in a member's database while it is down, or in one that it has just received. Either the member stops and
+ * reports why, or the others detect it by hash and raise an alarm naming it, or the bit is irrelevant. In every case
+ * the others retain the written data.
  */
 class RottenDatabaseTest {
 
@@ -37,27 +41,18 @@ class RottenDatabaseTest {
         Sim.quietLogs();
     }
 
-    @Test
-    void aMemberWithAnotherBitInItsDatabaseEndsByNameOrIsNamedByTheOthers() throws Exception {
+    @ParameterizedTest(name = "received: {0}")
+    @ValueSource(booleans = {false, true})
+    void aMemberWithAnotherBitInItsDatabaseEndsByNameOrIsNamedByTheOthers(boolean received) throws Exception {
         int ended = 0;
         int named = 0;
         long first = Long.getLong("test.seed", 1);
-        for (long seed = first; seed < first + Integer.getInteger("test.count", 12); seed++) {
-            Script script = new Script(seed, 3, 10_000);
-            for (int key = 0; key < KEYS; key++) script.put(script.leader(), "k" + key, VALUE);
+        for (long seed = first; seed < first + Integer.getInteger("test.count", 24); seed++) {
+            Script script = new Script(seed, 3, received ? KEYS / 4 : 10_000);
             Host victim = script.follower();
-            script.until(
-                    "its database has them",
-                    () -> script.member(victim).backend().consistentIndex() >= KEYS);
             long id = script.member(victim).id();
-            victim.kill(false);
-            SplittableRandom random = new SplittableRandom(seed);
-            long position = random.nextLong(victim.disk().size(DATABASE));
-            if (seed % 2 == 0) position = position / PAGE_BYTES * PAGE_BYTES + random.nextInt(HEAD_BYTES);
-            victim.disk().flipBit(DATABASE, position, random.nextInt(8));
-            String context = "seed " + seed + ", byte " + position;
-
-            script.start(victim);
+            String context =
+                    "seed " + seed + ", byte " + (received ? rotReceived(script, victim) : rotOwn(script, victim));
             Host other = script.leaderOtherThan(victim);
             Integer hash = script.deaths.containsKey(victim) ? null : hash(script, victim);
             if (script.deaths.containsKey(victim)) {
@@ -85,6 +80,50 @@ class RottenDatabaseTest {
         System.out.println("rotten databases: " + ended + " ended by name, " + named + " named by the others");
         assertThat(ended).isPositive();
         assertThat(named).isPositive();
+    }
+
+    private static long rotOwn(Script script, Host victim) {
+        fill(script);
+        script.until(
+                "its database has them", () -> script.member(victim).backend().consistentIndex() >= KEYS);
+        victim.kill(false);
+        long position = flip(script, victim, DATABASE);
+        script.start(victim);
+        return position;
+    }
+
+    /** Flips a bit just as the received file gets its name, when the member may already have read ahead in it. */
+    private static long rotReceived(Script script, Host victim) {
+        victim.kill(false);
+        fill(script);
+        long[] position = {-1};
+        victim.disk().faults(operation -> {
+            boolean arrives = operation.kind() == DiskOperation.Kind.RENAME
+                    && operation.path().toString().contains("/snap/tmp");
+            if (arrives && position[0] < 0) position[0] = flip(script, victim, operation.path());
+            return null;
+        });
+        script.start(victim);
+        script.until("it receives a database", () -> position[0] >= 0);
+        return position[0];
+    }
+
+    private static void fill(Script script) {
+        for (int key = 0; key < KEYS; key++) script.put(script.leader(), "k" + key, VALUE);
+    }
+
+    private static long flip(Script script, Host victim, Path file) {
+        script.damaged.add(victim);
+        long seed = script.world.seed();
+        SplittableRandom random = new SplittableRandom(seed);
+        try {
+            long position = random.nextLong(victim.disk().size(file));
+            if (seed % 2 == 0) position = position / PAGE_BYTES * PAGE_BYTES + random.nextInt(HEAD_BYTES);
+            victim.disk().flipBit(file, position, random.nextInt(8));
+            return position;
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
     }
 
     private static List<AlarmMember> alarms(Script script, Host host) {

@@ -34,8 +34,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -57,6 +59,9 @@ final class Script implements LifeWatcher {
     /** The reasons processes terminated, by host. */
     final Map<Host, Throwable> deaths = new HashMap<>();
 
+    /** Hosts whose data a test has damaged, so that their state may differ from that of the others. */
+    final Set<Host> damaged = new HashSet<>();
+
     private final Links links;
     private final Invariants invariants = new Invariants();
     private final WireInvariants wire = new WireInvariants();
@@ -70,12 +75,23 @@ final class Script implements LifeWatcher {
 
     /** Starts a cluster with different limits for the first member. */
     Script(long seed, int members, long snapshotCount, Bounds ofFirst) throws IOException {
+        this(seed, members, snapshotCount, ofFirst, _ -> {});
+    }
+
+    /** Fills a host's disk before its first start. */
+    interface Preparation {
+        void prepare(Host host) throws IOException;
+    }
+
+    /** Starts a cluster on prepared disks. */
+    Script(long seed, int members, long snapshotCount, Bounds ofFirst, Preparation preparation) throws IOException {
         this.world = new World(seed, null);
         this.net = new PeerNet(world, this);
         this.links = new Links(world, User.NOBODY);
         this.snapshotCount = snapshotCount;
         for (int number = 1; number <= members; number++) hosts.add(new Host(world, number, net, this));
         for (Host host : hosts) host.bounds(host == hosts.getFirst() ? ofFirst : Bounds.WIDE);
+        for (Host host : hosts) preparation.prepare(host);
         hosts.forEach(this::start);
         awaitReady();
     }
@@ -296,7 +312,7 @@ final class Script implements LifeWatcher {
 
     @Override
     public void changed(Life life, List<EventBatch> batches) {
-        invariants.changed(life, batches);
+        if (!damaged.contains(life.host())) invariants.changed(life, batches);
     }
 
     @Override
@@ -312,7 +328,7 @@ final class Script implements LifeWatcher {
 
     @Override
     public void turned(Life life) {
-        invariants.look(life, true);
+        invariants.look(life, !damaged.contains(life.host()));
     }
 
     @Override

@@ -1,0 +1,202 @@
+package io.binnacle.sim;
+
+import static io.binnacle.sim.Script.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
+import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
+import io.binnacle.api.etcdserverpb.RangeRequest;
+import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.api.etcdserverpb.SnapshotResponse;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
+import io.binnacle.base.command.Console;
+import io.binnacle.base.command.Output;
+import io.binnacle.etcdutl.Etcdutl;
+import io.binnacle.io.Disk;
+import io.binnacle.io.DiskFile;
+import io.binnacle.io.sim.SimDisk;
+import io.binnacle.rpc.Metadata;
+import io.binnacle.rpc.Status;
+import io.binnacle.sim.world.Bounds;
+import io.binnacle.sim.world.ClientCall;
+import io.binnacle.sim.world.Host;
+import io.binnacle.sim.world.Replies;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * An operator saves a snapshot of a busy cluster and restores another cluster from it with etcdutl. The new cluster
+ * holds exactly the saved state, and survives power cuts from its first moments on.
+ */
+class RestoredClusterTest {
+
+    private static final long LEASE = 7;
+    private static final long LEASE_SECONDS = 20;
+
+    @BeforeAll
+    static void quiet() {
+        Sim.quietLogs();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 0", "1, 1000", "3, 0", "3, 1000", "5, 0"})
+    void itHoldsWhatWasSavedAndCarriesOn(int members, long bump, @TempDir Path temp) throws IOException {
+        long seed = Long.getLong("test.seed", System.nanoTime() & 0xFFFFFF);
+        System.out.println("restore: -Dtest.seed=" + seed);
+        SplittableRandom random = new SplittableRandom(seed + members + bump);
+        Script old = new Script(seed, 3, 30);
+        long acknowledged = fill(old, random);
+        Files.write(temp.resolve("saved"), saveWhileWriting(old));
+
+        Script restored = new Script(seed, members, 30, Bounds.WIDE, host -> restore(temp, host, members, bump));
+        blackout(restored, random);
+        long saved = all(restored, restored.leader(), 0).getHeader().getRevision() - bump;
+        assertThat(saved).isGreaterThanOrEqualTo(acknowledged);
+        for (Host host : restored.hosts) {
+            assertThat(all(restored, host, 0).getKvsList())
+                    .isEqualTo(all(old, old.leader(), saved).getKvsList());
+            assertThat(restored.member(host).membership().members()).hasSize(members);
+            assertThat(restored.member(host).clusterId())
+                    .isNotEqualTo(old.member(old.leader()).clusterId());
+        }
+        assertThat(restored.put(restored.leader(), "next", "v")).isEqualTo(saved + bump + 1);
+        carryOn(restored, random);
+    }
+
+    private static long fill(Script script, SplittableRandom random) {
+        LeaseGrantRequest grant = LeaseGrantRequest.newBuilder()
+                .setID(LEASE)
+                .setTTL(LEASE_SECONDS)
+                .build();
+        script.must(script.leader(), "Lease/LeaseGrant", grant, LeaseGrantResponse.parser());
+        long revision = script.put(script.leader(), "leased", "v", LEASE);
+        for (int left = 20 + random.nextInt(80); left > 0; left--) {
+            revision = script.put(script.leader(), "k" + random.nextInt(30), "x".repeat(random.nextInt(5_000)));
+            if (random.nextInt(25) == 0) script.compact(script.leader(), revision);
+        }
+        return revision;
+    }
+
+    private static void carryOn(Script script, SplittableRandom random) {
+        if (script.hosts.size() > 1) script.follower().kill(true);
+        script.puts(script.leader(), "later", 80);
+        blackout(script, random);
+        script.run((LEASE_SECONDS + 5) * SECOND);
+        script.converged();
+        assertThat(WholeState.difference(script.hosts)).isNull();
+        for (Host host : script.hosts) {
+            assertThat(script.get(host, "later").getKvs(0).getVersion()).isEqualTo(80);
+            assertThat(script.get(host, "leased").getKvsList()).isEmpty();
+            WholeState.judgeDisk(host);
+        }
+    }
+
+    private static void blackout(Script script, SplittableRandom random) {
+        script.run(random.nextLong(SECOND / 5));
+        script.hosts.forEach(host -> host.kill(true));
+        script.hosts.forEach(script::start);
+        script.awaitReady();
+    }
+
+    private static RangeResponse all(Script script, Host host, long revision) {
+        RangeRequest range = RangeRequest.newBuilder()
+                .setKey(Script.utf8("a"))
+                .setRangeEnd(Script.utf8("z"))
+                .setRevision(revision)
+                .build();
+        return script.must(host, "KV/Range", range, RangeResponse.parser());
+    }
+
+    private static byte[] saveWhileWriting(Script script) {
+        Host host = script.leader();
+        Download download = new Download();
+        ClientCall call = host.call(
+                script.link(2, host), "/etcdserverpb.Maintenance/Snapshot", Metadata.EMPTY, 10 * SECOND, download);
+        Check.present(call).send(Bytes.EMPTY);
+        while (download.end == null) script.put(host, "meanwhile", "v");
+        assertThat(download.end.ok()).as("%s", download.end).isTrue();
+        return download.bytes.toByteArray();
+    }
+
+    private static final class Download implements Replies {
+        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+
+        @Nullable
+        Status end;
+
+        @Override
+        public long message(Bytes message) {
+            try {
+                bytes.writeBytes(SnapshotResponse.parseFrom(message.asByteBuffer())
+                        .getBlob()
+                        .toByteArray());
+            } catch (InvalidProtocolBufferException malformed) {
+                throw new AssertionError(malformed);
+            }
+            return SECOND / 20;
+        }
+
+        @Override
+        public void ended(Status status) {
+            end = status;
+        }
+    }
+
+    private static void restore(Path temp, Host host, int members, long bump) throws IOException {
+        List<String> cluster = new ArrayList<>();
+        for (int number = 1; number <= members; number++) cluster.add("m" + number + "=" + Setups.peerUrl(number));
+        String name = "m" + host.number();
+        ByteArrayOutputStream said = new ByteArrayOutputStream();
+        Output output = new Output(said);
+        int exit = Etcdutl.run(
+                List.of(
+                        "snapshot",
+                        "restore",
+                        "saved",
+                        "--name=" + name,
+                        "--data-dir=" + name,
+                        "--initial-cluster=" + String.join(",", cluster),
+                        "--initial-advertise-peer-urls=" + Setups.peerUrl(host.number()),
+                        "--bump-revision=" + bump,
+                        "--mark-compacted=" + (bump > 0)),
+                new Console(Map.of(), temp, InputStream.nullInputStream(), output, output, false));
+        assertThat(exit).as("%s", said).isZero();
+        copy(temp.resolve(name), host.disk(), Path.of("/d/data"));
+    }
+
+    private static void copy(Path from, SimDisk disk, Path to) throws IOException {
+        if (Files.isDirectory(from)) {
+            disk.createDirectories(to);
+            try (Stream<Path> children = Files.list(from)) {
+                for (Path child : children.sorted().toList()) copy(child, disk, to.resolve(child.getFileName()));
+            }
+        } else {
+            try (InputStream in = Files.newInputStream(from);
+                    DiskFile file = disk.open(to, Disk.Open.CREATE_NEW)) {
+                // all but the beginning of a new log segment is preallocated zeros
+                file.write(
+                        0,
+                        ByteBuffer.wrap(to.toString().endsWith(".wal") ? in.readNBytes(1 << 16) : in.readAllBytes()));
+                file.allocate(Files.size(from));
+                file.sync();
+            }
+        }
+        disk.syncDirectory(Check.present(to.getParent()));
+    }
+}
