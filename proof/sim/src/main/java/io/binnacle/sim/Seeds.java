@@ -1,5 +1,7 @@
 package io.binnacle.sim;
 
+import io.binnacle.sim.fault.Faults;
+
 /** Parameters derived solely from the seed number. */
 final class Seeds {
 
@@ -13,6 +15,13 @@ final class Seeds {
             case 2, 3 -> 60;
             default -> 110;
         };
+    }
+
+    /** The first seed from the given one on that is long and dense with faults. About one in seven is. */
+    static long stormy(long from) {
+        long seed = from;
+        while (seconds(seed) < 60 || !Faults.isStormy(seed)) seed++;
+        return seed;
     }
 
     /** The number of members in a seed's cluster. */

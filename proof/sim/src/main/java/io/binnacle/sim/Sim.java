@@ -24,10 +24,11 @@ public final class Sim {
 
     private static final String USAGE = """
         usage: bin/sim [SEED] [--count N] [--from SEED] [--soak MINUTES] [--seconds N] [--members N] [--threads N]
-                       [--keep-going] [--quiet] [--trace] [--traces] [--logs] [--end-to-end]
+                       [--keep-going] [--stormy] [--quiet] [--trace] [--traces] [--logs] [--end-to-end]
           SEED: one seed, with all that is worth a line; without one: --count seeds from --from on (default: 1 from 1)
           --soak runs one seed after the other until a violation, for so many minutes at most
           --threads: how many seeds run at a time (default: 1); --keep-going: a violation does not end the run
+          --stormy: only long seeds with frequent faults, which find the most in a given time
           --end-to-end: only what answers, watchers, leases and hashes tell is judged, not what members do inside, nor whether they go on
           --trace shows what happens, --traces only the hash over it, --logs what members log
           --seconds: virtual seconds a seed (25 to 110, by the seed); --members: 1, 3 or 5 (by the seed)
@@ -45,6 +46,7 @@ public final class Sim {
     private int members;
     private int threads = 1;
     private boolean keepGoing;
+    private boolean stormy;
     private boolean quiet;
     private boolean trace;
     private boolean logs;
@@ -98,6 +100,7 @@ public final class Sim {
                     }
                     case "--threads" -> threads = Integer.parseInt(words.pop());
                     case "--keep-going" -> keepGoing = true;
+                    case "--stormy" -> stormy = true;
                     case "--quiet" -> quiet = true;
                     case "--trace" -> trace = true;
                     case "--traces" -> traces = true;
@@ -136,7 +139,10 @@ public final class Sim {
 
     private synchronized @Nullable Long nextSeed() {
         boolean stopped = (!keepGoing && !violated.isEmpty()) || standstills >= STANDSTILLS_MAX;
-        return stopped || begun == count || System.nanoTime() >= deadlineNanos ? null : from + begun++;
+        if (stopped || begun == count || System.nanoTime() >= deadlineNanos) return null;
+        begun++;
+        if (stormy) from = Seeds.stormy(from);
+        return from++;
     }
 
     private synchronized void finished(Report report, int length) {

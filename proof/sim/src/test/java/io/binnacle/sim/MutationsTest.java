@@ -26,12 +26,18 @@ class MutationsTest {
                     .sorted()
                     .toList();
             assertThat(patches).hasSizeGreaterThanOrEqualTo(15);
+            int endToEnd = 0;
             for (Path patch : patches) {
                 assertThat(check(root, patch)).as("%s", patch.getFileName()).isEmpty();
-                assertThat(Files.readString(patch))
-                        .as("%s", patch.getFileName())
-                        .containsPattern("(?m)^Found by: [a-z, ]+$");
+                Mutation mutation = Mutation.read(patch);
+                if (mutation.command() == null) {
+                    assertThat(mutation.foundBy())
+                            .as("the one checker of %s", mutation.name())
+                            .matches("[a-z]+");
+                }
+                if (mutation.endToEnd()) endToEnd++;
             }
+            assertThat(endToEnd).as("mutations that clients alone must notice").isGreaterThanOrEqualTo(10);
         }
     }
 

@@ -50,8 +50,13 @@ public final class Faults {
         this.world = world;
         this.cluster = cluster;
         this.random = world.stream("faults");
-        this.weather = Weather.draw(world.stream("weather"));
+        this.weather = Weather.of(world);
         this.older = olderData();
+    }
+
+    /** Whether a seed draws frequent faults of many kinds. */
+    public static boolean isStormy(long seed) {
+        return Weather.of(new World(seed, null)).isStormy();
     }
 
     /** The fraction by which a clock may run fast or slow. */

@@ -1,5 +1,6 @@
 package io.binnacle.sim.fault;
 
+import io.binnacle.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -58,7 +59,8 @@ record Weather(List<FaultKind> ofMany, List<FaultKind> ofOne, long gapNanosMax, 
             FaultKind.BIT_FLIP,
             FaultKind.RESHAPING);
 
-    static Weather draw(SplittableRandom random) {
+    static Weather of(World world) {
+        SplittableRandom random = world.stream("weather");
         int kind = random.nextInt(20);
         if (kind == 0) return new Weather(List.of(), List.of(), SECOND, SECOND);
         if (kind < 4) {
@@ -78,6 +80,11 @@ record Weather(List<FaultKind> ofMany, List<FaultKind> ofOne, long gapNanosMax, 
         List<FaultKind> some = new ArrayList<>(kinds);
         some.removeIf(_ -> random.nextInt(100) >= hundredth);
         return List.copyOf(some);
+    }
+
+    /** Whether faults of many kinds come about once a second or more often. */
+    boolean isStormy() {
+        return ofOne.size() > 1 && gapNanosMax < 2 * SECOND;
     }
 
     /** The fault kinds to choose from. */

@@ -1,0 +1,86 @@
+package io.binnacle.sim;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.spi.ToolProvider;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A deliberate fault: a patch whose header says what must find it.
+ *
+ * @param foundBy the checker that must report it, or a text that the command must print
+ * @param seed the seed that found it last
+ * @param endToEnd whether it must be found from what clients see alone
+ * @param command the command that must fail on it, or null if the simulator judges it
+ * @param sources the files that it changes
+ */
+record Mutation(
+        Path patch,
+        String foundBy,
+        long seed,
+        boolean endToEnd,
+        @Nullable String command,
+        List<String> sources) {
+
+    private static final String END_TO_END = ", end to end";
+
+    static Mutation read(Path patch) throws IOException {
+        List<String> lines = Files.readAllLines(patch);
+        List<String> foundBy = values(lines, "Found by: ");
+        List<String> seed = values(lines, "Seed: ");
+        List<String> command = values(lines, "Command: ");
+        if (foundBy.size() != 1 || seed.size() + command.size() != 1) {
+            throw new IOException(patch + " needs a line 'Found by:', and either 'Seed:' or 'Command:'");
+        }
+        return new Mutation(
+                patch,
+                foundBy.getFirst().replace(END_TO_END, ""),
+                seed.isEmpty() ? 0 : Long.parseLong(seed.getFirst()),
+                foundBy.getFirst().endsWith(END_TO_END),
+                command.isEmpty() ? null : command.getFirst(),
+                values(lines, "+++ b/"));
+    }
+
+    private static List<String> values(List<String> lines, String prefix) {
+        return lines.stream()
+                .filter(line -> line.startsWith(prefix))
+                .map(line -> line.substring(prefix.length()))
+                .toList();
+    }
+
+    String name() {
+        return String.valueOf(patch.getFileName()).replace(".patch", "");
+    }
+
+    /** Writes the seed to try first into the patch. */
+    void remember(long found) throws IOException {
+        Files.writeString(patch, Files.readString(patch).replaceFirst("(?m)^Seed: .*", "Seed: " + found));
+    }
+
+    /** Patches and compiles copies of its sources below {@code scratch}, and returns the directory of the classes. */
+    Path compile(Path scratch) throws IOException, InterruptedException {
+        Path tree = scratch.resolve(name());
+        Path classes = tree.resolve("classes");
+        List<String> arguments =
+                new ArrayList<>(List.of("-g", "-parameters", "-nowarn", "-proc:none", "-d", classes.toString()));
+        for (String source : sources) {
+            Path copy = tree.resolve(source);
+            Files.createDirectories(copy.getParent());
+            arguments.add(Files.copy(Path.of(source), copy).toString());
+        }
+        ProcessBuilder git =
+                new ProcessBuilder("git", "apply", patch.toAbsolutePath().toString());
+        git.environment().put("GIT_CEILING_DIRECTORIES", scratch.toString());
+        if (git.directory(tree.toFile()).inheritIO().start().waitFor() != 0) {
+            throw new IOException(patch + " does not apply");
+        }
+        ToolProvider javac = ToolProvider.findFirst("javac").orElseThrow();
+        if (javac.run(System.out, System.err, arguments.toArray(String[]::new)) != 0) {
+            throw new IOException(patch + " does not compile");
+        }
+        return classes;
+    }
+}

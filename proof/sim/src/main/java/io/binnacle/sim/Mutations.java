@@ -1,0 +1,122 @@
+package io.binnacle.sim;
+
+import io.binnacle.base.Check;
+import io.binnacle.sim.world.Violation;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The command behind {@code proof/sim/mutations/run}: has each mutation found by the check that it names. */
+public final class Mutations {
+
+    private static final int SEEDS_MAX = Integer.getInteger("mutations.seeds", 1_000);
+    private static final long COMMAND_MINUTES_MAX = 20;
+    /** Real clusters do not repeat themselves, so one run may miss a fault. */
+    private static final int COMMAND_RUNS_MAX = 3;
+
+    private static final int SHOWN_MAX = 160;
+
+    private final Path scratch;
+    /** Whether a seed holds without any mutation. If not, its violation would be credited to every one. */
+    private final Map<Long, Boolean> holds = new HashMap<>();
+
+    private Mutations(Path scratch) {
+        this.scratch = scratch;
+    }
+
+    /** Takes a scratch directory that holds {@code agent.jar}, then the patches. Exits with 0 if all are found. */
+    public static void main(String[] args) throws IOException, InterruptedException {
+        Sim.quietLogs();
+        Mutations run = new Mutations(Path.of(args[0]));
+        List<String> patches = List.of(args).subList(1, args.length);
+        List<String> missed = new ArrayList<>();
+        for (String patch : patches) {
+            Mutation mutation = Mutation.read(Path.of(patch));
+            if (!run.finds(mutation)) missed.add(mutation.name());
+        }
+        System.out.printf("%d of %d mutations found%n", patches.size() - missed.size(), patches.size());
+        if (!missed.isEmpty()) System.out.println("missed: " + String.join(" ", missed));
+        System.exit(missed.isEmpty() ? 0 : 1);
+    }
+
+    private boolean finds(Mutation mutation) throws IOException, InterruptedException {
+        Path classes = mutation.compile(scratch);
+        String command = mutation.command();
+        if (command != null) return commandFinds(mutation, command, classes);
+        MutationAgent.swap(classes, true);
+        Report found = search(mutation);
+        MutationAgent.swap(classes, false);
+        if (found == null) return false;
+        if (!holds.computeIfAbsent(found.seed(), seed -> simulate(seed, false).violation() == null)) {
+            say(mutation, "SEED " + found.seed() + " FAILS WITHOUT IT TOO");
+            return false;
+        }
+        if (Boolean.getBoolean("mutations.remember")) mutation.remember(found.seed());
+        say(
+                mutation,
+                "found" + (mutation.endToEnd() ? " end to end" : "") + ", seed " + found.seed() + ": "
+                        + Check.present(found.violation()).getMessage());
+        return true;
+    }
+
+    /** Tries the remembered seed, then stormy ones. A violation that another checker reports does not count. */
+    private static @Nullable Report search(Mutation mutation) {
+        Map<String, Long> others = new TreeMap<>();
+        long seed = mutation.seed();
+        for (int attempt = 0; attempt < SEEDS_MAX; attempt++, seed = Seeds.stormy(attempt == 1 ? 1 : seed + 1)) {
+            Report report = simulate(seed, mutation.endToEnd());
+            Violation violation = report.violation();
+            if (violation == null) continue;
+            if (violation.checker().equals(mutation.foundBy())) return report;
+            others.putIfAbsent(violation.checker(), report.seed());
+        }
+        say(mutation, "NOT FOUND by " + mutation.foundBy() + "; other checkers and their first seeds: " + others);
+        return null;
+    }
+
+    private static Report simulate(long seed, boolean endToEnd) {
+        return new Simulation(seed, Seeds.seconds(seed), Seeds.members(seed), endToEnd, null).run();
+    }
+
+    /** Runs a command whose servers load the mutated classes. It must fail and print the expected text. */
+    private boolean commandFinds(Mutation mutation, String command, Path classes)
+            throws IOException, InterruptedException {
+        Path output = scratch.resolve("output");
+        ProcessBuilder builder = new ProcessBuilder("bash", "-c", command)
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile());
+        String agent = "-javaagent:" + scratch.resolve("agent.jar") + "=" + classes;
+        builder.environment().put("BINNACLE_JAVA_OPTS", agent + " -XX:TieredStopAtLevel=1");
+        builder.environment().put("BINNACLE_AOT", "off");
+        for (int run = 0; run < COMMAND_RUNS_MAX; run++) {
+            Process process = builder.start();
+            if (!process.waitFor(COMMAND_MINUTES_MAX, TimeUnit.MINUTES)) {
+                process.descendants().forEach(ProcessHandle::destroyForcibly);
+                process.destroyForcibly();
+                throw new IOException(command + " did not end within " + COMMAND_MINUTES_MAX + " minutes");
+            }
+            String said = new String(Files.readAllBytes(output), StandardCharsets.UTF_8);
+            int at = said.indexOf(mutation.foundBy());
+            if (process.exitValue() != 0 && at >= 0) {
+                say(mutation, "found by " + command + ": " + said.substring(at));
+                return true;
+            }
+            System.out.print(said);
+        }
+        say(mutation, "NOT FOUND by " + command);
+        return false;
+    }
+
+    private static void say(Mutation mutation, String text) {
+        String line = text.replaceAll("\\s+", " ");
+        System.out.println(mutation.name() + ": " + line.substring(0, Math.min(SHOWN_MAX, line.length())));
+    }
+}
