@@ -20,10 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class Faults {
 
     private static final long SECOND = 1_000_000_000L;
-    /**
-     * The maximum number of disk mutations, including those at startup, that the next process makes before power fails.
-     */
-    private static final int OPERATIONS_ON_CACHE_MAX = 80;
+    
 
     private static final double DRIFT_MAX = 0.04;
 
@@ -429,13 +426,7 @@ public final class Faults {
         boolean cached = trouble.struck() && !power;
         trouble.heal();
         host.kill(power);
-        if (cached && !over) {
-            if (random.nextInt(3) == 0) {
-                trouble.failPowerInCommit();
-            } else {
-                trouble.failPower(random.nextInt(OPERATIONS_ON_CACHE_MAX));
-            }
-        }
+        if (cached && !over) trouble.failPowerOnCache();
         if (flip != null) {
             if (replaceBroken(host, flip)) return explained;
             flip.turnBack(host.disk());
