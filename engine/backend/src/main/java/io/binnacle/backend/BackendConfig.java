@@ -46,10 +46,13 @@ public record BackendConfig(
         if (defragmentPages <= 0) throw new IllegalArgumentException("invalid defragmentPages: " + defragmentPages);
     }
 
-    /** 64 MiB uncommitted, buffers of 4 MiB or 100 ms, commits of 8 MiB, growth as with etcd's 10 GiB mapping. */
+    /**
+     * An eighth of the heap (16 to 64 MiB) uncommitted, buffers of 4 MiB or 100 ms, commits of 8 MiB, growth as with
+     * etcd's 10 GiB mapping.
+     */
     public static BackendConfig defaults(Waker committerWaker, Waker committed, Consumer<Throwable> fatal) {
         return new BackendConfig(
-                64L << 20,
+                Math.clamp(Runtime.getRuntime().maxMemory() / 8, 16L << 20, 64L << 20),
                 4L << 20,
                 Long.MAX_VALUE,
                 100_000_000L,

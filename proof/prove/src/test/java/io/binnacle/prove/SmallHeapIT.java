@@ -102,12 +102,14 @@ final class SmallHeapIT {
     @Test
     void aMemberSurvivesManyLargeAnswersAtOnce(@TempDir Path temp) throws Exception {
         ServerCommand command = Needs.ourServer()
-                .under("env", "BINNACLE_AOT=off", "BINNACLE_JAVA_OPTS=-Xmx128m -XX:ActiveProcessorCount=2");
+                .under(
+                        "env",
+                        "BINNACLE_AOT=off",
+                        "BINNACLE_JAVA_OPTS=-Xmx128m -XX:ActiveProcessorCount=2 -XX:TieredStopAtLevel=1");
         ServerSetup plain = ServerSetup.recorded(temp, List.of());
         int tlsPort = ServerSetup.freePort();
         String urls = "http://" + plain.clientAddress() + ",https://127.0.0.1:" + tlsPort;
-        ServerSetup setup =
-                plain.withFlags(List.of("--backend-batch-limit=1", "--auto-tls", "--listen-client-urls=" + urls));
+        ServerSetup setup = plain.withFlags(List.of("--auto-tls", "--listen-client-urls=" + urls));
         try (ServerProcess member = ServerProcess.start(command, setup);
                 EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
             client.awaitReads();
