@@ -24,6 +24,7 @@ import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.cluster.CompactionPolicy;
 import io.binnacle.member.cluster.InitialHashCheck;
+import io.binnacle.member.cluster.InitialPeerCheck;
 import io.binnacle.member.cluster.LeadershipHandover;
 import io.binnacle.member.cluster.OtherMembers;
 import io.binnacle.member.consensus.DataDirectory;
@@ -110,6 +111,7 @@ public final class Server implements AutoCloseable {
             services.watchWaker().target(threads.thread(services.watches().catchUp()));
             // Members that start together request each other's hashes, so each must serve its peers first.
             peers.serveQuietly();
+            InitialPeerCheck.run(member, others, config.cluster().enableV2());
             if (restarted && config.gates().initialCorruptCheck()) InitialHashCheck.run(member, others);
             threads.start(member, wiring.duties(member, others, compaction));
             BootDefragmentation.begin(member, config.storage().bootstrapDefragMegabytes());

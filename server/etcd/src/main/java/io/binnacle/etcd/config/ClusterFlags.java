@@ -14,6 +14,7 @@ public record ClusterFlags(
         String initialClusterState,
         String initialClusterToken,
         boolean strictReconfigCheck,
+        boolean enableV2,
         int learnersMax,
         boolean forceNewCluster) {
 
@@ -30,6 +31,7 @@ public record ClusterFlags(
                 flags.text("initial-cluster-state", "new"),
                 flags.text("initial-cluster-token", "etcd-cluster"),
                 flags.bool("strict-reconfig-check", true),
+                flags.bool("enable-v2", false),
                 flags.integer("max-learners", 1),
                 flags.bool("force-new-cluster", false));
     }

@@ -1,0 +1,31 @@
+package io.binnacle.member.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.member.apply.SemVer;
+import java.util.Objects;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class InitialPeerCheckTest {
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+        3.4.37, false, false, 1, false, upgrade it to 3.5.33
+        3.5.4,  false, false, 1, false, its snapshots
+        3.5.5,  false, false, 1, false, safe
+        3.5.21, true,  false, 1, false, authentication
+        3.6.4,  true,  false, 1, false, upgrade it to 3.6.14
+        3.6.13, false, true,  1, false, disarm
+        3.5.33, true,  true,  1, false, safe
+        3.5.33, false, false, 2, false, --max-learners
+        3.5.33, false, false, 1, true,  --enable-v2
+        3.6.14, true,  true,  2, true,  safe
+        """)
+    void aPeerIsRefusedOnlyWhereStateCouldDiverge(
+            String peer, boolean users, boolean alarm, int learners, boolean v2, String expected) {
+        var local = new InitialPeerCheck.Local(users, alarm, learners, v2);
+        String danger = InitialPeerCheck.danger(Objects.requireNonNull(SemVer.parse(peer)), local);
+        assertThat(danger == null ? "safe" : danger).contains(expected);
+    }
+}
