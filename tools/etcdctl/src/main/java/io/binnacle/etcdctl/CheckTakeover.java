@@ -1,8 +1,11 @@
 package io.binnacle.etcdctl;
 
+import io.binnacle.api.authpb.Permission;
 import io.binnacle.api.etcdserverpb.AlarmMember;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmType;
+import io.binnacle.api.etcdserverpb.AuthRoleGetRequest;
+import io.binnacle.api.etcdserverpb.AuthRoleListRequest;
 import io.binnacle.api.etcdserverpb.Member;
 import io.binnacle.api.etcdserverpb.MemberListRequest;
 import io.binnacle.api.etcdserverpb.StatusRequest;
@@ -25,6 +28,9 @@ final class CheckTakeover {
     private static final AlarmRequest ALARMS =
             AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.GET).build();
 
+    /** etcd sorts a role's permissions by start key, and its sort is stable only up to this many. */
+    private static final int STABLE_PERMISSIONS_MAX = 12;
+
     /** A member and either its status or the reason the status is unavailable. */
     record Asked(Member member, @Nullable StatusResponse status, String failure) {
         String name() {
@@ -38,6 +44,7 @@ final class CheckTakeover {
         long nanos = call.flags().nanos("command-timeout");
         List<Asked> members = new ArrayList<>();
         List<AlarmMember> alarms;
+        List<String> roles;
         try (Session session = Session.open(call)) {
             MemberListRequest list =
                     MemberListRequest.newBuilder().setLinearizable(true).build();
@@ -45,10 +52,12 @@ final class CheckTakeover {
                     session.client().unary(Rpc.memberList(), list, nanos).getMembersList();
             alarms = session.client().unary(Rpc.alarm(), ALARMS, nanos).getAlarmsList();
             for (Member member : all) members.add(ask(call, member, nanos));
+            roles = roleObstacles(call, session.client(), nanos);
         } catch (RpcFailure failed) {
             throw failed.exit(Exits.ERROR);
         }
         List<String> obstacles = obstacles(members, alarms);
+        obstacles.addAll(roles);
         obstacles.forEach(obstacle -> call.out().line("blocker: " + obstacle));
         if (!obstacles.isEmpty()) throw CommandFailure.silent(Exits.ERROR);
         TreeSet<String> versions = new TreeSet<>();
@@ -63,6 +72,30 @@ final class CheckTakeover {
                     .line("it will be unavailable while a member is replaced; staying available takes at least "
                             + "three members");
         }
+    }
+
+    private static List<String> roleObstacles(Invocation call, Client client, long nanos) {
+        List<String> found = new ArrayList<>();
+        try {
+            for (String role : client.unary(Rpc.roleList(), AuthRoleListRequest.getDefaultInstance(), nanos)
+                    .getRolesList()) {
+                AuthRoleGetRequest get =
+                        AuthRoleGetRequest.newBuilder().setRole(role).build();
+                if (!mayDiverge(client.unary(Rpc.roleGet(), get, nanos).getPermList())) continue;
+                found.add("role " + role + " has " + STABLE_PERMISSIONS_MAX
+                        + " or more permissions, some with the same start key, so members could disagree after"
+                        + " a grant: split it");
+            }
+        } catch (RpcFailure unreadable) { // no root login, or a name that is not UTF-8; neither prevents a takeover
+            call.out().line("roles were not checked: " + unreadable.text());
+        }
+        return found;
+    }
+
+    /** Whether the next grant could leave these permissions in a different order in etcd than here. */
+    static boolean mayDiverge(List<Permission> permissions) {
+        return permissions.size() >= STABLE_PERMISSIONS_MAX
+                && permissions.stream().map(Permission::getKey).distinct().count() < permissions.size();
     }
 
     private static Asked ask(Invocation call, Member member, long nanos) throws CommandFailure {

@@ -2,6 +2,8 @@ package io.binnacle.etcdctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
+import io.binnacle.api.authpb.Permission;
 import io.binnacle.api.etcdserverpb.AlarmMember;
 import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.etcdserverpb.DowngradeInfo;
@@ -9,6 +11,7 @@ import io.binnacle.api.etcdserverpb.Member;
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.etcdctl.CheckTakeover.Asked;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,6 +49,17 @@ class CheckTakeoverTest {
                 .asString()
                 .startsWith("infra1 runs ")
                 .contains(told);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"11, 1, false", "12, 11, true", "40, 40, false"})
+    void onlyLargeRolesWithARepeatedStartKeyStandInTheWay(int permissions, int keys, boolean expected) {
+        List<Permission> role = IntStream.range(0, permissions)
+                .mapToObj(i -> Permission.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("k" + i % keys))
+                        .build())
+                .toList();
+        assertThat(CheckTakeover.mayDiverge(role)).isEqualTo(expected);
     }
 
     @Test

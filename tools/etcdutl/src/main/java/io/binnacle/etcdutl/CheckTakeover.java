@@ -2,13 +2,17 @@ package io.binnacle.etcdutl;
 
 import io.binnacle.backend.Bucket;
 import io.binnacle.backend.MetaKeys;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.PatchReleases;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Invocation;
+import io.binnacle.base.json.Json;
 import io.binnacle.bolt.BoltBucket;
 import io.binnacle.bolt.BoltException;
 import io.binnacle.bolt.BoltFile;
 import io.binnacle.bolt.BoltSnapshot;
 import io.binnacle.io.SystemDisk;
+import io.binnacle.wal.SnapFiles;
 import io.binnacle.wal.WalReading;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,11 +57,38 @@ final class CheckTakeover {
         String walDir = call.flags().string("wal-dir");
         Path wal = call.console().file(walDir.isEmpty() ? dir + "/member/wal" : walDir);
         checkLog(wal, applied, name, found);
+        checkV2Store(call.console().file(dir + "/member/snap"), found);
         found.forEach(obstacle -> call.out().line("blocker: " + obstacle));
         if (!found.isEmpty() || version == null) throw CommandFailure.silent(1);
         call.out()
                 .line("this directory can be taken over: storage version " + version.shown() + ", applied up to index "
                         + applied);
+        call.out()
+                .line("the other members should run etcd 3." + version.minor() + "."
+                        + PatchReleases.firstAlike(version.minor())
+                        + " or later; etcdctl check takeover verifies that");
+    }
+
+    /** Looks for client keys in the v2 store of the newest snapshot, where they live under {@code /1}. */
+    private static void checkV2Store(Path directory, List<String> found) {
+        SnapFiles files = new SnapFiles(new SystemDisk(), directory);
+        try {
+            List<String> names = files.names();
+            Bytes store = names.isEmpty() ? null : files.read(names.getFirst()).data();
+            if (store == null || store.isEmpty()) return;
+            if (Json.parse(store)
+                    .get("Root")
+                    .get("Children")
+                    .get("1")
+                    .get("Children")
+                    .fields()
+                    .isEmpty()) {
+                return;
+            }
+            found.add("the v2 store holds keys, which would be lost: move them to v3 and delete them");
+        } catch (IOException unreadable) {
+            found.add("the newest snapshot cannot be read: " + unreadable.getMessage());
+        }
     }
 
     /** The log must cover everything in the database, or indexes would be assigned twice. */

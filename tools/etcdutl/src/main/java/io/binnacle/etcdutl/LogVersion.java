@@ -1,8 +1,10 @@
 package io.binnacle.etcdutl;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.binnacle.api.etcdserverpb.InternalRaftRequest;
+import io.binnacle.api.etcdserverpb.DowngradeVersionTestRequest;
+import io.binnacle.api.kv.RaftRequest;
 import io.binnacle.api.raftpb.Entry;
+import io.binnacle.api.wire.ProtoFormatException;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.wal.WalReading;
 import java.io.IOException;
@@ -31,23 +33,31 @@ final class LogVersion {
         return needed;
     }
 
-    private static StorageVersion of(Entry entry) throws InvalidProtocolBufferException {
+    static StorageVersion of(Entry entry) throws InvalidProtocolBufferException {
         if (entry.type() == CONF_CHANGE_V2) return CHECKPOINTS;
         if (entry.type() != NORMAL || entry.data() == null || entry.data().isEmpty()) return BASE;
-        InternalRaftRequest request = InternalRaftRequest.parseFrom(entry.data().asByteBuffer());
-        if (request.hasDowngradeVersionTest()) {
-            String[] parts = request.getDowngradeVersionTest().getVer().split("\\.", -1);
-            boolean carries = parts.length >= 2 && parts[0].matches("[0-9]{1,4}") && parts[1].matches("[0-9]{1,4}");
-            StorageVersion carried =
-                    carries ? new StorageVersion(Long.parseLong(parts[0]), Long.parseLong(parts[1])) : VERSION_TEST;
-            return carried.compareTo(VERSION_TEST) > 0 ? carried : VERSION_TEST;
+        // Decoded as members do: entries of etcd 3.5 and 3.6 may be bare v2 requests or hold names that are not UTF-8.
+        RaftRequest request;
+        try {
+            request = RaftRequest.decode(entry.data());
+        } catch (ProtoFormatException malformed) {
+            throw new InvalidProtocolBufferException(malformed);
         }
-        if (request.hasAuthStatus()
-                || request.hasClusterVersionSet()
-                || request.hasClusterMemberAttrSet()
-                || request.hasDowngradeInfoSet()) {
-            return StorageVersion.UNSTORED;
-        }
-        return request.hasLeaseCheckpoint() ? CHECKPOINTS : BASE;
+        return switch (request.kind()) {
+            case DOWNGRADE_VERSION_TEST ->
+                ofTest(DowngradeVersionTestRequest.parseFrom(request.request().asByteBuffer()));
+            case AUTH_STATUS, CLUSTER_VERSION_SET, CLUSTER_MEMBER_ATTR_SET, DOWNGRADE_INFO_SET ->
+                StorageVersion.UNSTORED;
+            case LEASE_CHECKPOINT -> CHECKPOINTS;
+            default -> BASE;
+        };
+    }
+
+    private static StorageVersion ofTest(DowngradeVersionTestRequest test) {
+        String[] parts = test.getVer().split("\\.", -1);
+        boolean carries = parts.length >= 2 && parts[0].matches("[0-9]{1,4}") && parts[1].matches("[0-9]{1,4}");
+        StorageVersion carried =
+                carries ? new StorageVersion(Long.parseLong(parts[0]), Long.parseLong(parts[1])) : VERSION_TEST;
+        return carried.compareTo(VERSION_TEST) > 0 ? carried : VERSION_TEST;
     }
 }
