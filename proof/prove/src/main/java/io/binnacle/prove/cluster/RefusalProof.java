@@ -1,12 +1,10 @@
 package io.binnacle.prove.cluster;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.api.etcdserverpb.DefragmentRequest;
-import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.DowngradeRequest;
 import io.binnacle.api.etcdserverpb.DowngradeRequest.DowngradeAction;
 import io.binnacle.api.etcdserverpb.HashKVRequest;
@@ -26,11 +24,11 @@ import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
 import io.binnacle.api.etcdserverpb.MemberUpdateRequest;
 import io.binnacle.api.etcdserverpb.MoveLeaderRequest;
 import io.binnacle.api.etcdserverpb.PutRequest;
-import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.StatusRequest;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.health.HealthCheckRequest;
+import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.StartFailure;
@@ -54,7 +52,9 @@ public final class RefusalProof {
     private static final String MAINTENANCE = "/etcdserverpb.Maintenance/";
     private static final Duration CALL_MAX = Duration.ofSeconds(12);
     private static final Duration HEALTHY_AFTER = Duration.ofSeconds(6);
-    private static final ByteString KEY = ByteString.copyFromUtf8("k");
+    private static final Message READ = Kv.get("k").build();
+    private static final Message STALE_READ = Kv.get("k").setSerializable(true).build();
+    private static final Message PUT = Kv.put("k", "").build();
 
     private final ServerCommand server;
     private final RealEtcd tools;
@@ -121,6 +121,45 @@ public final class RefusalProof {
                 .build();
     }
 
+    private static Message remove(long id) {
+        return MemberRemoveRequest.newBuilder().setID(id).build();
+    }
+
+    private static Message promote(long id) {
+        return MemberPromoteRequest.newBuilder().setID(id).build();
+    }
+
+    private static Message moveTo(long id) {
+        return MoveLeaderRequest.newBuilder().setTargetID(id).build();
+    }
+
+    private static Message keepAlive(long id) {
+        return LeaseKeepAliveRequest.newBuilder().setID(id).build();
+    }
+
+    private static Message revoke(long id) {
+        return LeaseRevokeRequest.newBuilder().setID(id).build();
+    }
+
+    private static Message timeToLive(long id) {
+        return LeaseTimeToLiveRequest.newBuilder().setID(id).build();
+    }
+
+    private static Message update(long id, String url) {
+        return MemberUpdateRequest.newBuilder().setID(id).addPeerURLs(url).build();
+    }
+
+    private static Message downgrade(DowngradeAction action, String version) {
+        return DowngradeRequest.newBuilder()
+                .setAction(action)
+                .setVersion(version)
+                .build();
+    }
+
+    private static Message grant(long id) {
+        return LeaseGrantRequest.newBuilder().setID(id).setTTL(60).build();
+    }
+
     private static List<Member> list(Cluster cluster, int through) {
         return cluster.client(through)
                 .call(CLUSTER + "MemberList", MemberListRequest.getDefaultInstance(), MemberListResponse.parser())
@@ -138,30 +177,10 @@ public final class RefusalProof {
 
     private void alone(Cluster cluster) {
         long id = id(cluster, 0, 0);
-        ask(
-                cluster,
-                "alone",
-                0,
-                CLUSTER + "MemberRemove",
-                MemberRemoveRequest.newBuilder().setID(id).build());
-        ask(
-                cluster,
-                "alone",
-                0,
-                CLUSTER + "MemberPromote",
-                MemberPromoteRequest.newBuilder().setID(id).build());
-        ask(
-                cluster,
-                "alone",
-                0,
-                CLUSTER + "MemberPromote",
-                MemberPromoteRequest.newBuilder().setID(7).build());
-        ask(
-                cluster,
-                "alone",
-                0,
-                MAINTENANCE + "MoveLeader",
-                MoveLeaderRequest.newBuilder().setTargetID(7).build());
+        ask(cluster, "alone", 0, CLUSTER + "MemberRemove", remove(id));
+        ask(cluster, "alone", 0, CLUSTER + "MemberPromote", promote(id));
+        ask(cluster, "alone", 0, CLUSTER + "MemberPromote", promote(7));
+        ask(cluster, "alone", 0, MAINTENANCE + "MoveLeader", moveTo(7));
     }
 
     private void membership(Cluster cluster, String who, int member) {
@@ -171,73 +190,21 @@ public final class RefusalProof {
         ask(cluster, who, member, CLUSTER + "MemberAdd", add(true, "http://127.0.0.1:1/path"));
         ask(cluster, who, member, CLUSTER + "MemberAdd", add(false, cluster.peerUrl(0)));
         ask(cluster, who, member, CLUSTER + "MemberAdd", add(true, cluster.peerUrl(1)));
-        ask(
-                cluster,
-                who,
-                member,
-                CLUSTER + "MemberRemove",
-                MemberRemoveRequest.newBuilder().setID(777).build());
-        ask(
-                cluster,
-                who,
-                member,
-                CLUSTER + "MemberUpdate",
-                MemberUpdateRequest.newBuilder()
-                        .setID(777)
-                        .addPeerURLs("http://127.0.0.1:1")
-                        .build());
-        ask(
-                cluster,
-                who,
-                member,
-                CLUSTER + "MemberUpdate",
-                MemberUpdateRequest.newBuilder()
-                        .setID(other)
-                        .addPeerURLs(cluster.peerUrl(member))
-                        .build());
-        ask(
-                cluster,
-                who,
-                member,
-                CLUSTER + "MemberPromote",
-                MemberPromoteRequest.newBuilder().setID(777).build());
-        ask(
-                cluster,
-                who,
-                member,
-                CLUSTER + "MemberPromote",
-                MemberPromoteRequest.newBuilder().setID(other).build());
+        ask(cluster, who, member, CLUSTER + "MemberRemove", remove(777));
+        ask(cluster, who, member, CLUSTER + "MemberUpdate", update(777, "http://127.0.0.1:1"));
+        ask(cluster, who, member, CLUSTER + "MemberUpdate", update(other, cluster.peerUrl(member)));
+        ask(cluster, who, member, CLUSTER + "MemberPromote", promote(777));
+        ask(cluster, who, member, CLUSTER + "MemberPromote", promote(other));
     }
 
     /** A learner serves only three calls. */
     private void learner(Cluster cluster) {
-        Message read = RangeRequest.newBuilder().setKey(KEY).build();
-        ask(cluster, "learner", 3, KV + "Range", read);
-        ask(
-                cluster,
-                "learner",
-                3,
-                KV + "Range",
-                RangeRequest.newBuilder().setKey(KEY).setSerializable(true).build());
-        ask(
-                cluster,
-                "learner",
-                3,
-                KV + "RangeStream",
-                RangeRequest.newBuilder().setKey(KEY).setSerializable(true).build());
-        ask(
-                cluster,
-                "learner",
-                3,
-                KV + "Put",
-                PutRequest.newBuilder().setKey(KEY).build());
+        ask(cluster, "learner", 3, KV + "Range", READ);
+        ask(cluster, "learner", 3, KV + "Range", STALE_READ);
+        ask(cluster, "learner", 3, KV + "RangeStream", STALE_READ);
+        ask(cluster, "learner", 3, KV + "Put", PUT);
         ask(cluster, "learner", 3, KV + "Put", PutRequest.getDefaultInstance());
-        ask(
-                cluster,
-                "learner",
-                3,
-                KV + "DeleteRange",
-                DeleteRangeRequest.newBuilder().setKey(KEY).build());
+        ask(cluster, "learner", 3, KV + "DeleteRange", Kv.delete("k").build());
         ask(cluster, "learner", 3, KV + "Txn", TxnRequest.getDefaultInstance());
         ask(
                 cluster,
@@ -246,45 +213,15 @@ public final class RefusalProof {
                 KV + "Compact",
                 CompactionRequest.newBuilder().setRevision(1).build());
         ask(cluster, "learner", 3, "/etcdserverpb.Watch/Watch", WatchRequest.getDefaultInstance());
-        ask(
-                cluster,
-                "learner",
-                3,
-                LEASE + "LeaseGrant",
-                LeaseGrantRequest.newBuilder().setTTL(60).build());
-        ask(
-                cluster,
-                "learner",
-                3,
-                LEASE + "LeaseRevoke",
-                LeaseRevokeRequest.newBuilder().setID(5).build());
-        ask(
-                cluster,
-                "learner",
-                3,
-                LEASE + "LeaseKeepAlive",
-                LeaseKeepAliveRequest.newBuilder().setID(5).build());
-        ask(
-                cluster,
-                "learner",
-                3,
-                LEASE + "LeaseTimeToLive",
-                LeaseTimeToLiveRequest.newBuilder().setID(5).build());
+        ask(cluster, "learner", 3, LEASE + "LeaseGrant", grant(0));
+        ask(cluster, "learner", 3, LEASE + "LeaseRevoke", revoke(5));
+        ask(cluster, "learner", 3, LEASE + "LeaseKeepAlive", keepAlive(5));
+        ask(cluster, "learner", 3, LEASE + "LeaseTimeToLive", timeToLive(5));
         ask(cluster, "learner", 3, LEASE + "LeaseLeases", LeaseLeasesRequest.getDefaultInstance());
         ask(cluster, "learner", 3, CLUSTER + "MemberList", MemberListRequest.getDefaultInstance());
         ask(cluster, "learner", 3, CLUSTER + "MemberAdd", add(false, "http://127.0.0.1:1"));
-        ask(
-                cluster,
-                "learner",
-                3,
-                CLUSTER + "MemberRemove",
-                MemberRemoveRequest.newBuilder().setID(777).build());
-        ask(
-                cluster,
-                "learner",
-                3,
-                CLUSTER + "MemberPromote",
-                MemberPromoteRequest.newBuilder().setID(777).build());
+        ask(cluster, "learner", 3, CLUSTER + "MemberRemove", remove(777));
+        ask(cluster, "learner", 3, CLUSTER + "MemberPromote", promote(777));
         ask(cluster, "learner", 3, MAINTENANCE + "Status", StatusRequest.getDefaultInstance());
         ask(cluster, "learner", 3, MAINTENANCE + "Alarm", AlarmRequest.getDefaultInstance());
         ask(cluster, "learner", 3, MAINTENANCE + "Hash", HashRequest.getDefaultInstance());
@@ -300,114 +237,46 @@ public final class RefusalProof {
         ask(cluster, "leader", leader, CLUSTER + "MemberAdd", add(true, "http://127.0.0.1:1"));
         ask(cluster, "follower", follower, CLUSTER + "MemberAdd", add(true, "http://127.0.0.1:1"));
         long learner = id(cluster, leader, 3);
-        ask(
-                cluster,
-                "leader",
-                leader,
-                MAINTENANCE + "MoveLeader",
-                MoveLeaderRequest.newBuilder().setTargetID(learner).build());
-        ask(
-                cluster,
-                "leader",
-                leader,
-                CLUSTER + "MemberRemove",
-                MemberRemoveRequest.newBuilder().setID(learner).build());
+        ask(cluster, "leader", leader, MAINTENANCE + "MoveLeader", moveTo(learner));
+        ask(cluster, "leader", leader, CLUSTER + "MemberRemove", remove(learner));
         cluster.awaitEnd(3);
-        ask(
-                cluster,
-                "leader",
-                leader,
-                CLUSTER + "MemberRemove",
-                MemberRemoveRequest.newBuilder().setID(learner).build());
-        ask(
-                cluster,
-                "leader",
-                leader,
-                CLUSTER + "MemberPromote",
-                MemberPromoteRequest.newBuilder().setID(learner).build());
-        Answered unseen = added(cluster, leader, add(true, "http://127.0.0.1:1"));
-        ask(
-                cluster,
-                "leader",
-                leader,
-                CLUSTER + "MemberPromote",
-                MemberPromoteRequest.newBuilder().setID(unseen.id()).build());
-        ask(
-                cluster,
-                "follower",
-                follower,
-                CLUSTER + "MemberPromote",
-                MemberPromoteRequest.newBuilder().setID(unseen.id()).build());
-        ask(
-                cluster,
-                "follower",
-                follower,
-                CLUSTER + "MemberUpdate",
-                MemberUpdateRequest.newBuilder()
-                        .setID(unseen.id())
-                        .addPeerURLs(cluster.peerUrl(leader))
-                        .build());
-        ask(
-                cluster,
-                "follower",
-                follower,
-                CLUSTER + "MemberRemove",
-                MemberRemoveRequest.newBuilder().setID(unseen.id()).build());
+        ask(cluster, "leader", leader, CLUSTER + "MemberRemove", remove(learner));
+        ask(cluster, "leader", leader, CLUSTER + "MemberPromote", promote(learner));
+        long unseen = added(cluster, leader, add(true, "http://127.0.0.1:1"));
+        ask(cluster, "leader", leader, CLUSTER + "MemberPromote", promote(unseen));
+        ask(cluster, "follower", follower, CLUSTER + "MemberPromote", promote(unseen));
+        ask(cluster, "follower", follower, CLUSTER + "MemberUpdate", update(unseen, cluster.peerUrl(leader)));
+        ask(cluster, "follower", follower, CLUSTER + "MemberRemove", remove(unseen));
     }
 
-    private record Answered(long id) {}
-
-    private static Answered added(Cluster cluster, int through, MemberAddRequest request) {
+    private static long added(Cluster cluster, int through, MemberAddRequest request) {
         try (RawCalls calls = new RawCalls(cluster.address(through))) {
             Outcome outcome = calls.unary(CLUSTER + "MemberAdd", request.toByteArray(), Map.of(), CALL_MAX);
             if (!(outcome instanceof Outcome.Message(byte[] bytes))) {
                 throw new IllegalStateException("a learner was not added: " + outcome);
             }
-            return new Answered(MemberAddResponse.parseFrom(bytes).getMember().getID());
+            return MemberAddResponse.parseFrom(bytes).getMember().getID();
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException("a response that is no protobuf", e);
         }
     }
 
     private void leadership(Cluster cluster, int leader, int follower) {
-        Message unknown = MoveLeaderRequest.newBuilder().setTargetID(7).build();
+        Message unknown = moveTo(7);
         ask(cluster, "leader", leader, MAINTENANCE + "MoveLeader", unknown);
         ask(cluster, "follower", follower, MAINTENANCE + "MoveLeader", unknown);
         long self = id(cluster, leader, leader);
-        ask(
-                cluster,
-                "leader",
-                leader,
-                MAINTENANCE + "MoveLeader",
-                MoveLeaderRequest.newBuilder().setTargetID(self).build());
-        ask(
-                cluster,
-                "follower",
-                follower,
-                MAINTENANCE + "MoveLeader",
-                MoveLeaderRequest.newBuilder().setTargetID(self).build());
+        ask(cluster, "leader", leader, MAINTENANCE + "MoveLeader", moveTo(self));
+        ask(cluster, "follower", follower, MAINTENANCE + "MoveLeader", moveTo(self));
     }
 
     private void versions(Cluster cluster, int follower) {
         for (DowngradeAction action : new DowngradeAction[] {DowngradeAction.VALIDATE, DowngradeAction.ENABLE}) {
             for (String version : new String[] {"", "x", "3", "3.8.0", "3.7.0", "3.5.0", "3.6.0.1", "4.0"}) {
-                ask(
-                        cluster,
-                        "follower",
-                        follower,
-                        MAINTENANCE + "Downgrade",
-                        DowngradeRequest.newBuilder()
-                                .setAction(action)
-                                .setVersion(version)
-                                .build());
+                ask(cluster, "follower", follower, MAINTENANCE + "Downgrade", downgrade(action, version));
             }
         }
-        ask(
-                cluster,
-                "follower",
-                follower,
-                MAINTENANCE + "Downgrade",
-                DowngradeRequest.newBuilder().setVersion("3.6.0").build());
+        ask(cluster, "follower", follower, MAINTENANCE + "Downgrade", downgrade(DowngradeAction.VALIDATE, "3.6.0"));
         Message cancel =
                 DowngradeRequest.newBuilder().setAction(DowngradeAction.CANCEL).build();
         ask(cluster, "follower", follower, MAINTENANCE + "Downgrade", cancel);
@@ -420,48 +289,18 @@ public final class RefusalProof {
     }
 
     private void leases(Cluster cluster, int follower) {
-        ask(
-                cluster,
-                "follower",
-                follower,
-                LEASE + "LeaseGrant",
-                LeaseGrantRequest.newBuilder().setID(5).setTTL(60).build());
-        ask(
-                cluster,
-                "follower",
-                follower,
-                LEASE + "LeaseGrant",
-                LeaseGrantRequest.newBuilder().setID(5).setTTL(60).build());
+        ask(cluster, "follower", follower, LEASE + "LeaseGrant", grant(5));
+        ask(cluster, "follower", follower, LEASE + "LeaseGrant", grant(5));
         ask(
                 cluster,
                 "follower",
                 follower,
                 LEASE + "LeaseTimeToLive",
                 LeaseTimeToLiveRequest.newBuilder().setID(5).setKeys(true).build());
-        ask(
-                cluster,
-                "follower",
-                follower,
-                LEASE + "LeaseTimeToLive",
-                LeaseTimeToLiveRequest.newBuilder().setID(6).build());
-        ask(
-                cluster,
-                "follower",
-                follower,
-                LEASE + "LeaseKeepAlive",
-                LeaseKeepAliveRequest.newBuilder().setID(5).build());
-        ask(
-                cluster,
-                "follower",
-                follower,
-                LEASE + "LeaseKeepAlive",
-                LeaseKeepAliveRequest.newBuilder().setID(6).build());
-        ask(
-                cluster,
-                "follower",
-                follower,
-                LEASE + "LeaseRevoke",
-                LeaseRevokeRequest.newBuilder().setID(6).build());
+        ask(cluster, "follower", follower, LEASE + "LeaseTimeToLive", timeToLive(6));
+        ask(cluster, "follower", follower, LEASE + "LeaseKeepAlive", keepAlive(5));
+        ask(cluster, "follower", follower, LEASE + "LeaseKeepAlive", keepAlive(6));
+        ask(cluster, "follower", follower, LEASE + "LeaseRevoke", revoke(6));
     }
 
     /** With one of three members down, changes that need all three must be rejected. */
@@ -473,12 +312,7 @@ public final class RefusalProof {
         Waiting.pause(HEALTHY_AFTER);
         ask(cluster, "leader of two of three", leader, CLUSTER + "MemberAdd", add(false, "http://127.0.0.1:1"));
         ask(cluster, "leader of two of three", leader, CLUSTER + "MemberAdd", add(true, "http://127.0.0.1:1"));
-        ask(
-                cluster,
-                "leader of two of three",
-                leader,
-                CLUSTER + "MemberRemove",
-                MemberRemoveRequest.newBuilder().setID(self).build());
+        ask(cluster, "leader of two of three", leader, CLUSTER + "MemberRemove", remove(self));
         if (away == self) throw new IllegalStateException("the leader was to stay");
     }
 
@@ -486,65 +320,21 @@ public final class RefusalProof {
         long self = id(cluster, leader, leader);
         cluster.kill(follower);
         Map<String, String> led = Map.of("hasleader", "true");
-        Message read = RangeRequest.newBuilder().setKey(KEY).build();
         Waiting.until(
                 "the leader steps down",
                 Duration.ofSeconds(20),
                 () -> cluster.client(leader).status().orThrow().getLeader() == 0);
-        ask(cluster, "leaderless", leader, KV + "Range", read, led);
-        ask(
-                cluster,
-                "leaderless",
-                leader,
-                KV + "Put",
-                PutRequest.newBuilder().setKey(KEY).build(),
-                led);
-        ask(
-                cluster,
-                "leaderless",
-                leader,
-                LEASE + "LeaseKeepAlive",
-                LeaseKeepAliveRequest.newBuilder().setID(5).build(),
-                led);
+        ask(cluster, "leaderless", leader, KV + "Range", READ, led);
+        ask(cluster, "leaderless", leader, KV + "Put", PUT, led);
+        ask(cluster, "leaderless", leader, LEASE + "LeaseKeepAlive", keepAlive(5), led);
         ask(cluster, "leaderless", leader, "/etcdserverpb.Watch/Watch", WatchRequest.getDefaultInstance(), led);
-        ask(
-                cluster,
-                "leaderless",
-                leader,
-                KV + "Range",
-                RangeRequest.newBuilder().setKey(KEY).setSerializable(true).build(),
-                led);
-        ask(
-                cluster,
-                "leaderless",
-                leader,
-                KV + "Range",
-                RangeRequest.newBuilder().setKey(KEY).setSerializable(true).build());
-        ask(cluster, "leaderless", leader, KV + "Range", read);
-        ask(
-                cluster,
-                "leaderless",
-                leader,
-                KV + "Put",
-                PutRequest.newBuilder().setKey(KEY).build());
-        ask(
-                cluster,
-                "leaderless",
-                leader,
-                LEASE + "LeaseTimeToLive",
-                LeaseTimeToLiveRequest.newBuilder().setID(5).build());
-        ask(
-                cluster,
-                "leaderless",
-                leader,
-                LEASE + "LeaseKeepAlive",
-                LeaseKeepAliveRequest.newBuilder().setID(5).build());
-        ask(
-                cluster,
-                "leaderless",
-                leader,
-                CLUSTER + "MemberPromote",
-                MemberPromoteRequest.newBuilder().setID(self).build());
+        ask(cluster, "leaderless", leader, KV + "Range", STALE_READ, led);
+        ask(cluster, "leaderless", leader, KV + "Range", STALE_READ);
+        ask(cluster, "leaderless", leader, KV + "Range", READ);
+        ask(cluster, "leaderless", leader, KV + "Put", PUT);
+        ask(cluster, "leaderless", leader, LEASE + "LeaseTimeToLive", timeToLive(5));
+        ask(cluster, "leaderless", leader, LEASE + "LeaseKeepAlive", keepAlive(5));
+        ask(cluster, "leaderless", leader, CLUSTER + "MemberPromote", promote(self));
         ask(
                 cluster,
                 "leaderless",
@@ -552,25 +342,10 @@ public final class RefusalProof {
                 CLUSTER + "MemberList",
                 MemberListRequest.newBuilder().setLinearizable(true).build());
         ask(cluster, "leaderless", leader, CLUSTER + "MemberAdd", add(false, "http://127.0.0.1:1"));
-        ask(
-                cluster,
-                "leaderless",
-                leader,
-                CLUSTER + "MemberRemove",
-                MemberRemoveRequest.newBuilder().setID(self).build());
-        ask(
-                cluster,
-                "leaderless",
-                leader,
-                MAINTENANCE + "MoveLeader",
-                MoveLeaderRequest.newBuilder().setTargetID(self).build());
+        ask(cluster, "leaderless", leader, CLUSTER + "MemberRemove", remove(self));
+        ask(cluster, "leaderless", leader, MAINTENANCE + "MoveLeader", moveTo(self));
         ask(cluster, "leaderless", leader, MAINTENANCE + "Alarm", AlarmRequest.getDefaultInstance());
-        ask(
-                cluster,
-                "leaderless",
-                leader,
-                MAINTENANCE + "Downgrade",
-                DowngradeRequest.newBuilder().setVersion("3.6.0").build());
+        ask(cluster, "leaderless", leader, MAINTENANCE + "Downgrade", downgrade(DowngradeAction.VALIDATE, "3.6.0"));
         ask(cluster, "leaderless", leader, MAINTENANCE + "HashKV", HashKVRequest.getDefaultInstance());
     }
 }

@@ -24,6 +24,7 @@ import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
@@ -97,7 +98,7 @@ public final class PermissionMatrix {
             }
             anybody.call(
                     "/etcdserverpb.KV/Put",
-                    PutRequest.newBuilder().setKey(Requests.bytes("after")).build(),
+                    PutRequest.newBuilder().setKey(Kv.bytes("after")).build(),
                     AuthDisableResponse.parser());
             askAll("anybody, authentication being off", Map.of("token", "abc"));
         }
@@ -138,8 +139,8 @@ public final class PermissionMatrix {
 
     private static PutRequest put(String key, long lease) {
         return PutRequest.newBuilder()
-                .setKey(Requests.bytes(key))
-                .setValue(Requests.bytes("v"))
+                .setKey(Kv.bytes(key))
+                .setValue(Kv.bytes("v"))
                 .setLease(lease)
                 .build();
     }
@@ -150,7 +151,7 @@ public final class PermissionMatrix {
                         AuthRoleAddRequest.newBuilder().setName(name).build(),
                         AuthRoleAddResponse.parser())
                 .orThrow();
-        ByteString from = Requests.bytes("a");
+        ByteString from = Kv.bytes("a");
         client.call(
                         "/etcdserverpb.Auth/RoleGrantPermission",
                         AuthRoleGrantPermissionRequest.newBuilder()
@@ -158,7 +159,7 @@ public final class PermissionMatrix {
                                 .setPerm(Permission.newBuilder()
                                         .setPermType(type)
                                         .setKey(from)
-                                        .setRangeEnd(Requests.bytes("b")))
+                                        .setRangeEnd(Kv.bytes("b")))
                                 .build(),
                         AuthRoleGrantPermissionResponse.parser())
                 .orThrow();

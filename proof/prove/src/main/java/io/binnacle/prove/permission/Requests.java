@@ -1,7 +1,9 @@
 package io.binnacle.prove.permission;
 
-import com.google.protobuf.ByteString;
+import static io.binnacle.prove.client.Kv.bytes;
+
 import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
 import io.binnacle.api.authpb.Permission;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmResponse;
@@ -117,6 +119,8 @@ final class Requests {
     /** A lease with a key that only an administrator may access. */
     static final long FOREIGN_LEASE = 200;
 
+    private static final String AUTH = "/etcdserverpb.Auth/";
+
     private final List<Request> all = new ArrayList<>();
 
     private Requests() {}
@@ -128,21 +132,19 @@ final class Requests {
         requests.leases();
         requests.recipes();
         requests.maintenance();
+        requests.logins();
         requests.users();
+        requests.roles();
         requests.members();
         return List.copyOf(requests.all);
     }
 
-    private void add(String name, String path, Message message, Message response) {
-        all.add(new Request(name, path, message, response.getParserForType(), false));
+    private void add(String name, String path, Message.Builder message, Parser<? extends Message> response) {
+        all.add(new Request(name, path, message.build(), response, false));
     }
 
-    private void stream(String name, String path, Message message, Message response) {
-        all.add(new Request(name, path, message, response.getParserForType(), true));
-    }
-
-    static ByteString bytes(String text) {
-        return ByteString.copyFromUtf8(text);
+    private void stream(String name, String path, Message.Builder message, Parser<? extends Message> response) {
+        all.add(new Request(name, path, message.build(), response, true));
     }
 
     private static RangeRequest.Builder range(String key, String end) {
@@ -159,64 +161,47 @@ final class Requests {
 
     private void keys() {
         String kv = "/etcdserverpb.KV/";
-        RangeResponse read = RangeResponse.getDefaultInstance();
-        add("range of a key", kv + "Range", range("a1", "").build(), read);
-        add(
-                "serializable range of a key",
-                kv + "Range",
-                range("a1", "").setSerializable(true).build(),
-                read);
-        add("range of what is allowed", kv + "Range", range("a", "b").build(), read);
-        add("range of more", kv + "Range", range("a", "c").build(), read);
-        add("range of everything", kv + "Range", range("\0", "\0").build(), read);
-        add("range of a foreign key", kv + "Range", range("z1", "").build(), read);
-        add("range without a key", kv + "Range", range("", "").build(), read);
-        add(
-                "range at a future revision",
-                kv + "Range",
-                range("a1", "").setRevision(1_000_000).build(),
-                read);
-        RangeStreamResponse streamed = RangeStreamResponse.getDefaultInstance();
-        stream("range stream", kv + "RangeStream", range("a", "b").build(), streamed);
-        stream("foreign range stream", kv + "RangeStream", range("a", "zz").build(), streamed);
-        PutResponse put = PutResponse.getDefaultInstance();
-        add("put", kv + "Put", put("a1").build(), put);
-        add("put with the former pair", kv + "Put", put("a1").setPrevKv(true).build(), put);
-        add("foreign put", kv + "Put", put("z1").build(), put);
-        add("put without a key", kv + "Put", put("").build(), put);
-        add("put with an own lease", kv + "Put", put("a2").setLease(OWN_LEASE).build(), put);
-        add(
-                "put with a foreign lease",
-                kv + "Put",
-                put("a3").setLease(FOREIGN_LEASE).build(),
-                put);
-        add("put with an unknown lease", kv + "Put", put("a3").setLease(999).build(), put);
-        DeleteRangeResponse deleted = DeleteRangeResponse.getDefaultInstance();
-        add("delete", kv + "DeleteRange", delete("a9", "").build(), deleted);
-        add(
-                "delete with the former pair",
-                kv + "DeleteRange",
-                delete("a9", "").setPrevKv(true).build(),
-                deleted);
-        add("delete a range", kv + "DeleteRange", delete("a8", "b").build(), deleted);
-        add("delete too much", kv + "DeleteRange", delete("a8", "bb").build(), deleted);
+        Parser<RangeResponse> read = RangeResponse.parser();
+        add("range of a key", kv + "Range", range("a1", ""), read);
+        add("serializable range of a key", kv + "Range", range("a1", "").setSerializable(true), read);
+        add("range of what is allowed", kv + "Range", range("a", "b"), read);
+        add("range of more", kv + "Range", range("a", "c"), read);
+        add("range of everything", kv + "Range", range("\0", "\0"), read);
+        add("range of a foreign key", kv + "Range", range("z1", ""), read);
+        add("range without a key", kv + "Range", range("", ""), read);
+        add("range at a future revision", kv + "Range", range("a1", "").setRevision(1_000_000), read);
+        Parser<RangeStreamResponse> streamed = RangeStreamResponse.parser();
+        stream("range stream", kv + "RangeStream", range("a", "b"), streamed);
+        stream("foreign range stream", kv + "RangeStream", range("a", "zz"), streamed);
+        Parser<PutResponse> put = PutResponse.parser();
+        add("put", kv + "Put", put("a1"), put);
+        add("put with the former pair", kv + "Put", put("a1").setPrevKv(true), put);
+        add("foreign put", kv + "Put", put("z1"), put);
+        add("put without a key", kv + "Put", put(""), put);
+        add("put with an own lease", kv + "Put", put("a2").setLease(OWN_LEASE), put);
+        add("put with a foreign lease", kv + "Put", put("a3").setLease(FOREIGN_LEASE), put);
+        add("put with an unknown lease", kv + "Put", put("a3").setLease(999), put);
+        Parser<DeleteRangeResponse> deleted = DeleteRangeResponse.parser();
+        add("delete", kv + "DeleteRange", delete("a9", ""), deleted);
+        add("delete with the former pair", kv + "DeleteRange", delete("a9", "").setPrevKv(true), deleted);
+        add("delete a range", kv + "DeleteRange", delete("a8", "b"), deleted);
+        add("delete too much", kv + "DeleteRange", delete("a8", "bb"), deleted);
         add(
                 "compact",
                 kv + "Compact",
-                CompactionRequest.newBuilder().setRevision(1_000_000).build(),
-                CompactionResponse.getDefaultInstance());
-        WatchResponse watched = WatchResponse.getDefaultInstance();
+                CompactionRequest.newBuilder().setRevision(1_000_000),
+                CompactionResponse.parser());
+        Parser<WatchResponse> watched = WatchResponse.parser();
         stream("watch", "/etcdserverpb.Watch/Watch", watch("a1", ""), watched);
         stream("watch what is allowed", "/etcdserverpb.Watch/Watch", watch("a", "b"), watched);
         stream("watch more", "/etcdserverpb.Watch/Watch", watch("a", "c"), watched);
         stream("watch everything", "/etcdserverpb.Watch/Watch", watch("\0", "\0"), watched);
     }
 
-    private static WatchRequest watch(String key, String end) {
+    private static WatchRequest.Builder watch(String key, String end) {
         return WatchRequest.newBuilder()
                 .setCreateRequest(
-                        WatchCreateRequest.newBuilder().setKey(bytes(key)).setRangeEnd(bytes(end)))
-                .build();
+                        WatchCreateRequest.newBuilder().setKey(bytes(key)).setRangeEnd(bytes(end)));
     }
 
     private void transactions() {
@@ -255,68 +240,50 @@ final class Requests {
     }
 
     private void txn(String name, TxnRequest.Builder request) {
-        add(name, "/etcdserverpb.KV/Txn", request.build(), TxnResponse.getDefaultInstance());
+        add(name, "/etcdserverpb.KV/Txn", request, TxnResponse.parser());
     }
 
     private void leases() {
         String lease = "/etcdserverpb.Lease/";
-        add(
-                "grant",
-                lease + "LeaseGrant",
-                LeaseGrantRequest.newBuilder().setTTL(1000).build(),
-                LeaseGrantResponse.getDefaultInstance());
-        LeaseRevokeResponse revoked = LeaseRevokeResponse.getDefaultInstance();
+        add("grant", lease + "LeaseGrant", LeaseGrantRequest.newBuilder().setTTL(1000), LeaseGrantResponse.parser());
+        Parser<LeaseRevokeResponse> revoked = LeaseRevokeResponse.parser();
         add(
                 "revoke an unknown lease",
                 lease + "LeaseRevoke",
-                LeaseRevokeRequest.newBuilder().setID(999).build(),
+                LeaseRevokeRequest.newBuilder().setID(999),
                 revoked);
         for (long id : new long[] {OWN_LEASE, FOREIGN_LEASE, 999}) {
             LeaseTimeToLiveRequest.Builder left =
                     LeaseTimeToLiveRequest.newBuilder().setID(id);
-            LeaseTimeToLiveResponse leftAnswer = LeaseTimeToLiveResponse.getDefaultInstance();
-            add("time to live of " + id, lease + "LeaseTimeToLive", left.build(), leftAnswer);
-            add(
-                    "keys of lease " + id,
-                    lease + "LeaseTimeToLive",
-                    left.setKeys(true).build(),
-                    leftAnswer);
+            Parser<LeaseTimeToLiveResponse> leftAnswer = LeaseTimeToLiveResponse.parser();
+            add("time to live of " + id, lease + "LeaseTimeToLive", left, leftAnswer);
+            add("keys of lease " + id, lease + "LeaseTimeToLive", left.setKeys(true), leftAnswer);
             stream(
                     "keep alive " + id,
                     lease + "LeaseKeepAlive",
-                    LeaseKeepAliveRequest.newBuilder().setID(id).build(),
-                    LeaseKeepAliveResponse.getDefaultInstance());
+                    LeaseKeepAliveRequest.newBuilder().setID(id),
+                    LeaseKeepAliveResponse.parser());
         }
-        add(
-                "leases",
-                lease + "LeaseLeases",
-                LeaseLeasesRequest.getDefaultInstance(),
-                LeaseLeasesResponse.getDefaultInstance());
+        add("leases", lease + "LeaseLeases", LeaseLeasesRequest.newBuilder(), LeaseLeasesResponse.parser());
     }
 
     private void recipes() {
-        LockResponse locked = LockResponse.getDefaultInstance();
+        Parser<LockResponse> locked = LockResponse.parser();
         add(
                 "lock",
                 "/v3lockpb.Lock/Lock",
-                LockRequest.newBuilder()
-                        .setName(bytes("a/l"))
-                        .setLease(OWN_LEASE)
-                        .build(),
+                LockRequest.newBuilder().setName(bytes("a/l")).setLease(OWN_LEASE),
                 locked);
         add(
                 "foreign lock",
                 "/v3lockpb.Lock/Lock",
-                LockRequest.newBuilder()
-                        .setName(bytes("z/l"))
-                        .setLease(OWN_LEASE)
-                        .build(),
+                LockRequest.newBuilder().setName(bytes("z/l")).setLease(OWN_LEASE),
                 locked);
         add(
                 "unlock",
                 "/v3lockpb.Lock/Unlock",
-                UnlockRequest.newBuilder().setKey(bytes("a/l/64")).build(),
-                UnlockResponse.getDefaultInstance());
+                UnlockRequest.newBuilder().setKey(bytes("a/l/64")),
+                UnlockResponse.parser());
         String election = "/v3electionpb.Election/";
         add(
                 "campaign",
@@ -324,9 +291,8 @@ final class Requests {
                 CampaignRequest.newBuilder()
                         .setName(bytes("a/e"))
                         .setLease(OWN_LEASE)
-                        .setValue(bytes("v"))
-                        .build(),
-                CampaignResponse.getDefaultInstance());
+                        .setValue(bytes("v")),
+                CampaignResponse.parser());
         LeaderKey leader = LeaderKey.newBuilder()
                 .setName(bytes("a/e"))
                 .setKey(bytes("a/e/64"))
@@ -336,230 +302,177 @@ final class Requests {
         add(
                 "proclaim",
                 election + "Proclaim",
-                ProclaimRequest.newBuilder()
-                        .setLeader(leader)
-                        .setValue(bytes("w"))
-                        .build(),
-                ProclaimResponse.getDefaultInstance());
-        LeaderRequest who = LeaderRequest.newBuilder().setName(bytes("a/e")).build();
-        add("leader", election + "Leader", who, LeaderResponse.getDefaultInstance());
-        stream("observe", election + "Observe", who, LeaderResponse.getDefaultInstance());
-        add(
-                "resign",
-                election + "Resign",
-                ResignRequest.newBuilder().setLeader(leader).build(),
-                ResignResponse.getDefaultInstance());
+                ProclaimRequest.newBuilder().setLeader(leader).setValue(bytes("w")),
+                ProclaimResponse.parser());
+        LeaderRequest.Builder who = LeaderRequest.newBuilder().setName(bytes("a/e"));
+        add("leader", election + "Leader", who, LeaderResponse.parser());
+        stream("observe", election + "Observe", who, LeaderResponse.parser());
+        add("resign", election + "Resign", ResignRequest.newBuilder().setLeader(leader), ResignResponse.parser());
     }
 
     private void maintenance() {
         String path = "/etcdserverpb.Maintenance/";
-        AlarmResponse alarms = AlarmResponse.getDefaultInstance();
-        add("alarms", path + "Alarm", AlarmRequest.getDefaultInstance(), alarms);
+        Parser<AlarmResponse> alarms = AlarmResponse.parser();
+        add("alarms", path + "Alarm", AlarmRequest.newBuilder(), alarms);
         add(
                 "disarm",
                 path + "Alarm",
                 AlarmRequest.newBuilder()
                         .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
-                        .setAlarm(AlarmType.NOSPACE)
-                        .build(),
+                        .setAlarm(AlarmType.NOSPACE),
                 alarms);
-        add("status", path + "Status", StatusRequest.getDefaultInstance(), StatusResponse.getDefaultInstance());
-        add(
-                "defragment",
-                path + "Defragment",
-                DefragmentRequest.getDefaultInstance(),
-                DefragmentResponse.getDefaultInstance());
-        add("hash", path + "Hash", HashRequest.getDefaultInstance(), HashResponse.getDefaultInstance());
-        add("hash of keys", path + "HashKV", HashKVRequest.getDefaultInstance(), HashKVResponse.getDefaultInstance());
-        stream(
-                "snapshot",
-                path + "Snapshot",
-                SnapshotRequest.getDefaultInstance(),
-                SnapshotResponse.getDefaultInstance());
+        add("status", path + "Status", StatusRequest.newBuilder(), StatusResponse.parser());
+        add("defragment", path + "Defragment", DefragmentRequest.newBuilder(), DefragmentResponse.parser());
+        add("hash", path + "Hash", HashRequest.newBuilder(), HashResponse.parser());
+        add("hash of keys", path + "HashKV", HashKVRequest.newBuilder(), HashKVResponse.parser());
+        stream("snapshot", path + "Snapshot", SnapshotRequest.newBuilder(), SnapshotResponse.parser());
         add(
                 "move the leader",
                 path + "MoveLeader",
-                MoveLeaderRequest.newBuilder().setTargetID(7).build(),
-                MoveLeaderResponse.getDefaultInstance());
+                MoveLeaderRequest.newBuilder().setTargetID(7),
+                MoveLeaderResponse.parser());
         add(
                 "downgrade",
                 path + "Downgrade",
                 DowngradeRequest.newBuilder()
                         .setAction(DowngradeRequest.DowngradeAction.VALIDATE)
-                        .setVersion("3.5.0")
-                        .build(),
-                DowngradeResponse.getDefaultInstance());
-        add(
-                "health",
-                "/grpc.health.v1.Health/Check",
-                HealthCheckRequest.getDefaultInstance(),
-                HealthCheckResponse.getDefaultInstance());
+                        .setVersion("3.5.0"),
+                DowngradeResponse.parser());
+        add("health", "/grpc.health.v1.Health/Check", HealthCheckRequest.newBuilder(), HealthCheckResponse.parser());
         stream(
                 "watch health",
                 "/grpc.health.v1.Health/Watch",
-                HealthCheckRequest.getDefaultInstance(),
-                HealthCheckResponse.getDefaultInstance());
+                HealthCheckRequest.newBuilder(),
+                HealthCheckResponse.parser());
     }
 
-    private void users() {
-        String auth = "/etcdserverpb.Auth/";
-        add(
-                "auth status",
-                auth + "AuthStatus",
-                AuthStatusRequest.getDefaultInstance(),
-                AuthStatusResponse.getDefaultInstance());
-        AuthenticateResponse token = AuthenticateResponse.getDefaultInstance();
+    private void logins() {
+        add("auth status", AUTH + "AuthStatus", AuthStatusRequest.newBuilder(), AuthStatusResponse.parser());
+        Parser<AuthenticateResponse> token = AuthenticateResponse.parser();
         add(
                 "log in",
-                auth + "Authenticate",
-                AuthenticateRequest.newBuilder()
-                        .setName("root")
-                        .setPassword("r")
-                        .build(),
+                AUTH + "Authenticate",
+                AuthenticateRequest.newBuilder().setName("root").setPassword("r"),
                 token);
         add(
                 "log in wrongly",
-                auth + "Authenticate",
-                AuthenticateRequest.newBuilder()
-                        .setName("root")
-                        .setPassword("x")
-                        .build(),
+                AUTH + "Authenticate",
+                AuthenticateRequest.newBuilder().setName("root").setPassword("x"),
                 token);
-        AuthUserAddResponse added = AuthUserAddResponse.getDefaultInstance();
+    }
+
+    private void users() {
+        Parser<AuthUserAddResponse> added = AuthUserAddResponse.parser();
         add(
                 "add a known user",
-                auth + "UserAdd",
-                AuthUserAddRequest.newBuilder().setName("root").setPassword("x").build(),
+                AUTH + "UserAdd",
+                AuthUserAddRequest.newBuilder().setName("root").setPassword("x"),
                 added);
-        add("add a user of no name", auth + "UserAdd", AuthUserAddRequest.getDefaultInstance(), added);
+        add("add a user of no name", AUTH + "UserAdd", AuthUserAddRequest.newBuilder(), added);
         add(
                 "too long a password",
-                auth + "UserAdd",
-                AuthUserAddRequest.newBuilder()
-                        .setName("q")
-                        .setPassword("0123456789".repeat(8))
-                        .build(),
+                AUTH + "UserAdd",
+                AuthUserAddRequest.newBuilder().setName("q").setPassword("0123456789".repeat(8)),
                 added);
         for (String name : new String[] {"reader", "root", "nobody"}) {
             add(
                     "user " + name,
-                    auth + "UserGet",
-                    AuthUserGetRequest.newBuilder().setName(name).build(),
-                    AuthUserGetResponse.getDefaultInstance());
+                    AUTH + "UserGet",
+                    AuthUserGetRequest.newBuilder().setName(name),
+                    AuthUserGetResponse.parser());
         }
-        add(
-                "users",
-                auth + "UserList",
-                AuthUserListRequest.getDefaultInstance(),
-                AuthUserListResponse.getDefaultInstance());
+        add("users", AUTH + "UserList", AuthUserListRequest.newBuilder(), AuthUserListResponse.parser());
         add(
                 "delete an unknown user",
-                auth + "UserDelete",
-                AuthUserDeleteRequest.newBuilder().setName("nobody").build(),
-                AuthUserDeleteResponse.getDefaultInstance());
+                AUTH + "UserDelete",
+                AuthUserDeleteRequest.newBuilder().setName("nobody"),
+                AuthUserDeleteResponse.parser());
         add(
                 "delete root",
-                auth + "UserDelete",
-                AuthUserDeleteRequest.newBuilder().setName("root").build(),
-                AuthUserDeleteResponse.getDefaultInstance());
+                AUTH + "UserDelete",
+                AuthUserDeleteRequest.newBuilder().setName("root"),
+                AuthUserDeleteResponse.parser());
         add(
                 "password of an unknown user",
-                auth + "UserChangePassword",
-                AuthUserChangePasswordRequest.newBuilder()
-                        .setName("nobody")
-                        .setPassword("x")
-                        .build(),
-                AuthUserChangePasswordResponse.getDefaultInstance());
+                AUTH + "UserChangePassword",
+                AuthUserChangePasswordRequest.newBuilder().setName("nobody").setPassword("x"),
+                AuthUserChangePasswordResponse.parser());
+    }
+
+    private void roles() {
         add(
                 "grant a role again",
-                auth + "UserGrantRole",
-                AuthUserGrantRoleRequest.newBuilder()
-                        .setUser("root")
-                        .setRole("root")
-                        .build(),
-                AuthUserGrantRoleResponse.getDefaultInstance());
+                AUTH + "UserGrantRole",
+                AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root"),
+                AuthUserGrantRoleResponse.parser());
         add(
                 "revoke what is not granted",
-                auth + "UserRevokeRole",
-                AuthUserRevokeRoleRequest.newBuilder()
-                        .setName("reader")
-                        .setRole("w")
-                        .build(),
-                AuthUserRevokeRoleResponse.getDefaultInstance());
+                AUTH + "UserRevokeRole",
+                AuthUserRevokeRoleRequest.newBuilder().setName("reader").setRole("w"),
+                AuthUserRevokeRoleResponse.parser());
         add(
                 "add a known role",
-                auth + "RoleAdd",
-                AuthRoleAddRequest.newBuilder().setName("r").build(),
-                AuthRoleAddResponse.getDefaultInstance());
+                AUTH + "RoleAdd",
+                AuthRoleAddRequest.newBuilder().setName("r"),
+                AuthRoleAddResponse.parser());
         for (String name : new String[] {"r", "w", "root", "none"}) {
             add(
                     "role " + name,
-                    auth + "RoleGet",
-                    AuthRoleGetRequest.newBuilder().setRole(name).build(),
-                    AuthRoleGetResponse.getDefaultInstance());
+                    AUTH + "RoleGet",
+                    AuthRoleGetRequest.newBuilder().setRole(name),
+                    AuthRoleGetResponse.parser());
         }
-        add(
-                "roles",
-                auth + "RoleList",
-                AuthRoleListRequest.getDefaultInstance(),
-                AuthRoleListResponse.getDefaultInstance());
+        add("roles", AUTH + "RoleList", AuthRoleListRequest.newBuilder(), AuthRoleListResponse.parser());
         add(
                 "delete an unknown role",
-                auth + "RoleDelete",
-                AuthRoleDeleteRequest.newBuilder().setRole("none").build(),
-                AuthRoleDeleteResponse.getDefaultInstance());
+                AUTH + "RoleDelete",
+                AuthRoleDeleteRequest.newBuilder().setRole("none"),
+                AuthRoleDeleteResponse.parser());
         add(
                 "grant an empty range",
-                auth + "RoleGrantPermission",
+                AUTH + "RoleGrantPermission",
                 AuthRoleGrantPermissionRequest.newBuilder()
                         .setName("r")
-                        .setPerm(Permission.newBuilder().setKey(bytes("b")).setRangeEnd(bytes("a")))
-                        .build(),
-                AuthRoleGrantPermissionResponse.getDefaultInstance());
+                        .setPerm(Permission.newBuilder().setKey(bytes("b")).setRangeEnd(bytes("a"))),
+                AuthRoleGrantPermissionResponse.parser());
         add(
                 "revoke no permission",
-                auth + "RoleRevokePermission",
-                AuthRoleRevokePermissionRequest.newBuilder()
-                        .setRole("r")
-                        .setKey(bytes("q"))
-                        .build(),
-                AuthRoleRevokePermissionResponse.getDefaultInstance());
+                AUTH + "RoleRevokePermission",
+                AuthRoleRevokePermissionRequest.newBuilder().setRole("r").setKey(bytes("q")),
+                AuthRoleRevokePermissionResponse.parser());
     }
 
     private void members() {
         String cluster = "/etcdserverpb.Cluster/";
-        MemberListResponse members = MemberListResponse.getDefaultInstance();
-        add("members", cluster + "MemberList", MemberListRequest.getDefaultInstance(), members);
+        Parser<MemberListResponse> members = MemberListResponse.parser();
+        add("members", cluster + "MemberList", MemberListRequest.newBuilder(), members);
         add(
                 "members, linearizable",
                 cluster + "MemberList",
-                MemberListRequest.newBuilder().setLinearizable(true).build(),
+                MemberListRequest.newBuilder().setLinearizable(true),
                 members);
         add(
                 "remove an unknown member",
                 cluster + "MemberRemove",
-                MemberRemoveRequest.newBuilder().setID(7).build(),
-                MemberRemoveResponse.getDefaultInstance());
+                MemberRemoveRequest.newBuilder().setID(7),
+                MemberRemoveResponse.parser());
         add(
                 "promote an unknown member",
                 cluster + "MemberPromote",
-                MemberPromoteRequest.newBuilder().setID(7).build(),
-                MemberPromoteResponse.getDefaultInstance());
+                MemberPromoteRequest.newBuilder().setID(7),
+                MemberPromoteResponse.parser());
         add(
                 "update an unknown member",
                 cluster + "MemberUpdate",
-                MemberUpdateRequest.newBuilder()
-                        .setID(7)
-                        .addPeerURLs("http://127.0.0.1:1")
-                        .build(),
-                MemberUpdateResponse.getDefaultInstance());
+                MemberUpdateRequest.newBuilder().setID(7).addPeerURLs("http://127.0.0.1:1"),
+                MemberUpdateResponse.parser());
         // Last, because it is also sent after auth has been disabled.
         String enable = "/etcdserverpb.Auth/AuthEnable";
         add(
                 "add a member of a bad address",
                 cluster + "MemberAdd",
-                MemberAddRequest.newBuilder().addPeerURLs("::").build(),
-                MemberAddResponse.getDefaultInstance());
-        add("enable auth", enable, AuthEnableRequest.getDefaultInstance(), AuthEnableResponse.getDefaultInstance());
+                MemberAddRequest.newBuilder().addPeerURLs("::"),
+                MemberAddResponse.parser());
+        add("enable auth", enable, AuthEnableRequest.newBuilder(), AuthEnableResponse.parser());
     }
 }

@@ -1,0 +1,59 @@
+package io.binnacle.prove.client;
+
+import com.google.protobuf.ByteString;
+import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
+import io.binnacle.api.etcdserverpb.PutRequest;
+import io.binnacle.api.etcdserverpb.RangeRequest;
+import io.binnacle.api.etcdserverpb.RequestOp;
+import io.binnacle.api.etcdserverpb.TxnRequest;
+import java.util.List;
+
+/** Shorthand for key-value requests. */
+public final class Kv {
+    private Kv() {}
+
+    /** The text as UTF-8. */
+    public static ByteString bytes(String text) {
+        return ByteString.copyFromUtf8(text);
+    }
+
+    /** A put. */
+    public static PutRequest.Builder put(String key, String value) {
+        return PutRequest.newBuilder().setKey(bytes(key)).setValue(bytes(value));
+    }
+
+    /** A read of one key. */
+    public static RangeRequest.Builder get(String key) {
+        return RangeRequest.newBuilder().setKey(bytes(key));
+    }
+
+    /** A deletion of one key. */
+    public static DeleteRangeRequest.Builder delete(String key) {
+        return DeleteRangeRequest.newBuilder().setKey(bytes(key));
+    }
+
+    /** The put as part of a transaction. */
+    public static RequestOp op(PutRequest.Builder put) {
+        return RequestOp.newBuilder().setRequestPut(put).build();
+    }
+
+    /** The read as part of a transaction. */
+    public static RequestOp op(RangeRequest.Builder range) {
+        return RequestOp.newBuilder().setRequestRange(range).build();
+    }
+
+    /** The deletion as part of a transaction. */
+    public static RequestOp op(DeleteRangeRequest.Builder delete) {
+        return RequestOp.newBuilder().setRequestDeleteRange(delete).build();
+    }
+
+    /** The transaction nested in another. */
+    public static RequestOp op(TxnRequest.Builder txn) {
+        return RequestOp.newBuilder().setRequestTxn(txn).build();
+    }
+
+    /** A transaction with these operations in its success branch. */
+    public static TxnRequest.Builder txn(RequestOp... success) {
+        return TxnRequest.newBuilder().addAllSuccess(List.of(success));
+    }
+}
