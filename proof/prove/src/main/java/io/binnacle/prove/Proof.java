@@ -3,7 +3,6 @@ package io.binnacle.prove;
 import io.binnacle.prove.cases.ToolCases;
 import io.binnacle.prove.cluster.LeaderKillProof;
 import io.binnacle.prove.cluster.MixedProof;
-import io.binnacle.prove.cluster.MoveProof;
 import io.binnacle.prove.cluster.Namespaces;
 import io.binnacle.prove.cluster.PartitionProof;
 import io.binnacle.prove.cluster.RollingProof;
@@ -17,6 +16,7 @@ import io.binnacle.prove.golden.GoldenDirectory;
 import io.binnacle.prove.golden.Undamaged;
 import io.binnacle.prove.kill.DefragKillProof;
 import io.binnacle.prove.kill.KillProof;
+import io.binnacle.prove.move.MoveProof;
 import io.binnacle.prove.process.Directories;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.Repository;
@@ -56,7 +56,8 @@ enum Proof {
     SOAK(60, 60),
     MUTATIONS(1, 1),
     LEADER(100, 10),
-    MIXED(8, 1),
+    MIXED(300, 1),
+    PEERS(8, 1),
     ROLLING(4, 1),
     PARTITION(10, 1),
     ROTATION(100, 100);
@@ -99,18 +100,13 @@ enum Proof {
                 case TOOLS -> tools(newer, server);
                 case GOLDEN -> golden(newer, server, directory);
                 case DAMAGE -> damage(newer, server, directory);
-                case KILL -> new KillProof(server, directory, seed).run(count).map(w -> "--seed " + seed + ": " + w);
-                case DEFRAG ->
-                    new DefragKillProof(server, newer, directory, seed)
-                            .run(count)
-                            .map(w -> "--seed " + seed + ": " + w);
+                case KILL -> new KillProof(server, directory, seed).run(count);
+                case DEFRAG -> new DefragKillProof(server, newer, directory, seed).run(count);
                 case SWAP ->
                     new SwapProof(server, newer, RealEtcd.v36().orElseThrow(), directory, seed)
-                            .run(seed % 2 == 0, seed % 4 < 2)
-                            .map(w -> "--seed " + seed + ": " + w);
+                            .run(seed % 2 == 0, seed % 4 < 2);
                 case EXTREMES -> new ExtremesProof(server, newer.server(), directory, seed).run(count);
-                case FRAMES ->
-                    new FramesProof(server, directory, seed).run(count).map(w -> "--seed " + seed + ": " + w);
+                case FRAMES -> new FramesProof(server, directory, seed).run(count);
                 case SIM ->
                     command(
                             "bin/sim",
@@ -131,6 +127,7 @@ enum Proof {
                 case MUTATIONS -> command("proof/sim/mutations/run");
                 case LEADER -> new LeaderKillProof(server, directory).run(count);
                 case MIXED -> mixed(server, seed, directory);
+                case PEERS -> peers(server, seed, directory);
                 case ROLLING ->
                     new RollingProof(
                                     seed % 2 == 0
@@ -142,10 +139,7 @@ enum Proof {
                             .run();
                 case PARTITION -> partitions(newer, server, directory);
                 case ROTATION -> new RotationProof(server, directory).run(count);
-                case FUZZ ->
-                    new FuzzProof(newer.server(), server, directory, seed)
-                            .run(count)
-                            .map(w -> "--seed " + seed + ": " + w);
+                case FUZZ -> new FuzzProof(newer.server(), server, directory, seed).run(count);
             };
         } catch (StartFailure e) {
             return Optional.of(String.valueOf(e.getMessage()));
@@ -174,20 +168,19 @@ enum Proof {
         }
     }
 
-    /**
-     * Mixes one or two Binnacle members with real etcd of either version, chosen by the seed. Every fourth seed
-     * migrates an etcd cluster to Binnacle instead.
-     */
     private static Optional<String> mixed(ServerCommand server, long seed, Path directory) throws StartFailure {
-        if (seed % 4 == 3) {
-            List<Optional<RealEtcd>> versions = List.of(RealEtcd.v35(), RealEtcd.v36(), RealEtcd.v37());
-            RealEtcd from = versions.get((int) (seed / 4 % versions.size())).orElseThrow();
-            return new MoveProof(from.server(), server, directory).run().map(w -> "--seed " + seed + ": " + w);
-        }
+        MoveProof proof = new MoveProof(server, directory, seed);
+        Optional<String> wrong = proof.run();
+        if (wrong.isEmpty()) System.out.println(proof.summary());
+        return wrong;
+    }
+
+    /** Mixes one or two Binnacle members with real etcd 3.6 or 3.7, chosen by the seed. */
+    private static Optional<String> peers(ServerCommand server, long seed, Path directory) throws StartFailure {
         ServerCommand other =
                 (seed % 2 == 0 ? RealEtcd.v37() : RealEtcd.v36()).orElseThrow().server();
         List<ServerCommand> members = List.of(server, seed / 2 % 2 == 0 ? server : other, other);
-        return new MixedProof(members, directory, seed, true, List.of()).run().map(w -> "--seed " + seed + ": " + w);
+        return new MixedProof(members, directory, seed, true, List.of()).run();
     }
 
     private static Optional<String> partitions(RealEtcd newer, ServerCommand server, Path directory)

@@ -12,15 +12,15 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 
 /**
  * The command behind {@code bin/prove}. Runs a proof at its full count, resuming where an earlier run of the same
@@ -29,22 +29,34 @@ import java.util.concurrent.Future;
  */
 public final class Prove {
     private static final String USAGE = """
-        usage: bin/prove [--ordinary-network] [NAME] [--server ours|etcd] [--count N] [--seed N] [--part N] [--parallel N] [--no-record]
-          NAME: transcripts, ctl, tools, golden, damage, kill (300 kills), defrag (100 kills), swap (200 histories), fuzz
-                (1000000 requests), frames (1000000 frames), sim (10000 seeds), soak (60 minutes), mutations,
-                leader (100 dead leaders), mixed (8 clusters with real etcd), rolling (4 swaps of all members),
-                partition (10 rounds of cut networks), rotation (100 new certificates), extremes (1000000 requests); without it, all
+        usage: bin/prove [--ordinary-network] [NAME] [--server ours|etcd] [--count N] [--seed N] [--part N]
+                         [--parallel N] [--keep-going] [--resume COMMIT] [--no-record]
+          NAME: transcripts, ctl, tools, golden, damage, kill (300 kills), defrag (100 kills), swap (200 histories),
+                fuzz (1000000 requests), frames (1000000 frames), sim (10000 seeds), soak (60 minutes), mutations,
+                leader (100 dead leaders), mixed (300 migrations from real etcd), peers (8 clusters with real etcd),
+                rolling (4 swaps of all members), partition (10 rounds of cut networks),
+                rotation (100 new certificates), extremes (1000000 requests); without it, all
           --ordinary-network runs all in a network of its own, with packets of 1,500 bytes and small buffers
           --server etcd runs the proof on real etcd 3.7, which proves the proof
           --part N does about N of the count and ends; the next run of the same commit goes on from there
           --parallel N does that many parts at a time; most of a swap is waiting
+          --keep-going runs the remaining parts after a failure
+          --resume COMMIT skips the parts that held in the run begun on that commit; the record names all commits
         """;
 
     private Prove() {}
 
     /** The command-line options. A count of 0 means each proof's default. */
     private record Options(
-            List<Proof> proofs, boolean real, boolean record, long seed, int count, int part, int parallel) {
+            List<Proof> proofs,
+            boolean real,
+            boolean record,
+            long seed,
+            int count,
+            int part,
+            int parallel,
+            boolean keepGoing,
+            String begunOn) {
         static Options parse(Deque<String> words) {
             List<Proof> proofs = List.of(Proof.values());
             boolean real = false;
@@ -53,6 +65,8 @@ public final class Prove {
             int count = 0;
             int part = Integer.MAX_VALUE;
             int parallel = 1;
+            boolean keepGoing = false;
+            String begunOn = "HEAD";
             while (!words.isEmpty()) {
                 String word = words.pop();
                 switch (word) {
@@ -61,6 +75,8 @@ public final class Prove {
                     case "--seed" -> seed = Long.parseLong(value(words));
                     case "--part" -> part = Integer.parseInt(value(words));
                     case "--parallel" -> parallel = Integer.parseInt(value(words));
+                    case "--keep-going" -> keepGoing = true;
+                    case "--resume" -> begunOn = value(words);
                     case "--no-record" -> record = false;
                     default ->
                         proofs = List.of(Arrays.stream(Proof.values())
@@ -69,7 +85,7 @@ public final class Prove {
                                 .orElseThrow(Prove::usage));
                 }
             }
-            return new Options(proofs, real, record, seed, count, part, parallel);
+            return new Options(proofs, real, record, seed, count, part, parallel, keepGoing, begunOn);
         }
     }
 
@@ -90,81 +106,82 @@ public final class Prove {
     }
 
     private static boolean run(Proof proof, ServerCommand server, Options options) throws IOException {
-        String commit = ToolRun.of(List.of("git", "rev-parse", "--short=12", "HEAD"))
-                .output()
-                .strip();
+        String commit = commit("HEAD");
         int count = options.count == 0 ? proof.fullCount() : options.count;
-        String of =
-                proof.word() + "-" + server.name().replace(' ', '-') + "-" + commit + "-" + options.seed + "-" + count;
-        Path progress = Files.createDirectories(Repository.root().resolve("proof/prove/target/prove"))
-                .resolve(of);
-        int before = Files.exists(progress)
-                ? Integer.parseInt(Files.readString(progress).strip())
-                : 0;
-        int until = (int) Math.min(count, (long) before + options.part);
-        int done = before;
+        String name = "%s-%s-%s-%d-%d"
+                .formatted(proof.word(), server.name().replace(' ', '-'), commit(options.begunOn), options.seed, count);
+        Path folder = Files.createDirectories(Repository.root().resolve("proof/prove/target/prove"));
+        Progress progress = new Progress(folder.resolve(name));
+        int before = progress.done();
         long started = System.nanoTime();
-        Path temp = Files.createTempDirectory("prove");
-        Optional<String> wrong = Optional.empty();
-        while (done < until && wrong.isEmpty()) {
-            int each = Math.min(proof.chunk(), Math.ceilDiv(until - done, options.parallel));
-            for (Optional<String> verdict : together(proof, server, temp, options, done, until, each)) {
-                if (verdict.isPresent()) {
-                    wrong = verdict;
-                    break;
-                }
-                done = Math.min(until, done + each);
-            }
-            Files.writeString(progress, Integer.toString(done));
-            System.out.println(proof.word() + " on " + server.name() + ": " + done + " of " + count);
-        }
-        Directories.delete(temp);
-        String verdict = wrong.isPresent()
-                ? "REFUTED after " + done
-                : done == count ? "holds" : "holds so far, " + done + " of " + count;
-        System.out.println(proof.word() + " on " + server.name() + ", " + commit + ", seeds from " + options.seed + ": "
-                + verdict + " (" + (System.nanoTime() - started) / 1_000_000_000 + " s)"
-                + wrong.map(w -> "\n" + w).orElse(""));
-        boolean over = wrong.isPresent() || (done == count && before < count);
+        boolean held = runParts(proof, server, options, progress, count, commit);
+        int done = progress.done();
+        String verdict =
+                !held ? "REFUTED after " + done : done == count ? "holds" : "holds so far, " + done + " of " + count;
+        String commits = held ? progress.commits() : commit;
+        System.out.println(proof.word() + " on " + server.name() + ", " + commits + ", seeds from " + options.seed
+                + ": " + verdict + " (" + (System.nanoTime() - started) / 1_000_000_000 + " s)");
+        boolean over = !held || (done == count && before < count);
         if (options.record && over) {
             String line = RunTable.line(
                     LocalDate.now(ZoneOffset.UTC).toString(),
                     proof.word(),
                     server.name(),
-                    commit,
+                    commits,
                     options.seed,
                     count,
                     verdict);
             Path page = Repository.root().resolve("docs/proof.md");
             Files.writeString(page, RunTable.with(Files.readString(page), line));
         }
-        return wrong.isEmpty();
+        return held;
     }
 
-    /**
-     * Runs the next chunks of size {@code each}, at most {@code parallel} at a time, and returns their verdicts in seed
-     * order.
-     */
-    private static List<Optional<String>> together(
-            Proof proof, ServerCommand server, Path temp, Options options, int done, int until, int each)
+    private record Verdict(Progress.Part part, Optional<String> wrong) {}
+
+    /** Runs the missing parts, starting the next as soon as one ends. Returns whether all of them held. */
+    private static boolean runParts(
+            Proof proof, ServerCommand server, Options options, Progress progress, int count, String commit)
             throws IOException {
-        try (ExecutorService threads =
-                Executors.newThreadPerTaskExecutor(Thread.ofPlatform().factory())) {
-            List<Future<Optional<String>>> parts = new ArrayList<>();
-            for (int from = done; from < until && parts.size() < options.parallel; from += each) {
-                long seed = options.seed + from;
-                int count = Math.min(each, until - from);
-                parts.add(threads.submit(() -> proof.run(server, temp, seed, count)));
+        int wanted = Math.min(count - progress.done(), options.part);
+        Deque<Progress.Part> parts =
+                progress.missing(wanted, Math.min(proof.chunk(), Math.ceilDiv(wanted, options.parallel)));
+        Path temp = Files.createTempDirectory("prove");
+        boolean held = true;
+        try (ExecutorService threads = Executors.newFixedThreadPool(options.parallel)) {
+            CompletionService<Verdict> verdicts = new ExecutorCompletionService<>(threads);
+            for (int running = 0; running > 0 || !parts.isEmpty(); running--) {
+                for (; running < options.parallel && !parts.isEmpty(); running++) {
+                    Progress.Part part = parts.pop();
+                    var _ = verdicts.submit(
+                            () -> new Verdict(part, proof.run(server, temp, options.seed + part.from(), part.count())));
+                }
+                Verdict verdict = verdicts.take().get();
+                if (verdict.wrong.isEmpty()) {
+                    progress.add(verdict.part, commit);
+                    System.out.println(proof.word() + " on " + server.name() + ": " + progress.done() + " of " + count);
+                } else {
+                    held = false;
+                    System.out.println("FAILED --seed " + (options.seed + verdict.part.from()) + ": "
+                            + verdict.wrong.orElseThrow());
+                    if (!options.keepGoing) parts.clear();
+                }
             }
-            List<Optional<String>> verdicts = new ArrayList<>();
-            for (Future<Optional<String>> part : parts) verdicts.add(part.get());
-            return verdicts;
+            return held;
         } catch (ExecutionException e) {
-            throw new IOException("a part of " + proof.word() + " from " + (options.seed + done), e.getCause());
+            throw new IOException("a part of " + proof.word() + " threw", e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
+        } finally {
+            Directories.delete(temp);
         }
+    }
+
+    private static String commit(String name) {
+        return ToolRun.of(List.of("git", "rev-parse", "--short=12", name))
+                .output()
+                .strip();
     }
 
     private static String value(Deque<String> words) {

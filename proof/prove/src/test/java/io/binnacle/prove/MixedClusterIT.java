@@ -1,24 +1,30 @@
 package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.prove.cluster.LeaderKillProof;
+import io.binnacle.prove.cluster.Cluster;
 import io.binnacle.prove.cluster.MixedProof;
-import io.binnacle.prove.cluster.MoveProof;
-import io.binnacle.prove.cluster.Namespaces;
-import io.binnacle.prove.cluster.PartitionProof;
-import io.binnacle.prove.cluster.RollingProof;
+import io.binnacle.prove.move.MoveProof;
 import io.binnacle.prove.process.ServerCommand;
+import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.StartFailure;
+import io.binnacle.prove.wire.Http1;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests mixed clusters of our server and real etcd, with either in the majority and with both etcd versions.
- * {@code bin/prove mixed} and other proofs run them in full.
+ * Tests mixed clusters of our server and real etcd, with either in the majority and during a migration.
+ * {@code bin/prove mixed} and {@code peers} run them in full.
  */
 final class MixedClusterIT {
     private static final long SEED = Long.getLong("test.seed", System.nanoTime() >>> 20);
@@ -35,12 +41,14 @@ final class MixedClusterIT {
 
     @Test
     void oneOfOursServesWithTwoOfEtcd(@TempDir Path temp) throws Exception {
+        Needs.fullRun();
         ServerCommand etcd = etcdOfThisSeed();
         mixed(temp, Needs.ourServer(), etcd, etcd);
     }
 
     @Test
     void twoOfOursServeWithOneOfEtcd(@TempDir Path temp) throws Exception {
+        Needs.fullRun();
         mixed(temp, Needs.ourServer(), Needs.ourServer(), etcdOfThisSeed());
     }
 
@@ -69,48 +77,60 @@ final class MixedClusterIT {
                 .isEmpty();
     }
 
-    /** Alternates between the versions by seed; {@code bin/prove mixed} runs both. */
+    /** Alternates between the versions by seed; {@code bin/prove peers} runs both. */
     private static ServerCommand etcdOfThisSeed() {
         return (SEED % 2 == 0 ? Needs.etcd37() : Needs.etcd36()).server();
     }
 
     @Test
-    void aClusterMovesFromEtcdToOursAndBackWhileItIsWrittenTo(@TempDir Path temp) throws Exception {
-        Duration gapMax = Duration.ofSeconds(5); // three servers and all clients share one machine's cores
-        RollingProof proof = new RollingProof(Needs.etcd37().server(), Needs.ourServer(), temp, gapMax);
-        assertThat(proof.run()).as("steps: %s", proof.gaps()).isEmpty();
-        System.out.println("rolling: " + proof.gaps());
+    void liveClustersOfEachEtcdVersionMoveToOurs(@TempDir Path temp) throws Exception {
+        migrate(temp, Needs.ourServer());
     }
 
     @Test
-    void aLivingClusterOfEtcd35MovesToOursAndAStepIsUndone(@TempDir Path temp) throws Exception {
-        assertThat(new MoveProof(Needs.etcd35().server(), Needs.ourServer(), temp).run())
-                .isEmpty();
-    }
-
-    @Test
-    void writesResumeSoonAfterTheLeaderDies(@TempDir Path temp) throws Exception {
-        LeaderKillProof proof = new LeaderKillProof(Needs.ourServer(), temp);
-        assertThat(proof.run(Integer.getInteger("test.count", 3))).isEmpty();
-        System.out.println("writes resumed after " + proof.gaps());
-    }
-
-    @Test
-    void realEtcdPassesTheProofOfCutNetworks(@TempDir Path temp) throws Exception {
+    void realEtcdPassesTheProofOfMigration(@TempDir Path temp) throws Exception {
         Needs.proofOfTheProof();
-        partitions(temp, Needs.etcd37().server());
+        migrate(temp, Needs.etcd37().server());
+    }
+
+    /** Runs one history per version, all at once, since they mostly wait. */
+    private static void migrate(Path temp, ServerCommand server) throws Exception {
+        int versions = List.of(Needs.etcd35(), Needs.etcd36(), Needs.etcd37()).size();
+        long first = SEED - SEED % MoveProof.PROCESSES_EVERY;
+        try (ExecutorService threads = Executors.newFixedThreadPool(versions)) {
+            List<Future<Optional<String>>> histories = LongStream.range(first, first + versions)
+                    .mapToObj(seed -> threads.submit(() -> Proof.MIXED.run(server, temp, seed, 1)))
+                    .toList();
+            for (Future<Optional<String>> history : histories) {
+                assertThat(history.get()).as("-Dtest.seed=%d", SEED).isEmpty();
+            }
+        }
     }
 
     @Test
-    void membersSurviveCutNetworksAndStoppedProcesses(@TempDir Path temp) throws Exception {
-        partitions(temp, Needs.ourServer());
-    }
+    void aMemberThatWouldEraseV2KeysIsStoppedAndEtcdTakesItsDirectoryBack(@TempDir Path temp) throws Exception {
+        ServerCommand etcd = Needs.etcd35().server();
+        ServerCommand ours = Needs.ourServer();
+        try (Cluster cluster =
+                Cluster.found(temp, List.of(etcd, etcd, etcd), List.of("--enable-v2", "--snapshot-count=1"))) {
+            ServerSetup first = cluster.setup(0);
+            for (int i = 0; i < 5; i++) { // enough entries for a snapshot
+                assertThat(Http1.exchange(
+                                        first.clientPort(), "PUT", "/v2/keys/k" + i + "?value=v", Map.of(), new byte[0])
+                                .status())
+                        .isEqualTo(201);
+            }
+            cluster.stop(0);
 
-    private static void partitions(Path temp, ServerCommand server) throws Exception {
-        try (Namespaces network = Needs.namespaces(3)) {
-            PartitionProof proof = new PartitionProof(server, Needs.etcd37(), network, temp);
-            assertThat(proof.run()).isEmpty();
-            System.out.println(server.name() + ": " + proof.steps());
+            assertThat(TakeoverCheckTest.check(first.dataDir()).text()).startsWith("blocker: the v2 store holds keys");
+            assertThatThrownBy(() -> cluster.start(0, ours))
+                    .isInstanceOf(StartFailure.class)
+                    .hasMessageContainingAll("refusing to start next to member", etcd.name(), "remove --enable-v2");
+
+            cluster.start(0, etcd);
+            assertThat(Http1.exchange(first.clientPort(), "GET", "/v2/keys/k4", Map.of(), new byte[0])
+                            .status())
+                    .isEqualTo(200);
         }
     }
 

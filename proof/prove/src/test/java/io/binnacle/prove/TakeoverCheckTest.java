@@ -20,9 +20,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the output of {@code etcdutl check takeover} on directories left by real members. */
 final class TakeoverCheckTest {
 
-    private record Said(int exit, String text) {}
+    record Said(int exit, String text) {}
 
-    private static Said check(Path directory) {
+    static Said check(Path directory) {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         Output output = new Output(said);
         int exit = Etcdutl.run(
@@ -48,6 +48,9 @@ final class TakeoverCheckTest {
                                 alarmed
                                         ? "blocker: an alarm is active"
                                         : "this directory can be taken over: storage version 3.");
+                if (said.text().contains("storage version 3.6")) {
+                    assertThat(said.text()).contains("3.6.14 or later");
+                }
                 checked++;
             }
         }

@@ -10,8 +10,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** A member inside this JVM. */
-record EmbeddedServer(EmbeddedMember member) implements CaseServer {
-    static CaseServer launch(ServerSetup setup) throws StartFailure {
+public record EmbeddedServer(EmbeddedMember member) implements CaseServer {
+    /** Starts the member without waiting for it to serve. */
+    public static EmbeddedServer launch(ServerSetup setup) throws StartFailure {
         try {
             return new EmbeddedServer(EmbeddedMember.start(setup.arguments()));
         } catch (IOException e) {

@@ -1,7 +1,10 @@
 package io.binnacle.prove.cluster;
 
 import io.binnacle.api.etcdserverpb.HashKVResponse;
+import io.binnacle.api.etcdserverpb.MoveLeaderRequest;
+import io.binnacle.api.etcdserverpb.MoveLeaderResponse;
 import io.binnacle.api.etcdserverpb.StatusResponse;
+import io.binnacle.prove.cases.EmbeddedServer;
 import io.binnacle.prove.client.Answer;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.process.Directories;
@@ -18,7 +21,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,14 +33,16 @@ import org.jspecify.annotations.Nullable;
 public final class Cluster implements AutoCloseable {
     private static final Duration SETTLE_MAX = Duration.ofSeconds(60);
     private static final Duration PROBE_MAX = Duration.ofSeconds(3);
+    private static final int LOG_LINES_SHOWN = 15;
 
     private final List<Node> nodes = new ArrayList<>();
 
     /** One member: its current setup, and its process if running. */
     private static final class Node {
         private ServerSetup setup;
-        private final EtcdClient client;
+        private EtcdClient client;
         private @Nullable ServerProcess process;
+        private @Nullable EmbeddedServer embedded;
 
         Node(ServerSetup setup) {
             this.setup = setup;
@@ -143,6 +150,30 @@ public final class Cluster implements AutoCloseable {
         return nodes.get(member).client;
     }
 
+    /** Makes the clients returned from now on log in as this user when authentication is enabled. */
+    public void logIn(String user, String password) {
+        nodes.forEach(node -> node.client = node.client.as(user, password, PROBE_MAX));
+    }
+
+    /** The members for which {@link #runs} holds. */
+    public List<Integer> running() {
+        return IntStream.range(0, size()).filter(this::runs).boxed().toList();
+    }
+
+    /** The end of each process's log, to append to a failure message. */
+    public String logs() {
+        StringBuilder text = new StringBuilder();
+        for (int member : running()) {
+            ServerProcess process = nodes.get(member).process;
+            if (process == null) continue;
+            String state = process.exit() == null ? "running" : "exited with " + process.exit();
+            text.append(
+                    "\n--- m%d, %s, %s\n".formatted(member, process.command().name(), state));
+            text.append(process.log().tail(LOG_LINES_SHOWN));
+        }
+        return text.toString();
+    }
+
     /** The process of a running member. */
     public ServerProcess process(int member) {
         ServerProcess process = nodes.get(member).process;
@@ -156,9 +187,9 @@ public final class Cluster implements AutoCloseable {
                 + nodes.get(member).setup.host() + ":" + nodes.get(member).setup.peerPort();
     }
 
-    /** Whether a member's process has been started and not since terminated by this cluster. */
+    /** Whether a member has been started and not since terminated by this cluster. */
     public boolean runs(int member) {
-        return nodes.get(member).process != null;
+        return nodes.get(member).process != null || nodes.get(member).embedded != null;
     }
 
     /**
@@ -197,6 +228,19 @@ public final class Cluster implements AutoCloseable {
         node.process.requireReady(SETTLE_MAX);
     }
 
+    /** Starts Binnacle inside this JVM in a stopped member's place. It has no log and cannot be killed. */
+    public void embed(int member, List<String> flags) throws StartFailure {
+        Node node = nodes.get(member);
+        node.embedded = EmbeddedServer.launch(node.setup.withFlags(flags));
+        node.embedded.awaitReady(SETTLE_MAX);
+        node.client.reconnect();
+    }
+
+    /** A member's directory and ports. */
+    public ServerSetup setup(int member) {
+        return nodes.get(member).setup;
+    }
+
     /** Waits for a member to exit on its own and returns its exit code. */
     public int awaitEnd(int member) {
         Integer exit = process(member).awaitExit(SETTLE_MAX);
@@ -213,8 +257,14 @@ public final class Cluster implements AutoCloseable {
         Directories.delete(nodes.get(member).setup.dataDir());
     }
 
-    /** Stops a member with SIGTERM. */
+    /** Stops a member gracefully; a process gets SIGTERM. */
     public void stop(int member) {
+        EmbeddedServer embedded = nodes.get(member).embedded;
+        if (embedded != null) {
+            nodes.get(member).embedded = null;
+            embedded.stop();
+            return;
+        }
         int exit = process(member).stop();
         nodes.get(member).process = null;
         if (exit != 0 && exit != 143) throw new IllegalStateException("member " + member + " ended with " + exit);
@@ -231,6 +281,7 @@ public final class Cluster implements AutoCloseable {
         Node node = nodes.get(member);
         node.process = ServerProcess.launch(command, node.setup);
         node.process.requireReady(SETTLE_MAX);
+        node.client.reconnect();
     }
 
     /**
@@ -248,7 +299,7 @@ public final class Cluster implements AutoCloseable {
     /** Waits until all running members report the same leader, and returns it. */
     public int awaitLeader() {
         int[] leader = {-1};
-        Waiting.until("one leader that all members know", SETTLE_MAX, () -> {
+        Waiting.until("one leader that all members know", SETTLE_MAX, Duration.ofMillis(150), () -> {
             Optional<Integer> agreed = leader();
             agreed.ifPresent(number -> leader[0] = number);
             return agreed.isPresent();
@@ -256,11 +307,29 @@ public final class Cluster implements AutoCloseable {
         return leader[0];
     }
 
+    /** Transfers leadership to a member, trying again if an election intervenes. */
+    public void lead(int member) {
+        long id =
+                EtcdClient.await("a status", client(member)::status).getHeader().getMemberId();
+        MoveLeaderRequest move = MoveLeaderRequest.newBuilder().setTargetID(id).build();
+        Waiting.until("m" + member + " as the leader", SETTLE_MAX, () -> {
+            int leader = awaitLeader();
+            if (leader == member) return true;
+            var answer = client(leader).call("/etcdserverpb.Maintenance/MoveLeader", move, MoveLeaderResponse.parser());
+            if (answer instanceof Answer.Failed<?> failed
+                    && !failed.unknownOutcome()
+                    && !failed.message().endsWith("not leader")) {
+                throw new IllegalStateException("moving leadership to m" + member + ": " + failed);
+            }
+            return false;
+        });
+    }
+
     private Optional<Integer> leader() {
         long leaderId = 0;
         int number = -1;
         for (int i = 0; i < nodes.size(); i++) {
-            if (nodes.get(i).process == null) continue;
+            if (!runs(i)) continue;
             if (!(client(i).status() instanceof Answer.Done<StatusResponse>(StatusResponse status))
                     || status.getLeader() == 0) {
                 return Optional.empty();
@@ -283,11 +352,31 @@ public final class Cluster implements AutoCloseable {
         return hash[0];
     }
 
+    /** Requires equal hashes at the current revision. Writes may go on, compactions may not. */
+    public void requireEqualHashes() {
+        requireEqualHashes(client(running().getFirst()).awaitReads());
+    }
+
+    /** Returns the hash that all running members must have at a revision. Writes may go on, compactions may not. */
+    public int requireEqualHashes(long revision) {
+        List<Integer> hashes = new ArrayList<>();
+        for (int member : running()) {
+            client(member).awaitReads();
+            hashes.add(EtcdClient.await(
+                            "the hash of m" + member, () -> client(member).hashKv(revision))
+                    .getHash());
+        }
+        if (Set.copyOf(hashes).size() > 1) {
+            throw new IllegalStateException("members " + running() + " have hashes " + hashes + " at " + revision);
+        }
+        return hashes.getFirst();
+    }
+
     /** The revision and hash of each running member; empty for a member that does not return them. */
     public Map<String, String> hashes() {
         Map<String, String> all = new TreeMap<>();
         for (int i = 0; i < nodes.size(); i++) {
-            if (nodes.get(i).process != null) {
+            if (runs(i)) {
                 all.put(
                         "m" + i,
                         client(i).hashKv(0) instanceof Answer.Done<HashKVResponse>(HashKVResponse h)
@@ -303,6 +392,9 @@ public final class Cluster implements AutoCloseable {
         for (Node node : nodes) {
             if (node.process != null) node.process.close();
             node.client.close();
+        }
+        for (Node node : nodes) {
+            if (node.embedded != null) node.embedded.close();
         }
     }
 }

@@ -16,8 +16,9 @@ import java.util.Optional;
 /**
  * Adds, moves and removes members under continuous writes. The cluster grows from one member to five, including a
  * learner; leadership is transferred and leaders are removed; a dead member is replaced; and the cluster shrinks back
- * to one. Then quorum is lost, and a lone survivor is turned into a new cluster. No acknowledged write may be lost, and
- * all members must have the same keys. All changes use the real {@code etcdctl}. Not thread-safe; single use.
+ * to one. Then quorum is lost, and a lone survivor is turned into a new cluster. No acknowledged write may be lost, the
+ * history must be linearizable, and all members must have the same keys. All changes use the real {@code etcdctl}. Not
+ * thread-safe; single use.
  */
 public final class MembershipProof {
     private static final int PLACES = 5;
@@ -29,6 +30,8 @@ public final class MembershipProof {
      */
     private static final String DROPPED = "2: raft proposal dropped";
 
+    private static final String LEARNER = "etcdserver: rpc not supported for learner";
+    private static final Duration WITNESS_PACE = Duration.ofMillis(50);
     private static final Duration TRY_MAX = Duration.ofSeconds(1);
     private static final Duration PROGRESS_MAX = Duration.ofSeconds(40);
 
@@ -47,11 +50,14 @@ public final class MembershipProof {
 
     /** Runs the proof. Returns a description of the failure, or empty on success. */
     public Optional<String> run() throws StartFailure, IOException {
-        try (Cluster cluster = Cluster.foundOne(directory, server, PLACES, List.of())) {
+        try (Cluster cluster = Cluster.foundOne(directory, server, PLACES, List.of());
+                Witnesses witnesses = Witnesses.light(cluster, WITNESS_PACE, System.nanoTime())) {
             Membership members = new Membership(cluster, tools);
             try (SteadyWriters writers = new SteadyWriters(cluster.addresses(), WRITERS, TRY_MAX)) {
                 progress(writers, "founded");
+                witnesses.expectRefusal(LEARNER, true);
                 grow(cluster, members, writers);
+                witnesses.expectRefusal(LEARNER, false);
                 move(cluster, members, writers);
                 replaceTheDead(cluster, members, writers);
                 settle(cluster, writers, "five members");
@@ -62,6 +68,8 @@ public final class MembershipProof {
                 settle(cluster, writers, "one member");
             }
             loseTheQuorum(cluster, members);
+            witnesses.stop();
+            witnesses.wrong(cluster).ifPresent(wrong::add);
             forceNewCluster(cluster, members);
             return wrong.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", wrong));
         } catch (IllegalStateException e) {
@@ -86,9 +94,7 @@ public final class MembershipProof {
 
     private void expectRefusedByLearner(Membership members) {
         ToolRun put = members.ctl(3, "put", "x", "y");
-        if (put.exit() == 0 || !put.stderr().contains("etcdserver: rpc not supported for learner")) {
-            wrong.add("a learner took a put: " + put);
-        }
+        if (put.exit() == 0 || !put.stderr().contains(LEARNER)) wrong.add("a learner took a put: " + put);
     }
 
     private void move(Cluster cluster, Membership members, SteadyWriters writers) throws StartFailure {
@@ -176,7 +182,7 @@ public final class MembershipProof {
         members.ctl(survivor, "put", "after", "loss").output();
         cluster.start(others.getLast(), server);
         cluster.awaitLeader();
-        cluster.awaitEqualHashes();
+        cluster.requireEqualHashes();
         steps.add("quorum found again");
     }
 
@@ -227,7 +233,7 @@ public final class MembershipProof {
     private void settle(Cluster cluster, SteadyWriters writers, String step) {
         writers.stop();
         cluster.awaitLeader();
-        cluster.awaitEqualHashes();
+        cluster.requireEqualHashes();
         for (int member = 0; member < cluster.size(); member++) {
             if (cluster.runs(member)) {
                 writers.lost(cluster.client(member)).stream()

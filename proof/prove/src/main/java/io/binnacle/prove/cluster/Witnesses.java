@@ -1,26 +1,27 @@
 package io.binnacle.prove.cluster;
 
 import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.history.EventLog;
 import io.binnacle.prove.history.Operation;
 import io.binnacle.prove.history.RecordingClients;
 import io.binnacle.prove.history.Store;
-import io.binnacle.prove.history.WatchFollower;
 import io.binnacle.prove.history.WatchedHistory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Clients that read and modify a few keys through every member, whatever happens to it, and record the responses. The
  * final history must be linearizable, so a stale response at any time is detected. Started and stopped by one thread.
  */
-final class Witnesses implements AutoCloseable {
+public final class Witnesses implements AutoCloseable {
     private static final int CLIENTS_PER_MEMBER = 2;
-    private static final long FIRST_REVISION = 2; // the first change to an empty store
     private static final Duration PACE = Duration.ofMillis(10);
 
-    private final List<EtcdClient> members;
+    private final List<EtcdClient> owned;
+    private final EventLog events = new EventLog();
     private final RecordingClients clients;
 
     /**
@@ -28,45 +29,74 @@ final class Witnesses implements AutoCloseable {
      * unknown outcome.
      */
     Witnesses(List<String> addresses, Duration tryMax) {
-        members = addresses.stream()
+        owned = addresses.stream()
                 .map(address -> EtcdClient.impatient(address, tryMax))
                 .toList();
-        clients = RecordingClients.ofCluster(members, PACE);
-        clients.start(CLIENTS_PER_MEMBER * members.size(), System.nanoTime());
+        clients = RecordingClients.ofCluster(owned, PACE);
+        clients.start(CLIENTS_PER_MEMBER * owned.size(), System.nanoTime());
+    }
+
+    private Witnesses(RecordingClients clients) {
+        this.owned = List.of();
+        this.clients = clients;
+    }
+
+    /** Starts one client per member, on the cluster's own connections, pausing for {@code pace} between requests. */
+    public static Witnesses light(Cluster cluster, Duration pace, long seed) {
+        List<EtcdClient> members =
+                IntStream.range(0, cluster.size()).mapToObj(cluster::client).toList();
+        RecordingClients clients = RecordingClients.ofCluster(members, pace);
+        clients.start(members.size(), seed);
+        return new Witnesses(clients);
+    }
+
+    /** The events that the history is checked against. A proof that compacts must read them first. */
+    public EventLog events() {
+        return events;
+    }
+
+    /** Makes all clients send a request now, concurrently with what the caller does next. */
+    public void hurry() {
+        clients.hurry();
+    }
+
+    /** Opens or closes a period in which requests may be rejected with this message. */
+    public void expectRefusal(String message, boolean expected) {
+        clients.expectRefusal(message, expected);
     }
 
     /** How many operations they have recorded. */
-    int recorded() {
+    public int recorded() {
         return clients.recorded();
     }
 
     /** Stops the clients and waits for them. */
-    void stop() {
+    public void stop() {
         clients.stop();
     }
 
     /**
      * Describes any incorrect response, or returns empty. Call after {@link #stop}, with no other writers and all
-     * members serving.
+     * running members serving.
      */
-    Optional<String> wrong(Cluster cluster) {
+    public Optional<String> wrong(Cluster cluster) {
         List<Operation> history = new ArrayList<>(clients.stop());
         if (!clients.refusals().isEmpty()) return Optional.of("refused: " + clients.refusals());
         long last = 0;
-        for (int member = 0; member < cluster.size(); member++) {
+        for (int member : cluster.running()) {
+            cluster.client(member).awaitReads();
             long call = System.nanoTime();
             Store store = RecordingClients.store(cluster.client(member));
             history.addAll(RecordingClients.asReads(store, call, System.nanoTime()));
             last = store.revision();
         }
-        WatchFollower watcher = new WatchFollower(FIRST_REVISION);
-        watcher.follow(cluster.client(0), last);
-        return new WatchedHistory(history).wrong(watcher::event, last);
+        events.resume(cluster.client(cluster.running().getFirst()));
+        return new WatchedHistory(history).wrong(events::text, last);
     }
 
     @Override
     public void close() {
         clients.stop();
-        members.forEach(EtcdClient::close);
+        owned.forEach(EtcdClient::close);
     }
 }

@@ -13,7 +13,6 @@ import io.binnacle.prove.client.Answer;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.history.Operation.Input;
 import io.binnacle.prove.history.Operation.Output;
-import io.binnacle.prove.process.Waiting;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,6 +22,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -44,6 +44,8 @@ public final class RecordingClients {
     private final List<Operation> history = Collections.synchronizedList(new ArrayList<>());
     private final List<Thread> threads = new ArrayList<>();
     private volatile boolean stopping;
+    private volatile long expectedUntilNanos = Long.MIN_VALUE;
+    private volatile String expectedRefusal = "";
 
     /** Creates clients that share one connection and never pause. */
     public RecordingClients(EtcdClient client) {
@@ -70,6 +72,21 @@ public final class RecordingClients {
         }
     }
 
+    /** Cuts every client's pause short, so that their next requests overlap with what the caller does next. */
+    public void hurry() {
+        threads.forEach(LockSupport::unpark);
+    }
+
+    /** Opens or closes a period in which requests may be rejected with this message. They must then have no effect. */
+    public void expectRefusal(String message, boolean expected) {
+        expectedRefusal = message;
+        expectedUntilNanos = expected ? Long.MAX_VALUE : System.nanoTime();
+    }
+
+    private boolean isExpected(Answer.Failed<Output> failed, long callNanos) {
+        return callNanos <= expectedUntilNanos && failed.message().endsWith(expectedRefusal);
+    }
+
     /** The number of operations recorded so far. */
     public int recorded() {
         return history.size();
@@ -91,6 +108,7 @@ public final class RecordingClients {
      */
     public List<Operation> stop() {
         stopping = true;
+        hurry();
         for (Thread thread : threads) {
             try {
                 thread.join();
@@ -148,7 +166,7 @@ public final class RecordingClients {
                 case Answer.Failed<Output> failed -> {
                     if (failed.unknownOutcome()) {
                         history.add(new Operation(number, input, null, call, Long.MAX_VALUE));
-                    } else if (refusals.size() < REFUSALS_MAX) {
+                    } else if (!isExpected(failed, call) && refusals.size() < REFUSALS_MAX) {
                         refusals.add(input + ": " + failed.code() + " " + failed.message());
                     }
                     if (!lasting) {
@@ -156,7 +174,7 @@ public final class RecordingClients {
                     }
                 }
             }
-            Waiting.pause(pace);
+            if (!stopping) LockSupport.parkNanos(pace.toNanos());
         }
     }
 

@@ -67,15 +67,18 @@ public final class WatchFollower {
                             "the watcher got revision " + revision + " where " + next + " was due");
                 }
                 next++;
-                boolean put = event.getType() == Event.EventType.PUT;
-                events.put(
-                        revision,
-                        event.getKv().getKey().toStringUtf8()
-                                + (put ? "=" + event.getKv().getValue().toStringUtf8() : " deleted"));
+                events.put(revision, text(event));
             }
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException("a watch response that is no protobuf", e);
         }
+    }
+
+    static String text(Event event) {
+        String key = event.getKv().getKey().toStringUtf8();
+        return event.getType() == Event.EventType.PUT
+                ? key + "=" + event.getKv().getValue().toStringUtf8()
+                : key + " deleted";
     }
 
     /** The event of a revision, {@code key=value} or {@code key deleted}. */

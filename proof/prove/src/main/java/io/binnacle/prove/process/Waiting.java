@@ -16,10 +16,15 @@ public final class Waiting {
      * @throws IllegalStateException if it does not hold within the given time
      */
     public static void until(String what, Duration most, BooleanSupplier condition) {
+        until(what, most, BETWEEN, condition);
+    }
+
+    /** Polls at the given interval, for conditions that are costly to test. */
+    public static void until(String what, Duration most, Duration between, BooleanSupplier condition) {
         long end = System.nanoTime() + most.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > end) throw new IllegalStateException("not within " + most + ": " + what);
-            pause(BETWEEN);
+            pause(between);
         }
     }
 

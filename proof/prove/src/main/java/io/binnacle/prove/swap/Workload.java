@@ -25,6 +25,7 @@ import io.binnacle.prove.client.EtcdClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.LongConsumer;
 
 /**
  * A seeded stream of state-changing requests of all kinds. Lives as long as its history, across servers. Not
@@ -49,6 +50,11 @@ public final class Workload {
 
     /** Sends the given number of requests, including auth changes only if the server supports them. */
     public void run(EtcdClient client, int requests, boolean auth) {
+        run(client, requests, auth, _ -> {});
+    }
+
+    /** Also announces the revision of each compaction before requesting it. */
+    public void run(EtcdClient client, int requests, boolean auth, LongConsumer beforeCompaction) {
         for (int i = 0; i < requests; i++) {
             int dice = random.nextInt(100);
             if (dice < 55) {
@@ -62,6 +68,7 @@ public final class Workload {
                 lease(client);
             } else if (dice < 93 && revision - compacted > 20) {
                 compacted = compacted + 1 + random.nextLong(revision - compacted - 10);
+                beforeCompaction.accept(compacted);
                 client.compact(compacted, random.nextBoolean()).orThrow();
             } else if (dice < 94) {
                 client.call(
@@ -76,7 +83,7 @@ public final class Workload {
     }
 
     private ByteString key() {
-        return ByteString.copyFromUtf8("k" + random.nextInt(KEYS));
+        return ByteString.copyFromUtf8("key" + random.nextInt(KEYS));
     }
 
     private PutRequest put() {
@@ -91,7 +98,7 @@ public final class Workload {
         DeleteRangeRequest.Builder delete = DeleteRangeRequest.newBuilder().setKey(key());
         if (random.nextInt(8) == 0) {
             // a no-op if the key sorts after the range end
-            delete.setRangeEnd(ByteString.copyFromUtf8("k3"));
+            delete.setRangeEnd(ByteString.copyFromUtf8("key3"));
         }
         return delete.build();
     }
@@ -107,7 +114,7 @@ public final class Workload {
         int first = random.nextInt(KEYS);
         for (int i = 0; i < 1 + random.nextInt(3); i++) { // distinct keys: a txn may put each key only once
             PutRequest put = put().toBuilder()
-                    .setKey(ByteString.copyFromUtf8("k" + (first + i)))
+                    .setKey(ByteString.copyFromUtf8("key" + (first + i)))
                     .build();
             txn.addSuccess(RequestOp.newBuilder().setRequestPut(put));
         }

@@ -54,6 +54,7 @@ public final class RawCalls implements AutoCloseable {
                 .maxInboundMessageSize(Integer.MAX_VALUE)
                 .maxInboundMetadataSize(1 << 20)
                 .disableRetry()
+                .directExecutor() // listeners only fill a queue
                 .build();
     }
 
@@ -96,6 +97,11 @@ public final class RawCalls implements AutoCloseable {
         Metadata headers = new Metadata();
         metadata.forEach((name, value) -> headers.put(Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER), value));
         return headers;
+    }
+
+    /** Tries to connect now instead of waiting out the backoff. */
+    public void reconnect() {
+        channel.resetConnectBackoff();
     }
 
     /** Cancels all open calls and closes the connection. */

@@ -1,0 +1,63 @@
+package io.binnacle.prove;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayDeque;
+import java.util.BitSet;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+/** The parts of a proof's count that have held, and on which commits. One line per part in a file. Not thread-safe. */
+final class Progress {
+    private final Path file;
+    private final BitSet held = new BitSet();
+    private final Set<String> commits = new LinkedHashSet<>();
+
+    /** A stretch of the count, starting at offset {@code from}. */
+    record Part(int from, int count) {}
+
+    Progress(Path file) throws IOException {
+        this.file = file;
+        if (!Files.exists(file)) return;
+        for (String line : Files.readAllLines(file)) {
+            String[] words = line.split(" ", -1);
+            note(new Part(Integer.parseInt(words[0]), Integer.parseInt(words[1])), words[2]);
+        }
+    }
+
+    void add(Part part, String commit) throws IOException {
+        String line = part.from() + " " + part.count() + " " + commit + "\n";
+        Files.writeString(file, line, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        note(part, commit);
+    }
+
+    private void note(Part part, String commit) {
+        held.set(part.from(), part.from() + part.count());
+        commits.add(commit);
+    }
+
+    int done() {
+        return held.cardinality();
+    }
+
+    String commits() {
+        return String.join(", ", commits);
+    }
+
+    /** Splits the first {@code wanted} offsets that have not held into parts of at most {@code each}. */
+    Deque<Part> missing(int wanted, int each) {
+        Deque<Part> parts = new ArrayDeque<>();
+        int from = held.nextClearBit(0);
+        for (int left = wanted; left > 0; ) {
+            int nextHeld = held.nextSetBit(from);
+            int count = Math.min(Math.min(each, left), nextHeld < 0 ? left : nextHeld - from);
+            parts.add(new Part(from, count));
+            left -= count;
+            from = held.nextClearBit(from + count);
+        }
+        return parts;
+    }
+}

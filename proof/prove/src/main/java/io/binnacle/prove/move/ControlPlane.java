@@ -1,0 +1,309 @@
+package io.binnacle.prove.move;
+
+import static io.binnacle.prove.client.Kv.bytes;
+import static io.binnacle.prove.client.Kv.delete;
+import static io.binnacle.prove.client.Kv.get;
+import static io.binnacle.prove.client.Kv.op;
+import static io.binnacle.prove.client.Kv.put;
+import static io.binnacle.prove.client.Kv.txn;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
+import io.binnacle.api.authpb.Permission;
+import io.binnacle.api.authpb.Role;
+import io.binnacle.api.etcdserverpb.AlarmRequest;
+import io.binnacle.api.etcdserverpb.AlarmResponse;
+import io.binnacle.api.etcdserverpb.AlarmType;
+import io.binnacle.api.etcdserverpb.AuthDisableRequest;
+import io.binnacle.api.etcdserverpb.AuthDisableResponse;
+import io.binnacle.api.etcdserverpb.AuthEnableRequest;
+import io.binnacle.api.etcdserverpb.AuthEnableResponse;
+import io.binnacle.api.etcdserverpb.AuthRoleAddRequest;
+import io.binnacle.api.etcdserverpb.AuthRoleAddResponse;
+import io.binnacle.api.etcdserverpb.AuthRoleGetRequest;
+import io.binnacle.api.etcdserverpb.AuthRoleGetResponse;
+import io.binnacle.api.etcdserverpb.AuthRoleGrantPermissionRequest;
+import io.binnacle.api.etcdserverpb.AuthRoleGrantPermissionResponse;
+import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
+import io.binnacle.api.etcdserverpb.AuthUserAddResponse;
+import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
+import io.binnacle.api.etcdserverpb.AuthUserGrantRoleResponse;
+import io.binnacle.api.etcdserverpb.CompactionRequest;
+import io.binnacle.api.etcdserverpb.CompactionResponse;
+import io.binnacle.api.etcdserverpb.Compare;
+import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
+import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
+import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
+import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
+import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
+import io.binnacle.api.etcdserverpb.LeaseRevokeResponse;
+import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
+import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
+import io.binnacle.api.etcdserverpb.RangeRequest;
+import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.api.etcdserverpb.RequestOp;
+import io.binnacle.api.etcdserverpb.ResponseOp;
+import io.binnacle.api.etcdserverpb.TxnRequest;
+import io.binnacle.api.etcdserverpb.TxnResponse;
+import io.binnacle.prove.client.Answer;
+import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.cluster.Cluster;
+import io.binnacle.prove.process.Waiting;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+
+/**
+ * The requests of a Kubernetes control plane and its administrator: guarded writes, paged lists, leases, compactions,
+ * users and alarms. Each goes to a random member through a {@link Mirror}, which judges the answer. Not thread-safe.
+ */
+final class ControlPlane {
+    private static final String PODS = Mirror.PREFIX + "pods/";
+    private static final String EVENTS = Mirror.PREFIX + "events/";
+    private static final String EXPIRING = "masterleases/";
+    /** A user, and a role, with access to pods only. */
+    private static final String KUBELET = "kubelet";
+
+    private static final int OBJECTS = 10;
+    private static final int PAGE = 4;
+    private static final int LEASES = 3;
+    private static final int LONG_LEASE_SECONDS = 36_000;
+    private static final int SHORT_LEASE_SECONDS = 2;
+    private static final Duration EXPIRY_MAX = Duration.ofSeconds(60);
+
+    private final Cluster cluster;
+    private final Mirror mirror;
+    private final RandomGenerator random;
+    private final Map<String, Long> modRevisions = new HashMap<>();
+    private long shortLease = LEASES;
+    private boolean users;
+    private boolean alarm;
+
+    ControlPlane(Cluster cluster, Mirror mirror, RandomGenerator random) {
+        this.cluster = cluster;
+        this.mirror = mirror;
+        this.random = random;
+    }
+
+    /** Creates the users, the long leases and some objects. */
+    void populate() {
+        for (String name : List.of(Mirror.ROOT, KUBELET)) {
+            ask(
+                    "Auth/UserAdd",
+                    AuthUserAddRequest.newBuilder().setName(name).setPassword(Mirror.PASSWORD),
+                    AuthUserAddResponse.parser());
+            ask("Auth/RoleAdd", AuthRoleAddRequest.newBuilder().setName(name), AuthRoleAddResponse.parser());
+            ask(
+                    "Auth/UserGrantRole",
+                    AuthUserGrantRoleRequest.newBuilder().setUser(name).setRole(name),
+                    AuthUserGrantRoleResponse.parser());
+        }
+        permit();
+        for (int id = 1; id <= LEASES; id++) mirror.ask(anyMember(), Mirror.ROOT, grant(id, LONG_LEASE_SECONDS));
+        for (int i = 0; i < OBJECTS; i++) update();
+    }
+
+    /** Performs this many random actions. */
+    void run(int actions) {
+        for (int i = 0; i < actions; i++) {
+            switch (random.nextInt(16)) {
+                case 0, 1 -> list();
+                case 2 -> compact();
+                case 3, 4 -> lease();
+                case 5 -> guarded(pod(), key -> op(delete(key).setPrevKv(true)));
+                case 6, 7 ->
+                    guarded(
+                            EVENTS + random.nextInt(OBJECTS),
+                            key -> op(put(key, "e").setLease(anyLease())));
+                case 8 -> range(get(pod()).setRevision(1 + below(mirror.compareEvents())));
+                default -> update();
+            }
+        }
+    }
+
+    boolean users() {
+        return users;
+    }
+
+    /** Enables or disables authentication, and changes the restricted user's permission. */
+    void users(boolean on) {
+        if (on && !users) ask("Auth/AuthEnable", AuthEnableRequest.newBuilder(), AuthEnableResponse.parser());
+        if (!on && users) ask("Auth/AuthDisable", AuthDisableRequest.newBuilder(), AuthDisableResponse.parser());
+        users = on;
+        awaitApplied();
+        permit();
+        awaitApplied();
+        ask("Auth/RoleGet", AuthRoleGetRequest.newBuilder().setRole(KUBELET), AuthRoleGetResponse.parser());
+    }
+
+    /** Raises or disarms NOSPACE. */
+    void alarm(boolean on) {
+        AlarmRequest.Builder request = AlarmRequest.newBuilder()
+                .setAction(on ? AlarmRequest.AlarmAction.ACTIVATE : AlarmRequest.AlarmAction.DEACTIVATE)
+                .setMemberID(1)
+                .setAlarm(AlarmType.NOSPACE);
+        ask("Maintenance/Alarm", request, AlarmResponse.parser());
+        ask("Maintenance/Alarm", AlarmRequest.newBuilder(), AlarmResponse.parser());
+        alarm = on;
+    }
+
+    /**
+     * Attaches a key to a lease that expires during the next steps. The reference's lease outlives the history, so that
+     * the deletion reaches it like any concurrent write.
+     */
+    void abandonLease() {
+        long id = ++shortLease;
+        grant(id, LONG_LEASE_SECONDS).at(mirror.reference()).orThrow();
+        EtcdClient member = cluster.client(anyMember());
+        Answer<?> answer = grant(id, SHORT_LEASE_SECONDS).at(member);
+        if (answer instanceof Answer.Done<?>) {
+            answer = member.put(put(EXPIRING + id, "").setLease(id).build());
+        }
+        if (answer instanceof Answer.Failed<?> failed
+                && !failed.unknownOutcome()
+                && !failed.message().endsWith("requested lease not found")) {
+            throw new IllegalStateException("short lease " + id + ": " + failed);
+        }
+    }
+
+    /** Waits until the keys of all abandoned leases are gone. */
+    void awaitExpiry() {
+        EtcdClient member = cluster.client(anyMember());
+        RangeRequest all = get(EXPIRING).setRangeEnd(end(EXPIRING)).build();
+        Waiting.until(
+                "the expiry of abandoned leases",
+                EXPIRY_MAX,
+                Duration.ofMillis(250),
+                () -> member.range(all) instanceof Answer.Done<RangeResponse>(var left) && left.getCount() == 0);
+    }
+
+    /** Sends a write that also reads a future revision. Members of etcd 3.5 and 3.6 must not apply it either. */
+    void writeWithFutureRead(int member) {
+        TxnRequest request = txn(op(get(PODS).setRevision(Long.MAX_VALUE)), op(put(PODS, "")))
+                .build();
+        mirror.ask(member, Mirror.ROOT, new Mirror.Call<>("KV/Txn", request, TxnResponse.parser()));
+    }
+
+    /** Adds a role with a Latin-1 name, which only members of etcd 3.5 and 3.6 accept. */
+    void addLatinRole(int member) {
+        // Role has the name in the same field as the request, but as bytes.
+        Role role = Role.newBuilder()
+                .setName(ByteString.copyFrom("café", StandardCharsets.ISO_8859_1))
+                .build();
+        mirror.ask(member, Mirror.ROOT, new Mirror.Call<>("Auth/RoleAdd", role, AuthRoleAddResponse.parser()));
+        awaitApplied();
+    }
+
+    int anyMember() {
+        List<Integer> running = cluster.running();
+        return running.get(random.nextInt(running.size()));
+    }
+
+    /** Members check tokens against their local state, which may lag behind a change of users. */
+    private void awaitApplied() {
+        cluster.running().forEach(member -> cluster.client(member).awaitReads());
+    }
+
+    private void permit() {
+        Permission.Builder pods = Permission.newBuilder()
+                .setPermType(random.nextBoolean() ? Permission.Type.READ : Permission.Type.READWRITE)
+                .setKey(bytes(PODS))
+                .setRangeEnd(end(PODS));
+        ask(
+                "Auth/RoleGrantPermission",
+                AuthRoleGrantPermissionRequest.newBuilder().setName(KUBELET).setPerm(pods),
+                AuthRoleGrantPermissionResponse.parser());
+    }
+
+    private void update() {
+        String value = Integer.toHexString(random.nextInt()).repeat(random.nextInt(1, 100));
+        guarded(pod(), key -> op(put(key, value)));
+    }
+
+    /** Writes if the key is unchanged since it was last seen, and reads it otherwise. */
+    private void guarded(String key, Function<String, RequestOp> write) {
+        long seen = random.nextInt(6) == 0 ? 0 : modRevisions.getOrDefault(key, 0L);
+        TxnRequest request = txn(write.apply(key))
+                .addCompare(Compare.newBuilder()
+                        .setKey(bytes(key))
+                        .setTarget(Compare.CompareTarget.MOD)
+                        .setModRevision(seen))
+                .addFailure(op(get(key)))
+                .build();
+        // etcd 3.5 skips permission checks from an alarm until its next start, so even its own members would diverge.
+        String user = random.nextInt(4) == 0 && !alarm ? KUBELET : Mirror.ROOT;
+        var answer = mirror.ask(anyMember(), user, new Mirror.Call<>("KV/Txn", request, TxnResponse.parser()));
+        if (!(answer instanceof Answer.Done<TxnResponse>(TxnResponse response))) return;
+        ResponseOp result = response.getResponses(0);
+        modRevisions.put(key, result.hasResponsePut() ? response.getHeader().getRevision() : 0);
+        result.getResponseRange().getKvsList().forEach(kv -> modRevisions.put(key, kv.getModRevision()));
+    }
+
+    /** Lists everything at one revision, with a write between the pages. */
+    private void list() {
+        RangeRequest.Builder request =
+                get(Mirror.PREFIX).setRangeEnd(end(Mirror.PREFIX)).setLimit(PAGE);
+        RangeResponse page = range(request).orThrow();
+        request.setRevision(page.getHeader().getRevision());
+        while (page.getMore()) {
+            update();
+            page = range(request.setKey(page.getKvsList().getLast().getKey().concat(bytes("\0"))))
+                    .orThrow();
+        }
+    }
+
+    private void compact() {
+        long watched = mirror.compareEvents();
+        long revision = watched - 1 - below(watched / 2);
+        ask("KV/Compact", CompactionRequest.newBuilder().setRevision(revision), CompactionResponse.parser());
+    }
+
+    private void lease() {
+        long id = anyLease();
+        ask("Lease/LeaseKeepAlive", LeaseKeepAliveRequest.newBuilder().setID(id), LeaseKeepAliveResponse.parser());
+        ask(
+                "Lease/LeaseTimeToLive",
+                LeaseTimeToLiveRequest.newBuilder().setID(id).setKeys(true),
+                LeaseTimeToLiveResponse.parser());
+        if (random.nextInt(3) > 0) return;
+        ask("Lease/LeaseRevoke", LeaseRevokeRequest.newBuilder().setID(id), LeaseRevokeResponse.parser());
+        mirror.ask(anyMember(), Mirror.ROOT, grant(id, LONG_LEASE_SECONDS));
+    }
+
+    private static Mirror.Call<LeaseGrantResponse> grant(long id, long seconds) {
+        LeaseGrantRequest request =
+                LeaseGrantRequest.newBuilder().setID(id).setTTL(seconds).build();
+        return new Mirror.Call<>("Lease/LeaseGrant", request, LeaseGrantResponse.parser());
+    }
+
+    private Answer<RangeResponse> range(RangeRequest.Builder request) {
+        return ask("KV/Range", request, RangeResponse.parser());
+    }
+
+    private <T extends Message> Answer<T> ask(String method, Message.Builder request, Parser<T> parser) {
+        return mirror.ask(anyMember(), Mirror.ROOT, new Mirror.Call<>(method, request.build(), parser));
+    }
+
+    /** Draws exactly once, so that a bound that depends on timing does not shift later choices. */
+    private long below(long bound) {
+        return (long) (random.nextDouble() * bound);
+    }
+
+    private long anyLease() {
+        return 1 + random.nextLong(LEASES);
+    }
+
+    private String pod() {
+        return PODS + random.nextInt(OBJECTS);
+    }
+
+    /** The end of the range of a prefix that ends with a slash. */
+    private static ByteString end(String prefix) {
+        return bytes(prefix.substring(0, prefix.length() - 1) + "0");
+    }
+}

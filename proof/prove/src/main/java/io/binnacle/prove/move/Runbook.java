@@ -1,0 +1,125 @@
+package io.binnacle.prove.move;
+
+import io.binnacle.etcdctl.Etcdctl;
+import io.binnacle.etcdutl.Etcdutl;
+import io.binnacle.prove.cases.InProcessTool;
+import io.binnacle.prove.cases.RunningTool;
+import io.binnacle.prove.cluster.Cluster;
+import io.binnacle.prove.process.ToolRun;
+import io.binnacle.prove.process.Waiting;
+import io.binnacle.prove.wire.Http1;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/** The commands of {@code docs/operations/migration.md}, run with our tools inside this JVM. Not thread-safe. */
+final class Runbook {
+    private static final Duration STEP_MAX = Duration.ofSeconds(90);
+    private static final Duration BETWEEN = Duration.ofMillis(250);
+
+    private final Cluster cluster;
+    private final Path directory;
+    private boolean users;
+
+    Runbook(Cluster cluster, Path directory) {
+        this.cluster = cluster;
+        this.directory = directory;
+    }
+
+    /** Sets whether commands log in. */
+    void users(boolean on) {
+        users = on;
+    }
+
+    void prepare() {
+        awaitHealth();
+        await("check takeover", run -> run.exit() == 0);
+        ctl("snapshot save backup.db").output();
+    }
+
+    /** Checks the directory of a member that was stopped cleanly. Only an alarm may stand in the way. */
+    void checkDirectory(Path dataDir, boolean alarm) {
+        ToolRun check = run(Etcdutl::run, List.of("check", "takeover", "--data-dir", dataDir.toString()));
+        String expected = alarm ? "blocker: an alarm" : "this directory can be taken over";
+        if (!check.stdout().startsWith(expected)) throw new IllegalStateException(check.toString());
+    }
+
+    void awaitHealth() {
+        await("endpoint health --cluster", run -> run.exit() == 0);
+    }
+
+    /** Waits until every member reports this cluster version, such as {@code 3.6}. */
+    void awaitClusterVersion(String version) {
+        for (int member : cluster.running()) {
+            poll(
+                    "cluster version " + version + " at m" + member,
+                    () -> get(member, "/version"),
+                    text -> text.contains("\"etcdcluster\":\"" + version + "."));
+        }
+    }
+
+    /** Enables a downgrade and waits until the members can be replaced. */
+    void enableDowngrade(String version) {
+        // refused until the leader has noticed that an earlier downgrade is complete
+        await("downgrade validate " + version, run -> run.exit() == 0);
+        ctl("downgrade enable " + version).output();
+        awaitClusterVersion(version);
+        Pattern ready = Pattern.compile("\"storageVersion\":\"" + version + ".0\"", Pattern.LITERAL);
+        await(
+                "endpoint status --cluster -w json",
+                run -> ready.matcher(run.stdout()).results().count() == cluster.size());
+    }
+
+    /** Whether the member has received a snapshot since it started. */
+    boolean receivedSnapshot(int member) {
+        return get(member, "/metrics")
+                .lines()
+                .anyMatch(line -> line.startsWith("etcd_network_snapshot_receive_success{") && !line.endsWith(" 0"));
+    }
+
+    private String get(int member, String path) {
+        int port = cluster.setup(member).clientPort();
+        try {
+            return text(Http1.exchange(port, "GET", path, Map.of(), new byte[0]).body());
+        } catch (IOException e) {
+            throw new IllegalStateException("GET " + path + " at m" + member + ": " + e, e);
+        }
+    }
+
+    private void await(String command, Predicate<ToolRun> done) {
+        poll("etcdctl " + command, () -> ctl(command), done);
+    }
+
+    private static <T> void poll(String what, Supplier<T> ask, Predicate<T> done) {
+        long end = System.nanoTime() + STEP_MAX.toNanos();
+        for (T last = ask.get(); !done.test(last); last = ask.get()) {
+            if (System.nanoTime() > end) throw new IllegalStateException("timed out on " + what + ": " + last);
+            Waiting.pause(BETWEEN);
+        }
+    }
+
+    private ToolRun ctl(String command) {
+        List<String> words = new ArrayList<>(List.of(command.split(" ", -1)));
+        words.addAll(List.of("--endpoints=" + cluster.address(0), "--dial-timeout=30s", "--command-timeout=30s"));
+        if (users) words.add("--user=" + Mirror.ROOT + ":" + Mirror.PASSWORD);
+        return run(Etcdctl::run, words);
+    }
+
+    private ToolRun run(InProcessTool.Entry tool, List<String> words) {
+        RunningTool run = new InProcessTool(tool).start(words, Map.of(), directory, new byte[0], false);
+        Integer exit = run.await(STEP_MAX);
+        if (exit == null) throw new IllegalStateException(words + " did not finish: " + text(run.stderr()));
+        return new ToolRun(words, exit, text(run.stdout()), text(run.stderr()));
+    }
+
+    private static String text(byte[] bytes) {
+        return new String(bytes, StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,50 @@
+package io.binnacle.prove;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.prove.cluster.LeaderKillProof;
+import io.binnacle.prove.cluster.Namespaces;
+import io.binnacle.prove.cluster.PartitionProof;
+import io.binnacle.prove.cluster.RollingProof;
+import io.binnacle.prove.process.ServerCommand;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A cluster keeps serving through rolling replacements, dead leaders and network partitions. */
+final class AvailabilityIT {
+    @Test
+    void aClusterMovesFromEtcdToOursAndBackWhileItIsWrittenTo(@TempDir Path temp) throws Exception {
+        Duration gapMax = Duration.ofSeconds(5); // three servers and all clients share one machine's cores
+        RollingProof proof = new RollingProof(Needs.etcd37().server(), Needs.ourServer(), temp, gapMax);
+        assertThat(proof.run()).as("steps: %s", proof.gaps()).isEmpty();
+        System.out.println("rolling: " + proof.gaps());
+    }
+
+    @Test
+    void writesResumeSoonAfterTheLeaderDies(@TempDir Path temp) throws Exception {
+        LeaderKillProof proof = new LeaderKillProof(Needs.ourServer(), temp);
+        assertThat(proof.run(Integer.getInteger("test.count", 3))).isEmpty();
+        System.out.println("writes resumed after " + proof.gaps());
+    }
+
+    @Test
+    void realEtcdPassesTheProofOfCutNetworks(@TempDir Path temp) throws Exception {
+        Needs.proofOfTheProof();
+        partitions(temp, Needs.etcd37().server());
+    }
+
+    @Test
+    void membersSurviveCutNetworksAndStoppedProcesses(@TempDir Path temp) throws Exception {
+        partitions(temp, Needs.ourServer());
+    }
+
+    private static void partitions(Path temp, ServerCommand server) throws Exception {
+        try (Namespaces network = Needs.namespaces(3)) {
+            PartitionProof proof = new PartitionProof(server, Needs.etcd37(), network, temp);
+            assertThat(proof.run()).isEmpty();
+            System.out.println(server.name() + ": " + proof.steps());
+        }
+    }
+}
