@@ -8,7 +8,7 @@ import io.binnacle.member.apply.Quota;
 import io.binnacle.member.apply.SlowRequests;
 import io.binnacle.wal.SegmentPipeline;
 
-/** The components that {@link MemberWiring} builds for {@link LocalMember}. */
+/** The components that {@link MemberAssembly} builds for {@link LocalMember}. */
 record MemberParts(
         Clock clock,
         Backend backend,

@@ -73,7 +73,7 @@ public final class MemberStart {
             bringUpTo(at, backend);
             checkStorageVersion(backend, hadDatabase);
             OpenLog log = decision == null ? openLog(at, backend) : newLog(decision, backend);
-            LocalMember member = new MemberWiring(setup, world, directory, backend, log).assemble();
+            LocalMember member = new MemberAssembly(setup, world, directory, backend, log).assemble();
             done = true;
             return member;
         } finally {

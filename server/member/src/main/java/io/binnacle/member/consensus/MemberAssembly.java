@@ -30,9 +30,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Builds a member's state and agents from its open database and log. Each instance is used once. */
-final class MemberWiring {
+final class MemberAssembly {
 
-    private static final Logger LOG = LoggerFactory.getLogger(MemberWiring.class);
+    private static final Logger LOG = LoggerFactory.getLogger(MemberAssembly.class);
 
     private final MemberSetup setup;
     private final MemberWorld world;
@@ -50,7 +50,7 @@ final class MemberWiring {
     private final SnapshotInstall install;
     private final SelfRemoval selfRemoval;
 
-    MemberWiring(MemberSetup setup, MemberWorld world, DataDirectory directory, Backend backend, OpenLog log) {
+    MemberAssembly(MemberSetup setup, MemberWorld world, DataDirectory directory, Backend backend, OpenLog log) {
         this.setup = setup;
         this.world = world;
         this.directory = directory;
