@@ -94,7 +94,7 @@ public interface HttpExchange {
     boolean writable();
 
     /**
-     * Accounts for heap that the handler retains for the response; a negative amount gives it back.
+     * Accounts for heap that the handler retains for this exchange; a negative amount gives it back.
      *
      * @return false if the connection is being closed to free memory, in which case the handler must release it now
      */

@@ -26,6 +26,7 @@ public final class FakeExchange implements HttpExchange {
 
     public Metadata answered = Metadata.EMPTY;
     public Bytes body = Bytes.EMPTY;
+    public long heldBytes;
 
     public FakeExchange(String method, String target, Metadata headers) {
         this(method, target, headers, Bytes.EMPTY);
@@ -165,6 +166,12 @@ public final class FakeExchange implements HttpExchange {
 
     @Override
     public boolean writable() {
+        return true;
+    }
+
+    @Override
+    public boolean holds(int moreBytes) {
+        heldBytes += moreBytes;
         return true;
     }
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
+import io.binnacle.api.etcdserverpb.MemberAddRequest;
+import io.binnacle.api.etcdserverpb.MemberAddResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RequestOp;
@@ -28,9 +30,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
@@ -101,16 +108,11 @@ final class SmallHeapIT {
 
     @Test
     void aMemberSurvivesManyLargeAnswersAtOnce(@TempDir Path temp) throws Exception {
-        ServerCommand command = Needs.ourServer()
-                .under(
-                        "env",
-                        "BINNACLE_AOT=off",
-                        "BINNACLE_JAVA_OPTS=-Xmx128m -XX:ActiveProcessorCount=2 -XX:TieredStopAtLevel=1");
         ServerSetup plain = ServerSetup.recorded(temp, List.of());
         int tlsPort = ServerSetup.freePort();
         String urls = "http://" + plain.clientAddress() + ",https://127.0.0.1:" + tlsPort;
         ServerSetup setup = plain.withFlags(List.of("--auto-tls", "--listen-client-urls=" + urls));
-        try (ServerProcess member = ServerProcess.start(command, setup);
+        try (ServerProcess member = ServerProcess.start(smallHeap(), setup);
                 EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
             client.awaitReads();
             // More than the heap in total, so the in-memory log is at its limit as well.
@@ -136,6 +138,68 @@ final class SmallHeapIT {
                     .hasSize(KEYS)
                     .allMatch(pair -> pair.getValue().size() == VALUE_BYTES);
         }
+    }
+
+    @Test
+    void aMemberSurvivesLargeWritesThatWaitForAQuorum(@TempDir Path temp) throws Exception {
+        ServerSetup setup = ServerSetup.recorded(temp, List.of());
+        PutRequest large = PutRequest.newBuilder()
+                .setKey(ONE.getKey())
+                .setValue(ByteString.copyFrom(new byte[VALUE_BYTES]))
+                .build();
+        MemberAddRequest absentVoter = MemberAddRequest.newBuilder()
+                .addPeerURLs("http://127.0.0.1:" + ServerSetup.freePort())
+                .build();
+        try (ServerProcess member = ServerProcess.start(smallHeap(), setup);
+                EtcdClient client = new EtcdClient(setup.clientAddress(), "");
+                ExecutorService threads = Executors.newFixedThreadPool(REQUESTS)) {
+            client.awaitReads();
+            client.call("/etcdserverpb.Cluster/MemberAdd", absentVoter, MemberAddResponse.parser())
+                    .orThrow();
+            Callable<String> write = () -> {
+                try (EtcdClient own = new EtcdClient(setup.clientAddress(), "")) {
+                    return own.put(large).toString();
+                }
+            };
+
+            List<Future<String>> answers = threads.invokeAll(Collections.nCopies(2 * REQUESTS, write));
+
+            assertThat(member.exit()).as(member.log().tail(3)).isNull();
+            assertThat(answers).anyMatch(answer -> answer.resultNow().contains("too many requests"));
+            client.status().orThrow();
+        }
+    }
+
+    @Test
+    void aMemberSurvivesJsonRequestsThatNeverEnd(@TempDir Path temp) throws Exception {
+        ServerSetup setup = ServerSetup.recorded(temp, List.of());
+        byte[] request = http1(Read.json("unfinished", "{\"key\":\"" + "A".repeat(VALUE_BYTES)));
+        List<Socket> sockets = new ArrayList<>();
+        try (ServerProcess member = ServerProcess.start(smallHeap(), setup);
+                EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
+            client.awaitReads();
+            while (sockets.size() < 2 * REQUESTS) {
+                try {
+                    sockets.add(connect(setup.clientPort()));
+                    sockets.getLast().setSendBufferSize(64 << 10); // so that the write waits for the member to read
+                    sockets.getLast().getOutputStream().write(request, 0, request.length - 1);
+                } catch (SocketException disconnected) {
+                    assertServes(member, client, "after it closed a connection");
+                }
+            }
+
+            assertServes(member, client, "unfinished JSON requests");
+        } finally {
+            for (Socket socket : sockets) socket.close();
+        }
+    }
+
+    private static ServerCommand smallHeap() {
+        return Needs.ourServer()
+                .under(
+                        "env",
+                        "BINNACLE_AOT=off",
+                        "BINNACLE_JAVA_OPTS=-Xmx128m -XX:ActiveProcessorCount=2 -XX:TieredStopAtLevel=1");
     }
 
     private static void put(EtcdClient client, String key, int valueBytes) {

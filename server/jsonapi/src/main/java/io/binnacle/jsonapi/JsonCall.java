@@ -47,6 +47,7 @@ final class JsonCall implements Call, HttpBody {
     private boolean holdsSlot;
     private boolean ended;
     private long begunNanos;
+    private int heldBytes; // input counted against the connection
 
     JsonCall(HttpExchange exchange, Route route, RequestHeaders headers, CallSlots slots, int messageBytesMax) {
         this.exchange = exchange;
@@ -87,11 +88,20 @@ final class JsonCall implements Call, HttpBody {
         // ignore input after the single request or after an error
         if (ended || only != null || halfCloseTold) return;
         values.feed(bytes);
-        if (route.method().kind().clientStreams()) {
+        if (!hold(values.heldBytes())) {
+            fail(LEFT);
+        } else if (route.method().kind().clientStreams()) {
             deliver();
         } else {
             readOnly();
         }
+    }
+
+    /** Returns false if the connection is being closed to free memory. */
+    private boolean hold(int bytes) {
+        int more = bytes - heldBytes;
+        heldBytes = bytes;
+        return exchange.holds(more);
     }
 
     @Override
@@ -246,6 +256,10 @@ final class JsonCall implements Call, HttpBody {
     private void over() {
         ended = true;
         if (timer != null) timer.cancel();
+        // An idle connection may keep referring to its last call.
+        only = null;
+        values.discard();
+        hold(0);
     }
 
     private RpcObserver.MethodObserver observer() {

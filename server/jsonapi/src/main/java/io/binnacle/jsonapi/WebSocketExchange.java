@@ -26,6 +26,8 @@ final class WebSocketExchange implements HttpExchange {
 
     private static final String ACCEPT_KEY = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11"; // RFC 6455 §1.3
     private static final Bytes LINE_END = Bytes.utf8("\n");
+    /** Longer lines are fragmented, so that a large response is produced only as fast as the client reads it. */
+    private static final int FRAME_BYTES_MAX = 64 * 1024;
 
     private final HttpExchange outer;
     private final Metadata headers;
@@ -33,12 +35,13 @@ final class WebSocketExchange implements HttpExchange {
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
     private @Nullable HttpBody body;
     private @Nullable Runnable gone;
+    private boolean lineBegun; // part of the current line has been sent
     private boolean over;
 
     private WebSocketExchange(HttpExchange outer, int messageBytesMax) {
         this.outer = outer;
         this.headers = forwarded(outer.headers());
-        this.frames = new WebSocketFrames(messageBytesMax, this::received, this::control);
+        this.frames = new WebSocketFrames(messageBytesMax, this::received, this::control, outer::holds);
     }
 
     /** Whether the request asks for a WebSocket upgrade. */
@@ -151,6 +154,7 @@ final class WebSocketExchange implements HttpExchange {
     private void left() {
         if (over) return;
         over = true;
+        frames.close();
         Runnable told = gone;
         gone = null;
         if (told != null) told.run();
@@ -236,12 +240,19 @@ final class WebSocketExchange implements HttpExchange {
         if (over) return;
         for (int at = 0; at < bytes.length(); at++) {
             if (bytes.at(at) != '\n') {
+                if (line.size() == FRAME_BYTES_MAX) sendFrame(false);
                 line.write(bytes.at(at));
             } else if (line.size() > 0) {
-                outer.write(WebSocketFrames.text(Bytes.of(line.toByteArray())));
-                line.reset();
+                sendFrame(true);
             }
         }
+    }
+
+    private void sendFrame(boolean last) {
+        Bytes frame = WebSocketFrames.text(Bytes.of(line.toByteArray()), !lineBegun, last);
+        line.reset();
+        lineBegun = !last;
+        outer.write(frame);
     }
 
     @Override
@@ -263,6 +274,7 @@ final class WebSocketExchange implements HttpExchange {
     public void end() {
         if (over) return;
         over = true;
+        frames.close();
         outer.end();
     }
 
@@ -279,6 +291,7 @@ final class WebSocketExchange implements HttpExchange {
     @Override
     public void abort() {
         over = true;
+        frames.close();
         outer.abort();
     }
 

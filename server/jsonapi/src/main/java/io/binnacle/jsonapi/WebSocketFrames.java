@@ -5,6 +5,7 @@ import io.binnacle.rpc.HttpBody;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 
 /**
  * WebSocket framing (RFC 6455 §5): parses client frames, reassembles messages and builds server frames. Confined to one
@@ -40,8 +41,9 @@ final class WebSocketFrames implements HttpBody {
     private final int messageBytesMax;
     private final Consumer<Bytes> messages;
     private final Consumer<Control> controls;
+    private final IntPredicate holds;
     private final ByteBuffer head = ByteBuffer.allocate(HEAD_BYTES_MAX);
-    private final ByteArrayOutputStream message = new ByteArrayOutputStream();
+    private ByteArrayOutputStream message = new ByteArrayOutputStream();
     private final ByteArrayOutputStream control = new ByteArrayOutputStream();
     private boolean inPayload;
     private boolean inMessage; // inside a fragmented message
@@ -52,8 +54,12 @@ final class WebSocketFrames implements HttpBody {
     private final byte[] mask = new byte[4];
     private boolean over;
 
-    /** Takes the maximum message size. Data messages go to {@code messages} and everything else to {@code controls}. */
-    WebSocketFrames(int messageBytesMax, Consumer<Bytes> messages, Consumer<Control> controls) {
+    /**
+     * Takes the maximum message size. Data messages go to {@code messages} and everything else to {@code controls}.
+     * {@code holds} accounts for an unfinished message, like {@link io.binnacle.rpc.HttpExchange#holds}.
+     */
+    WebSocketFrames(int messageBytesMax, Consumer<Bytes> messages, Consumer<Control> controls, IntPredicate holds) {
+        this.holds = holds;
         this.messageBytesMax = messageBytesMax;
         this.messages = messages;
         this.controls = controls;
@@ -71,7 +77,7 @@ final class WebSocketFrames implements HttpBody {
                 head.put(bytes.at(at++));
                 head();
             }
-            if (inPayload && payloadLeft == 0) frame();
+            if (inPayload && payloadLeft == 0 && !over) frame();
         }
     }
 
@@ -114,7 +120,7 @@ final class WebSocketFrames implements HttpBody {
         };
         if (!known || reserved || length < 0) {
             breakOff(PROTOCOL_ERROR);
-        } else if (kind <= BINARY && message.size() + length > messageBytesMax) {
+        } else if (kind <= BINARY && length > messageBytesMax - message.size()) {
             breakOff(TOO_BIG);
         }
     }
@@ -123,6 +129,7 @@ final class WebSocketFrames implements HttpBody {
         ByteArrayOutputStream target = kind <= BINARY ? message : control;
         for (int at = 0; at < bytes.length(); at++) target.write(bytes.at(at) ^ mask[(int) (payloadAt++ & 3)]);
         payloadLeft -= bytes.length();
+        if (kind <= BINARY && !holds.test(bytes.length())) end();
     }
 
     private void frame() {
@@ -134,37 +141,49 @@ final class WebSocketFrames implements HttpBody {
             case CLOSE -> {
                 over = true;
                 // Echo the status code, if any, without the reason text.
-                controls.accept(new Close(frame(CLOSE, payload.length() < 2 ? Bytes.EMPTY : payload.slice(0, 2))));
+                controls.accept(
+                        new Close(frame(LAST | CLOSE, payload.length() < 2 ? Bytes.EMPTY : payload.slice(0, 2))));
             }
             case PONG -> {}
             default -> {
                 inMessage = !last;
                 if (!last) return;
                 Bytes whole = Bytes.of(message.toByteArray());
-                message.reset();
+                dropMessage();
                 messages.accept(whole);
             }
         }
     }
 
-    private void breakOff(int status) {
+    /** Stops reading and frees an unfinished message. */
+    void close() {
         over = true;
-        controls.accept(new Close(frame(CLOSE, Bytes.of(new byte[] {(byte) (status >>> 8), (byte) status}))));
+        dropMessage();
     }
 
-    /** Builds a text frame for the client. */
-    static Bytes text(Bytes payload) {
-        return frame(TEXT, payload);
+    private void dropMessage() {
+        var _ = holds.test(-message.size());
+        message = new ByteArrayOutputStream();
+    }
+
+    private void breakOff(int status) {
+        over = true;
+        controls.accept(new Close(frame(LAST | CLOSE, Bytes.of(new byte[] {(byte) (status >>> 8), (byte) status}))));
+    }
+
+    /** Builds one frame of a text message for the client. */
+    static Bytes text(Bytes payload, boolean first, boolean last) {
+        return frame((last ? LAST : 0) | (first ? TEXT : CONTINUATION), payload);
     }
 
     /** Builds the response to a ping. */
     static Bytes pong(Bytes payload) {
-        return frame(PONG, payload);
+        return frame(LAST | PONG, payload);
     }
 
-    private static Bytes frame(int kind, Bytes payload) {
+    private static Bytes frame(int firstByte, Bytes payload) {
         int length = payload.length();
-        ByteBuffer frame = ByteBuffer.allocate(HEAD_BYTES_MAX + length).put((byte) (LAST | kind));
+        ByteBuffer frame = ByteBuffer.allocate(HEAD_BYTES_MAX + length).put((byte) firstByte);
         if (length <= CONTROL_BYTES_MAX) {
             frame.put((byte) length);
         } else if (length <= 0xffff) {

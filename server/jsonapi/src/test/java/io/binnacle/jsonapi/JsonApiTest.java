@@ -14,10 +14,12 @@ import io.binnacle.rpc.CallReceiver;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.FakeExchange;
 import io.binnacle.rpc.HttpBody;
+import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.MessageBody;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.RpcObserver;
 import io.binnacle.rpc.Status;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -227,20 +229,7 @@ class JsonApiTest {
 
     @Test
     void aWebSocketCarriesAValueAMessageBothWays() {
-        FakeExchange exchange = new FakeExchange(
-                "GET",
-                "/v3/watch",
-                Metadata.of(
-                        "Connection",
-                        "keep-alive, Upgrade",
-                        "Upgrade",
-                        "websocket",
-                        "Sec-WebSocket-Version",
-                        "13",
-                        "Sec-WebSocket-Key",
-                        "dGhlIHNhbXBsZSBub25jZQ==",
-                        "Sec-WebSocket-Protocol",
-                        "Bearer, tok"));
+        FakeExchange exchange = upgradeRequest();
         gateway(0).handle(exchange, "/v3/watch");
         HttpBody socket = Check.present(exchange.upgraded);
         assertThat(exchange.answered.get("Sec-WebSocket-Accept")).isEqualTo("s3pPLMBiTxaQ9kYGzzhZRbK+xOo=");
@@ -263,6 +252,70 @@ class JsonApiTest {
         assertThat(exchange.ended()).isTrue();
         assertThat(exchange.body.slice(exchange.body.length() - 4, exchange.body.length()))
                 .isEqualTo(Bytes.of(new byte[] {(byte) 0x88, 2, 3, (byte) 0xe8}));
+    }
+
+    @Test
+    void unfinishedWebSocketInputCountsAgainstTheConnectionUntilItCloses() {
+        FakeExchange exchange = upgradeRequest();
+        gateway(0).handle(exchange, "/v3/watch");
+        HttpBody socket = Check.present(exchange.upgraded);
+
+        socket.chunk(frame(0x01, "{\"progress_"));
+        assertThat(exchange.heldBytes).isEqualTo(11);
+        socket.chunk(frame(0x80, "requ"));
+        assertThat(exchange.heldBytes).as("an unfinished JSON value").isGreaterThanOrEqualTo(15);
+        socket.chunk(frame(0x01, "est"));
+        exchange.leave();
+
+        assertThat(exchange.heldBytes).isZero();
+    }
+
+    @Test
+    void aFragmentOfTheLargestPossibleLengthClosesTheWebSocket() {
+        FakeExchange exchange = upgradeRequest();
+        gateway(0).handle(exchange, "/v3/watch");
+        HttpBody socket = Check.present(exchange.upgraded);
+
+        socket.chunk(frame(0x01, "{"));
+        socket.chunk(Bytes.of(ByteBuffer.allocate(14)
+                .putShort((short) 0x00ff)
+                .putLong(Long.MAX_VALUE)
+                .array()));
+
+        assertThat(exchange.body).as("status 1009").isEqualTo(Bytes.of(new byte[] {(byte) 0x88, 2, 3, (byte) 0xf1}));
+    }
+
+    @Test
+    void aLongLineLeavesInFragmentsBeforeItEnds() {
+        FakeExchange exchange = upgradeRequest();
+        List<HttpExchange> accepted = new ArrayList<>();
+        WebSocketExchange.accept(exchange, 1024, accepted::add);
+        int frameBytes = 10 + 65_536;
+
+        accepted.getFirst().write(Bytes.utf8("a".repeat(65_537)));
+        assertThat(exchange.body.length()).isEqualTo(frameBytes);
+        assertThat(exchange.body.at(0)).as("text, not final").isEqualTo((byte) 0x01);
+        accepted.getFirst().write(Bytes.utf8("\nb\n"));
+
+        assertThat(exchange.body.slice(frameBytes, exchange.body.length()))
+                .isEqualTo(Bytes.of(new byte[] {(byte) 0x80, 1, 'a', (byte) 0x81, 1, 'b'}));
+    }
+
+    private static FakeExchange upgradeRequest() {
+        return new FakeExchange(
+                "GET",
+                "/v3/watch",
+                Metadata.of(
+                        "Connection",
+                        "keep-alive, Upgrade",
+                        "Upgrade",
+                        "websocket",
+                        "Sec-WebSocket-Version",
+                        "13",
+                        "Sec-WebSocket-Key",
+                        "dGhlIHNhbXBsZSBub25jZQ==",
+                        "Sec-WebSocket-Protocol",
+                        "Bearer, tok"));
     }
 
     /** Builds a masked client frame. */

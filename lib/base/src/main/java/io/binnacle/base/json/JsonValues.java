@@ -106,6 +106,20 @@ public final class JsonValues {
         end += piece.length();
     }
 
+    /** The size of the input buffer. */
+    public int heldBytes() {
+        return buffer.length;
+    }
+
+    /** Frees the input buffer. No further values follow. */
+    public void discard() {
+        buffer = new byte[0];
+        start = 0;
+        at = 0;
+        end = 0;
+        last = END;
+    }
+
     /** Signals the end of input. */
     public void ended() {
         ended = true;

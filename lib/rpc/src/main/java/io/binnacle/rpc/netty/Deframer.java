@@ -20,6 +20,8 @@ final class Deframer {
 
     private static final int PREFIX_BYTES = 5;
     private static final int FIRST_ARRAY_BYTES = 64 * 1024; // the most allocated on a declared length alone
+    /** An array just over a power of two would occupy twice its size in the collector's regions. */
+    private static final int ARRAY_HEADER_BYTES = 32;
 
     /** Receives the messages. */
     interface Target {
@@ -192,7 +194,8 @@ final class Deframer {
         if (array == null) return;
         int take = Math.min(messageLength - messageFilled, in.readableBytes());
         if (messageFilled + take > array.length) {
-            int room = (int) Math.min(messageLength, Math.max(2L * array.length, messageFilled + take));
+            int room = (int)
+                    Math.min(messageLength, Math.max(2L * array.length - ARRAY_HEADER_BYTES, messageFilled + take));
             array = Arrays.copyOf(array, room);
             message = array;
         }

@@ -68,7 +68,7 @@ final class GrpcFrames extends Http2FrameAdapter {
         }
         Http2Stream stream = connection.connection().stream(streamId);
         ServedStream call = stream == null ? null : connection.call(stream);
-        return padding + (call == null ? length : call.data(data, end));
+        return padding + (call == null || connection.givenUp() ? length : call.data(data, end));
     }
 
     @Override

@@ -25,7 +25,8 @@ final class PeerInbox implements TransportInbox {
     private static final int MESSAGES_MAX = 4096;
     private static final int PROPOSALS_MAX = 4096;
     /** Maximum queued entry data. A single message is allowed regardless of size. */
-    private static final long BYTES_MAX = 64L << 20;
+    private static final long BYTES_MAX =
+            Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 16);
 
     private final long self;
     private final LongPredicate removed;

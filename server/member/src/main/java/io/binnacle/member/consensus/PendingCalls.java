@@ -17,8 +17,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class PendingCalls {
 
-    /** Maximum entry data in flight. A single entry is allowed regardless of size. */
-    private static final long BYTES_MAX = 256L << 20;
+    /**
+     * Maximum entry data in flight; the calls hold as much again in their requests. A single entry is allowed
+     * regardless of size.
+     */
+    private static final long BYTES_MAX =
+            Math.min(256L << 20, Runtime.getRuntime().maxMemory() / 16);
 
     /** Holds an id rather than the call, so that a stuck call does not keep later, completed calls in memory. */
     private record Due(long id, long deadlineNanos) {}
