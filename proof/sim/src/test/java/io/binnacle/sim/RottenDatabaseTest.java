@@ -7,6 +7,7 @@ import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.etcdserverpb.HashKVRequest;
 import io.binnacle.api.etcdserverpb.HashKVResponse;
 import io.binnacle.bolt.BoltException;
+import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.DiskOperation;
 import io.binnacle.member.consensus.StartError;
 import io.binnacle.sim.client.Rpc;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -80,6 +82,24 @@ class RottenDatabaseTest {
         System.out.println("rotten databases: " + ended + " ended by name, " + named + " named by the others");
         assertThat(ended).isPositive();
         assertThat(named).isPositive();
+    }
+
+    @Test
+    void aLeaderThatCannotReadTheDatabaseItSendsEndsByNameAndAnotherSendsIt() throws IOException {
+        Script script = new Script(1, 3, KEYS / 4);
+        Host behind = script.follower();
+        behind.kill(false);
+        fill(script);
+        Host leader = script.leader();
+        leader.disk()
+                .faults(operation ->
+                        operation.kind() == DiskOperation.Kind.PAGE_READ && operation.length() > 8 * PAGE_BYTES
+                                ? new DiskFault.IoError()
+                                : null);
+        script.start(behind);
+        script.until("the leader ends", () -> script.deaths.containsKey(leader));
+        assertThat(script.deaths.get(leader)).hasMessageContaining("Input/output error");
+        assertThat(script.get(behind, "k0").getKvs(0).getValue().toStringUtf8()).isEqualTo(VALUE);
     }
 
     private static long rotOwn(Script script, Host victim) {

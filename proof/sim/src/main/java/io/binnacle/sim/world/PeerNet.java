@@ -1,6 +1,7 @@
 package io.binnacle.sim.world;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.bolt.BoltException;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.cluster.PeerCalls;
@@ -340,6 +341,9 @@ public final class PeerNet {
             } catch (IOException failed) {
                 database.close();
                 tell().snapshotSent(message.to(), false);
+                return;
+            } catch (BoltException unreadable) {
+                life.failed(unreadable); // a server reads in offloaded work, whose failure stops it
                 return;
             }
             int reached = piece.position();
