@@ -97,6 +97,8 @@ public final class Mutations {
         builder.environment().put("BINNACLE_JAVA_OPTS", agent + " -XX:TieredStopAtLevel=1");
         builder.environment().put("BINNACLE_AOT", "off");
         for (int run = 0; run < COMMAND_RUNS_MAX; run++) {
+            // bin/prove resumes a run with the same seed, and must not take this one for a run of the real code
+            builder.environment().put("FRESH_SEED", Long.toString(System.currentTimeMillis()));
             Process process = builder.start();
             if (!process.waitFor(COMMAND_MINUTES_MAX, TimeUnit.MINUTES)) {
                 process.descendants().forEach(ProcessHandle::destroyForcibly);
