@@ -14,25 +14,25 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "members lost: {{ $value }}; with one more, if not already, the cluster takes no writes"
+          summary: "members down: {{ $value }}; quorum is lost, or will be with one more failure"
       - alert: EtcdNoLeader
         expr: etcd_server_has_leader{job="etcd"} == 0
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} knows no leader"
+          summary: "{{ $labels.instance }} has no leader"
       - alert: EtcdLeaderChanges
         expr: increase(etcd_server_leader_changes_seen_total{job="etcd"}[15m]) >= 4
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $value }} changes of the leader in 15 minutes"
+          summary: "{{ $value }} leader changes in 15 minutes"
       - alert: EtcdProposalsFail
         expr: rate(etcd_server_proposals_failed_total{job="etcd"}[15m]) > 0.1
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} gives up proposals"
+          summary: "{{ $labels.instance }} has failing proposals"
       - alert: EtcdApplyLags
         expr: etcd_server_proposals_committed_total{job="etcd"} - etcd_server_proposals_applied_total{job="etcd"} > 1000
         for: 1m
@@ -44,25 +44,25 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} leads and is held up, by its disk or its processors"
+          summary: "{{ $labels.instance }} is sending heartbeats late; check its disk and CPU"
       - alert: EtcdLogSyncsSlow
         expr: histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd"}[5m])) > 0.5
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "99 % of the log's syncs on {{ $labels.instance }} take up to {{ $value }} s; every write waits for one"
+          summary: "99% of WAL syncs on {{ $labels.instance }} take up to {{ $value }} s; every write waits for one"
       - alert: EtcdDatabaseCommitsSlow
         expr: histogram_quantile(0.99, rate(etcd_disk_backend_commit_duration_seconds_bucket{job="etcd"}[5m])) > 0.25
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "commits of the database on {{ $labels.instance }} take up to {{ $value }} s"
+          summary: "database commits on {{ $labels.instance }} take up to {{ $value }} s"
       - alert: EtcdDiskDoesNotKeepUp
         expr: binnacle_backend_uncommitted_bytes{job="etcd"} > 48e6
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} waits for the database file; at 64 MiB writes pause"
+          summary: "{{ $labels.instance }} has a backlog of database writes; writes pause at 64 MiB"
       - alert: EtcdPeersSlow
         expr: histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket{job="etcd"}[5m])) > 0.15
         for: 10m
@@ -81,7 +81,7 @@ groups:
         for: 10m
         labels: {severity: critical}
         annotations:
-          summary: "the database of {{ $labels.instance }} fills its quota; compact and defragment, or no write is taken any more"
+          summary: "the database of {{ $labels.instance }} is near its quota; compact and defragment before writes are rejected"
       - alert: EtcdWorthDefragmenting
         expr: >-
           etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd"} / etcd_mvcc_db_total_size_in_bytes{job="etcd"} < 0.5

@@ -95,8 +95,7 @@ public final class Bench {
             chosen.add(all.stream()
                     .filter(each -> each.name().equals(name))
                     .findFirst()
-                    .orElseThrow(
-                            () -> new Options.UsageError("no scenario " + name + "; bin/bench --list names them")));
+                    .orElseThrow(() -> new Options.UsageError("unknown scenario " + name + "; see bin/bench --list")));
         }
         return chosen;
     }

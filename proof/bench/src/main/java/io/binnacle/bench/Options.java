@@ -48,10 +48,10 @@ record Options(
         bin/bench --list
         bin/bench micro [JMH ARGUMENTS]
 
-        Runs the named scenarios, or all, on server A and server B in turns and prints A / B.
+        Runs the named scenarios, or all, alternately on servers A and B and prints A / B.
           --runs N      runs of each server (5)
-          --part N      one Nth of the requests, keys and rests (1)
-          --quick       --part 100, one run, smaller rates: to see whether everything works
+          --part N      one Nth of the requests, keys and pauses (1)
+          --quick       --part 100, one run, lower rates: a smoke test
           --a COMMAND   server A (bin/etcd)
           --b COMMAND   server B ($BINNACLE_ETCD37/server, or what proof/interop/build made)
           --out FILE    results (proof/bench/RESULTS.md; with --quick proof/bench/target/RESULTS-quick.md)
@@ -115,7 +115,7 @@ record Options(
             int number = Integer.parseInt(text);
             if (number >= 1 && number <= NUMBER_MAX) return number;
         } catch (NumberFormatException e) {
-            throw new UsageError(option + " " + text + " is no number");
+            throw new UsageError(option + " " + text + " is not a number");
         }
         throw new UsageError(option + " takes 1 to " + NUMBER_MAX);
     }

@@ -186,7 +186,7 @@ enum Proof {
     private static Optional<String> partitions(RealEtcd newer, ServerCommand server, Path directory)
             throws StartFailure {
         try (Namespaces network = Namespaces.create(PARTITIONED)
-                .orElseThrow(() -> new IllegalStateException("no network namespaces here"))) {
+                .orElseThrow(() -> new IllegalStateException("network namespaces are not available"))) {
             PartitionProof proof = new PartitionProof(server, newer, network, directory);
             Optional<String> wrong = proof.run();
             System.out.println(proof.steps());

@@ -36,10 +36,10 @@ public final class Prove {
                 leader (100 dead leaders), mixed (300 migrations from real etcd), peers (8 clusters with real etcd),
                 rolling (4 swaps of all members), partition (10 rounds of cut networks),
                 rotation (100 new certificates), extremes (1000000 requests); without it, all
-          --ordinary-network runs all in a network of its own, with packets of 1,500 bytes and small buffers
-          --server etcd runs the proof on real etcd 3.7, which proves the proof
-          --part N does about N of the count and ends; the next run of the same commit goes on from there
-          --parallel N does that many parts at a time; most of a swap is waiting
+          --ordinary-network runs in a separate network namespace, with 1,500-byte packets and small buffers
+          --server etcd runs the proof on real etcd 3.7, to validate the proof itself
+          --part N runs about N of the count and exits; the next run on the same commit continues from there
+          --parallel N runs N parts at a time; most of a swap is waiting
           --keep-going runs the remaining parts after a failure
           --resume COMMIT skips the parts that held in the run begun on that commit; the record names all commits
         """;
@@ -97,7 +97,7 @@ public final class Prove {
         Options options = Options.parse(new ArrayDeque<>(Arrays.asList(args)));
         Optional<ServerCommand> server = options.real ? RealEtcd.v37().map(RealEtcd::server) : OurServer.find();
         if (server.isEmpty() || RealEtcd.v37().isEmpty() || RealEtcd.v36().isEmpty()) {
-            System.err.println("prove: the server is not there, or real etcd is not (run proof/interop/build)");
+            System.err.println("prove: cannot find the server or real etcd (run proof/interop/build)");
             System.exit(2);
         }
         boolean proved = true;

@@ -160,7 +160,7 @@ final class LauncherIT {
         Said said = tool(Repository.root().resolve("bin/cluster"), List.of("--no-such-flag"), variables);
         assertThat(said.exit).isEqualTo(1);
         String named = said.stderr.lines().findFirst().orElseThrow();
-        assertThat(named).matches("member m[123] has ended; see .*\\.log");
+        assertThat(named).matches("member m[123] has exited; see .*\\.log");
         assertThat(Path.of(named.substring(named.indexOf('/'))))
                 .content()
                 .startsWith("flag provided but not defined: -no-such-flag\n");

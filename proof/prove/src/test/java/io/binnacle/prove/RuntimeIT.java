@@ -102,7 +102,7 @@ final class RuntimeIT {
         assertThat(run.exit()).isEqualTo(1);
         assertThat(run.stderr())
                 .isEqualTo("packages/runtime/build: " + directory + " holds " + file
-                        + ", which this script has not made: move it away, or name another directory\n");
+                        + ", which this script did not create: move it, or choose another directory\n");
     }
 
     /** Netty's platform-specific libraries. */

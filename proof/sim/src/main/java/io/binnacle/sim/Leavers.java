@@ -85,7 +85,7 @@ final class Leavers implements Addresses {
         if (!leaving.contains(leader.host())) return;
         throw new Violation(
                 "membership",
-                "host " + leader.host().number() + " leads in term "
-                        + leader.member().consensus().leadership().term() + ", and its member was removed before");
+                "host " + leader.host().number() + " is the leader in term "
+                        + leader.member().consensus().leadership().term() + " after its member was removed");
     }
 }

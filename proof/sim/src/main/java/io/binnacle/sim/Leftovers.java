@@ -22,7 +22,8 @@ final class Leftovers {
         Life life = Check.present(host.life());
         while (!life.held().isEmpty()) {
             if (world.now() > deadline) {
-                throw new Violation("leftovers", "host " + host.number() + " has no clients and holds " + life.held());
+                throw new Violation(
+                        "leftovers", "host " + host.number() + " has no clients but still holds " + life.held());
             }
             world.runUntil(world.now() + STEP_NANOS);
         }

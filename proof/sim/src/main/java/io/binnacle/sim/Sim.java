@@ -25,13 +25,13 @@ public final class Sim {
     private static final String USAGE = """
         usage: bin/sim [SEED] [--count N] [--from SEED] [--soak MINUTES] [--seconds N] [--members N] [--threads N]
                        [--keep-going] [--stormy] [--quiet] [--trace] [--traces] [--logs] [--end-to-end]
-          SEED: one seed, with all that is worth a line; without one: --count seeds from --from on (default: 1 from 1)
-          --soak runs one seed after the other until a violation, for so many minutes at most
+          SEED: runs one seed verbosely; otherwise runs --count seeds starting at --from (both default to 1)
+          --soak runs consecutive seeds until a violation, for at most MINUTES
           --threads: how many seeds run at a time (default: 1); --keep-going: a violation does not end the run
           --stormy: only long seeds with frequent faults, which find the most in a given time
-          --end-to-end: only what answers, watchers, leases and hashes tell is judged, not what members do inside, nor whether they go on
-          --trace shows what happens, --traces only the hash over it, --logs what members log
-          --seconds: virtual seconds a seed (25 to 110, by the seed); --members: 1, 3 or 5 (by the seed)
+          --end-to-end: checks only responses, watches, leases and hashes, not internal state or liveness
+          --trace prints the events, --traces only their hash, --logs the members' logs
+          --seconds: virtual seconds per seed (25 to 110); --members: 1, 3 or 5; by default the seed picks both
         """;
 
     /** The run stops after this many stalled clusters, since their clients observe nothing. */
@@ -178,7 +178,7 @@ public final class Sim {
         System.out.println("faults: " + FaultKind.text(faults));
         if (!good) System.out.println("violations in seeds " + violated);
         boolean suffices = Report.suffices(longOnes, longOnesCounted);
-        if (!suffices) System.out.println("in too many seeds too little happened: the run proves nothing");
+        if (!suffices) System.out.println("too many seeds had too little activity: the run proves nothing");
         return good && suffices;
     }
 

@@ -104,7 +104,7 @@ final class Simulation implements Cluster, LifeWatcher {
         } catch (Violation found) {
             violation = found;
         } catch (RuntimeException failed) {
-            violation = new Violation("simulator", "it failed by itself: " + failed, failed);
+            violation = new Violation("simulator", "internal failure: " + failed, failed);
         }
         if (violation != null) world.note(String.valueOf(violation.getMessage()));
         return new Report(
@@ -169,7 +169,7 @@ final class Simulation implements Cluster, LifeWatcher {
         faults.end();
         long deadline = world.now() + SETTLE_NANOS_MAX;
         while (faults.operating()) {
-            if (world.now() > deadline) throw new Violation("liveness", "an operator does not get done");
+            if (world.now() > deadline) throw new Violation("liveness", "an operator action did not finish");
             world.runUntil(world.now() + STEP_NANOS);
         }
         List<Insistent> asking = new ArrayList<>();
@@ -202,8 +202,9 @@ final class Simulation implements Cluster, LifeWatcher {
                 if (world.now() > deadline) {
                     throw new Violation(
                             "liveness",
-                            "only " + (records.completedCount(kind) - count) + " answers for clients of kind " + kind
-                                    + " in the " + (world.now() - nanos + CALM_NANOS) / SECOND + " s after all faults");
+                            "only " + (records.completedCount(kind) - count) + " responses for clients of kind " + kind
+                                    + " in the " + (world.now() - nanos + CALM_NANOS) / SECOND
+                                    + " s after the faults ended");
                 }
                 world.runUntil(world.now() + STEP_NANOS);
             }
@@ -260,7 +261,7 @@ final class Simulation implements Cluster, LifeWatcher {
         }
         HashRound round = new HashRound(world, leavers, workload.hashes(), hosts);
         while (!round.done()) {
-            if (world.now() > deadline) throw new Violation("liveness", "hashes are not given");
+            if (world.now() > deadline) throw new Violation("liveness", "members did not return their hashes");
             world.runUntil(world.now() + STEP_NANOS);
         }
     }
@@ -322,7 +323,7 @@ final class Simulation implements Cluster, LifeWatcher {
             faults.know(host);
             return host;
         } catch (IOException failed) {
-            throw new IllegalStateException("an empty disk fails", failed);
+            throw new IllegalStateException("I/O failed on an empty disk", failed);
         }
     }
 
@@ -409,7 +410,8 @@ final class Simulation implements Cluster, LifeWatcher {
         world.note("host " + life.host().number() + " died: " + why);
         invariants.forget(life);
         if (!faults.died(life, why) && !endToEnd) {
-            throw new Violation("crash", "host " + life.host().number() + " died by itself: " + why, why);
+            throw new Violation(
+                    "crash", "host " + life.host().number() + " crashed without an injected fault: " + why, why);
         }
     }
 }

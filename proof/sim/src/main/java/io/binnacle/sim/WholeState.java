@@ -71,7 +71,7 @@ final class WholeState {
 
     private static LocalMember member(Host host) {
         Life life = host.life();
-        if (life == null) throw new Violation(NAME, "host " + host.number() + " is down in quiet times");
+        if (life == null) throw new Violation(NAME, "host " + host.number() + " is down although no fault is active");
         return life.member();
     }
 
@@ -101,10 +101,10 @@ final class WholeState {
             String here = one.get(key);
             String there = other.get(key);
             if (!Objects.equals(here, there)) {
-                return "different things for " + key + ": " + shown(here) + " and " + shown(there);
+                return "different values for " + key + ": " + shown(here) + " and " + shown(there);
             }
         }
-        throw new IllegalStateException("maps that differ nowhere");
+        throw new IllegalStateException("unequal maps have no differing key");
     }
 
     private static String shown(@Nullable String value) {
@@ -136,7 +136,7 @@ final class WholeState {
             fresh.close();
             if (difference != null) {
                 throw new Violation(
-                        NAME, "host " + host.number() + " and a new process on its disk know " + difference);
+                        NAME, "host " + host.number() + " and a new process on its disk have " + difference);
             }
         } catch (StartError | IOException | BoltException failed) {
             throw new Violation(

@@ -51,6 +51,6 @@ class InsistentTest {
 
         assertThatThrownBy(() -> client.end(SILENCE_NANOS_MAX))
                 .isInstanceOf(Violation.class)
-                .hasMessageContaining("gave no answer");
+                .hasMessageContaining("did not respond");
     }
 }

@@ -54,9 +54,7 @@ public final class EtcdBenchmark implements Load {
     static LoadResult result(String output, long requests) throws IOException {
         Matcher total = TOTAL.matcher(output);
         Matcher slowest = SLOWEST.matcher(output);
-        if (!total.find() || !slowest.find()) {
-            throw new IOException("benchmark said what is not understood:\n" + output);
-        }
+        if (!total.find() || !slowest.find()) throw new IOException("cannot parse the output of benchmark:\n" + output);
         TreeMap<Double, Double> millis = new TreeMap<>();
         millis.put(100.0, Double.parseDouble(slowest.group(1)) * 1e3);
         PERCENT.matcher(output)

@@ -92,7 +92,7 @@ public final class H2Load implements Load {
     static LoadResult result(String output, Histogram latencies, long requests) throws IOException {
         Matcher finished = FINISHED.matcher(output);
         Matcher counts = REQUESTS.matcher(output);
-        if (!finished.find() || !counts.find()) throw new IOException("h2load said what is not understood:\n" + output);
+        if (!finished.find() || !counts.find()) throw new IOException("cannot parse the output of h2load:\n" + output);
         double seconds = Double.parseDouble(finished.group(1))
                 * switch (finished.group(2)) {
                     case "us" -> 1e-6;

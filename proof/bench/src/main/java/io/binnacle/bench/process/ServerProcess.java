@@ -134,7 +134,7 @@ public final class ServerProcess implements AutoCloseable {
             }
             LockSupport.parkNanos(POLL_NANOS);
         }
-        throw new IOException("the server does not serve; the end of " + launch.log() + ":\n" + tail());
+        throw new IOException("the server is not serving; tail of " + launch.log() + ":\n" + tail());
     }
 
     private String tail() throws IOException {

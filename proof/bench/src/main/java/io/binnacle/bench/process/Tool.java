@@ -66,7 +66,7 @@ public final class Tool {
         if (!ended) process.destroyForcibly().waitFor();
         if (ended && process.exitValue() == 0) return;
         String text = Files.readString(output);
-        throw new IOException((ended ? "exit " + process.exitValue() : "no end after " + secondsMax + " s") + " of "
+        throw new IOException((ended ? "exit " + process.exitValue() : "timed out after " + secondsMax + " s") + " of "
                 + String.join(" ", command) + "\n" + text.substring(Math.max(0, text.length() - 2000)));
     }
 }

@@ -77,7 +77,8 @@ final class ManyWatchers implements Scenario {
             figures.check(result.failed() == 0, result.failed() + " watched puts failed, " + result.firstFailure());
         }
         long expected = written * size.watchers();
-        figures.check(crowd.awaitEvents(expected, SECONDS_MAX), "of " + expected + " events arrived " + crowd.events());
+        figures.check(
+                crowd.awaitEvents(expected, SECONDS_MAX), "expected " + expected + " events, got " + crowd.events());
         long cpuNanos = server.reading().cpuNanos() - before.cpuNanos() - size.quietCpuNanos();
         note(figures, "with watchers", puts.phase());
         figures.less("server CPU µs/event", cpuNanos / 1e3 / crowd.events());

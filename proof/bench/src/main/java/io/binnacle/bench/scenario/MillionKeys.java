@@ -49,7 +49,7 @@ final class MillionKeys implements Scenario {
             TimeUnit.MILLISECONDS.sleep(bed.scale().millis(SETTLE_MILLIS));
             figures.less("peak anonymous after start MB", memory.peakBytes() / 1e6);
             figures.less("settled anonymous after start MB", server.reading().anonymousBytes() / 1e6);
-            figures.check(ServerState.revision(server) == keys + 1, "the revision is another after the restart");
+            figures.check(ServerState.revision(server) == keys + 1, "the revision changed across the restart");
         }
         return figures;
     }

@@ -16,7 +16,7 @@ public record Scale(int part) {
 
     /** Checks the range: 1 to {@value #QUICK_PART}. */
     public Scale {
-        Check.that(part >= 1 && part <= QUICK_PART, "a part of 1 to %d, not %d", QUICK_PART, part);
+        Check.that(part >= 1 && part <= QUICK_PART, "part must be between 1 and %d, got %d", QUICK_PART, part);
     }
 
     /** Scales a request or key count. */

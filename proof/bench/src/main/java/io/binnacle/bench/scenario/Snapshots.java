@@ -66,7 +66,7 @@ final class Snapshots implements Scenario {
                                 bed.emptyData().toString()),
                         SECONDS_MAX));
         try (ServerProcess server = bed.again()) {
-            figures.check(ServerState.revision(server) == revision, "the revision is another after the restore");
+            figures.check(ServerState.revision(server) == revision, "the revision changed across the restore");
         }
         return figures;
     }

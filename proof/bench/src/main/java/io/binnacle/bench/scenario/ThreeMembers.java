@@ -33,7 +33,7 @@ record ThreeMembers(String name, String about, Request request, boolean writes, 
             load.run(asked, bed.scale().count(WARM_UP));
             Figures figures =
                     Throughput.measure(cluster, asked, load, bed.scale().count(REQUESTS), writes);
-            figures.check(ServerState.leads(asked) == toLeader, "another member leads now");
+            figures.check(ServerState.leads(asked) == toLeader, "the leader changed");
             return figures;
         } finally {
             cluster.forEach(ServerProcess::close);
@@ -45,6 +45,6 @@ record ThreeMembers(String name, String about, Request request, boolean writes, 
         for (ServerProcess member : cluster) {
             if (ServerState.leads(member) == leader) return member;
         }
-        throw new IOException("all members serve, and none of them says that it leads");
+        throw new IOException("all members are serving, but none reports being the leader");
     }
 }

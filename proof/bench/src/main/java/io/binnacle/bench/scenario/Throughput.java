@@ -84,12 +84,13 @@ record Throughput(String name, String about, long warmUp, long requests, boolean
                 (double) (after.voluntarySwitches() - before.voluntarySwitches()) / requests);
         figures.check(result.failed() == 0, result.failed() + " failed, " + result.firstFailure());
         long expected = writes ? result.answered() : 0;
-        figures.check(grown == expected, "revision grew by " + grown + ", acknowledged were " + expected);
+        figures.check(
+                grown == expected, "revision grew by " + grown + ", but " + expected + " writes were acknowledged");
         // If ranges are being counted, allow for one revision probe being counted between the two metrics readings.
         long ownProbes = load.method() == Method.RANGE ? 1 : 0;
         figures.check(
                 okCalls >= result.answered() && okCalls <= result.answered() + ownProbes,
-                "the server counts " + (long) okCalls + " good calls, the client " + result.answered());
+                "the server counted " + (long) okCalls + " successful calls, the client " + result.answered());
         return figures;
     }
 }

@@ -55,7 +55,7 @@ final class CaseBed implements AutoCloseable {
             case "tls" -> single(List.of("--auto-tls"), "https");
             case "learner" -> learner();
             case "cluster3" -> cluster();
-            default -> throw new IllegalArgumentException("what server is " + kind + "?");
+            default -> throw new IllegalArgumentException("unknown server kind " + kind);
         }
     }
 
@@ -154,7 +154,7 @@ final class CaseBed implements AutoCloseable {
         variables.put("peer2", second.substring("http://".length()));
         launch(setup("m2", second, secondPort, "m1=" + peer + ",m2=" + second, "existing"));
         Waiting.until(
-                "the learner is published and in step",
+                "the learner is published and caught up",
                 WAIT_MAX,
                 () -> members().stream().noneMatch(m -> m.getName().isEmpty()) && inStep());
     }
@@ -175,7 +175,7 @@ final class CaseBed implements AutoCloseable {
             long first = idOf(peer) >>> 60;
             if (first > 0 && first < 8 && clusterId(List.of(idOf(peer))) >>> 60 != 0) return peer;
         }
-        throw new IllegalStateException("no port whose ids have 16 digits and a small first one");
+        throw new IllegalStateException("found no port that yields 16-digit ids with a small first digit");
     }
 
     private long addLearner(String url, long above) {
@@ -326,7 +326,7 @@ final class CaseBed implements AutoCloseable {
             return java.nio.ByteBuffer.wrap(MessageDigest.getInstance("SHA-1").digest(bytes))
                     .getLong();
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-1", e);
+            throw new IllegalStateException("this JDK has no SHA-1", e);
         }
     }
 

@@ -70,10 +70,10 @@ public final class CommandRows {
         RunningTool run = tool.start(arguments, Map.of(), directory, new byte[0], false);
         Integer exit = run.await(RUN_MAX);
         String help = new String(run.stdout(), StandardCharsets.UTF_8);
-        if (exit == null) return row + ": the help text does not come";
+        if (exit == null) return row + ": no help text was printed";
         boolean known = row.flag().equals("-") ? exit == 0 && isAbout(row, help) : line(row, help) != null;
-        if (!row.present()) return known ? row + ": should not be there" : "";
-        if (!known) return row + ": is not there";
+        if (!row.present()) return known ? row + ": should not exist" : "";
+        if (!known) return row + ": is missing";
         return row.flag().equals("-") ? "" : flagDifference(row, String.valueOf(line(row, help)));
     }
 
@@ -83,7 +83,7 @@ public final class CommandRows {
         Integer exit = run.await(RUN_MAX);
         boolean answered =
                 exit != null && exit == 0 && new String(run.stdout(), StandardCharsets.UTF_8).startsWith("version");
-        return answered ? "" : row + ": is not there";
+        return answered ? "" : row + ": is missing";
     }
 
     private static boolean isAbout(Row row, String help) {
@@ -110,7 +110,7 @@ public final class CommandRows {
     private static String flagDifference(Row row, String line) {
         Matcher shown = Pattern.compile("^ +(?:(-[a-z]), )?--[a-z-]+(?: ([a-z]+))?(?:   |$)")
                 .matcher(line);
-        if (!shown.find()) return row + ": a line of another form: " + line;
+        if (!shown.find()) return row + ": unexpected line format: " + line;
         String letter =
                 row.names().stream().filter(n -> n.length() == 2).findFirst().orElse("");
         String type = shown.group(2) == null ? "bool" : shown.group(2);

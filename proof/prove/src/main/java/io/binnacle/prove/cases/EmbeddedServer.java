@@ -24,7 +24,7 @@ public record EmbeddedServer(EmbeddedMember member) implements CaseServer {
     }
 
     private static StartFailure failure(Exception e) {
-        return StartFailure.of("a member inside", String.valueOf(e.getMessage()));
+        return StartFailure.of("embedded member", String.valueOf(e.getMessage()));
     }
 
     @Override

@@ -65,17 +65,17 @@ public record InProcessTool(Entry entry) implements Tool {
 
         @Override
         public void write(String text) {
-            throw new IllegalStateException("a run in this JVM takes no conversation");
+            throw new IllegalStateException("an in-process run does not support interactive input");
         }
 
         @Override
         public void endInput() {
-            throw new IllegalStateException("a run in this JVM takes no conversation");
+            throw new IllegalStateException("an in-process run does not support interactive input");
         }
 
         @Override
         public void signal(String name) {
-            throw new IllegalStateException("a run in this JVM takes no signals");
+            throw new IllegalStateException("an in-process run does not support signals");
         }
 
         @Override

@@ -39,7 +39,9 @@ record LoadVerdict(Bytes stdout, @Nullable Integer exit) {
                 boolean beyond = line.startsWith(measure.beyond);
                 if (beyond || line.startsWith(measure.within)) {
                     String rest = line.substring((beyond ? measure.beyond : measure.within).length());
-                    line = (isTrue(measure, beyond, rest) ? "" : "not by its number: ") + measure.within + rest;
+                    line = (isTrue(measure, beyond, rest) ? "" : "verdict contradicts its figure: ")
+                            + measure.within
+                            + rest;
                     slow |= beyond;
                     break;
                 }

@@ -153,7 +153,7 @@ public record ToolCase(
         try {
             return JSON.readValue(json, new TypeReference<List<String>>() {});
         } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("no list of words: " + json, e);
+            throw new IllegalArgumentException("not a list of strings: " + json, e);
         }
     }
 }

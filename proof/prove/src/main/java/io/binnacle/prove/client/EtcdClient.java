@@ -107,7 +107,7 @@ public final class EtcdClient implements AutoCloseable {
         return switch (calls.unary(path, request.toByteArray(), metadata, callMax)) {
             case Outcome.Message(byte[] bytes) -> new Answer.Done<>(parsed(response, bytes));
             case Outcome.End(int code, String message) -> new Answer.Failed<>(code, message);
-            case Outcome.Silence _ -> new Answer.Failed<>(4, "no answer and no end");
+            case Outcome.Silence _ -> new Answer.Failed<>(4, "no response and no status");
         };
     }
 
@@ -115,7 +115,7 @@ public final class EtcdClient implements AutoCloseable {
         try {
             return parser.parseFrom(bytes);
         } catch (InvalidProtocolBufferException e) {
-            throw new IllegalStateException("a response that is no protobuf", e);
+            throw new IllegalStateException("response is not valid protobuf", e);
         }
     }
 

@@ -177,7 +177,7 @@ public final class Cluster implements AutoCloseable {
     /** The process of a running member. */
     public ServerProcess process(int member) {
         ServerProcess process = nodes.get(member).process;
-        if (process == null) throw new IllegalStateException("member " + member + " does not run");
+        if (process == null) throw new IllegalStateException("member " + member + " is not running");
         return process;
     }
 
@@ -299,7 +299,7 @@ public final class Cluster implements AutoCloseable {
     /** Waits until all running members report the same leader, and returns it. */
     public int awaitLeader() {
         int[] leader = {-1};
-        Waiting.until("one leader that all members know", SETTLE_MAX, Duration.ofMillis(150), () -> {
+        Waiting.until("all members agree on a leader", SETTLE_MAX, Duration.ofMillis(150), () -> {
             Optional<Integer> agreed = leader();
             agreed.ifPresent(number -> leader[0] = number);
             return agreed.isPresent();

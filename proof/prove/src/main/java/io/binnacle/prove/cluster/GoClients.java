@@ -41,7 +41,7 @@ final class GoClients implements AutoCloseable {
         this.prefix = prefix;
         this.heard = directory.resolve("watch.out");
         this.lease = first(LEASE, tool("lease", "grant", Integer.toString(LEASE_SECONDS)))
-                .orElseThrow(() -> new IllegalStateException("etcdctl names no lease"));
+                .orElseThrow(() -> new IllegalStateException("etcdctl printed no lease id"));
         this.watch = watchFrom(1);
         this.keepAlive = start(directory.resolve("keep-alive.out"), "lease", "keep-alive", lease);
     }
@@ -83,12 +83,12 @@ final class GoClients implements AutoCloseable {
         if (!tool("lease", "timetolive", lease).contains("remaining")) {
             return Optional.of("etcdctl could not keep its lease alive");
         }
-        Waiting.until("all writes heard of by etcdctl watch", HEARD_MAX, () -> heardOf(written));
+        Waiting.until("etcdctl watch has seen all writes", HEARD_MAX, () -> heardOf(written));
         List<Long> revisions = revisions();
         for (int at = 1; at < revisions.size(); at++) {
             if (revisions.get(at) <= revisions.get(at - 1)) {
                 return Optional.of(
-                        "etcdctl watch heard of revision " + revisions.get(at) + " after " + revisions.get(at - 1));
+                        "etcdctl watch saw revision " + revisions.get(at) + " after " + revisions.get(at - 1));
             }
         }
         return Optional.empty();

@@ -89,12 +89,12 @@ public final class MembershipProof {
         progress(writers, "learner m3 joined and was promoted through follower m" + follower);
         cluster.join(4, server, members.add(3, 4, false));
         progress(writers, "m4 joined through m3");
-        if (members.list(4).size() != PLACES) wrong.add("members of five: " + members.list(4));
+        if (members.list(4).size() != PLACES) wrong.add("expected five members: " + members.list(4));
     }
 
     private void expectRefusedByLearner(Membership members) {
         ToolRun put = members.ctl(3, "put", "x", "y");
-        if (put.exit() == 0 || !put.stderr().contains(LEARNER)) wrong.add("a learner took a put: " + put);
+        if (put.exit() == 0 || !put.stderr().contains(LEARNER)) wrong.add("a learner accepted a put: " + put);
     }
 
     private void move(Cluster cluster, Membership members, SteadyWriters writers) throws StartFailure {
@@ -141,13 +141,13 @@ public final class MembershipProof {
             progress(writers, "m" + leaving + " removed");
         }
         if (members.list(cluster.awaitLeader()).size() != 1) {
-            wrong.add("members of one: " + members.list(cluster.awaitLeader()));
+            wrong.add("expected one member: " + members.list(cluster.awaitLeader()));
         }
     }
 
     private void ended(Cluster cluster, int member) throws IOException {
         int exit = cluster.awaitEnd(member);
-        if (exit != 0) wrong.add("m" + member + " was removed and ended with " + exit);
+        if (exit != 0) wrong.add("m" + member + " was removed and exited with " + exit);
         cluster.wipe(member);
     }
 

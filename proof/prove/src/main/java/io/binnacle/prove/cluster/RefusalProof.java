@@ -257,7 +257,7 @@ public final class RefusalProof {
             }
             return MemberAddResponse.parseFrom(bytes).getMember().getID();
         } catch (InvalidProtocolBufferException e) {
-            throw new IllegalStateException("a response that is no protobuf", e);
+            throw new IllegalStateException("response is not valid protobuf", e);
         }
     }
 
@@ -308,12 +308,13 @@ public final class RefusalProof {
         long away = id(cluster, leader, missing);
         long self = id(cluster, leader, leader);
         cluster.kill(missing);
-        Waiting.until("m" + missing + " is missed", Duration.ofSeconds(20), () -> cluster.awaitLeader() == leader);
+        Waiting.until(
+                "m" + missing + " is detected as down", Duration.ofSeconds(20), () -> cluster.awaitLeader() == leader);
         Waiting.pause(HEALTHY_AFTER);
         ask(cluster, "leader of two of three", leader, CLUSTER + "MemberAdd", add(false, "http://127.0.0.1:1"));
         ask(cluster, "leader of two of three", leader, CLUSTER + "MemberAdd", add(true, "http://127.0.0.1:1"));
         ask(cluster, "leader of two of three", leader, CLUSTER + "MemberRemove", remove(self));
-        if (away == self) throw new IllegalStateException("the leader was to stay");
+        if (away == self) throw new IllegalStateException("the leader changed unexpectedly");
     }
 
     private void noQuorum(Cluster cluster, int leader, int follower) {

@@ -82,7 +82,7 @@ public final class CtlScenario {
     /** Loads a bundled script by name. */
     public static List<String> script(String name) throws IOException {
         try (InputStream in = CtlScenario.class.getResourceAsStream(name)) {
-            if (in == null) throw new IOException(name + " is not beside its class");
+            if (in == null) throw new IOException("resource " + name + " not found");
             return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
         }
     }

@@ -120,7 +120,7 @@ public final class ExtremesProof {
         if (targets.size() > 1) {
             List<String> differences = targets.get(1).facts().differences(before);
             if (!differences.isEmpty()) {
-                return Optional.of("etcd's data became another here: " + brief(differences.toString()));
+                return Optional.of("our data diverged from etcd's: " + brief(differences.toString()));
             }
         }
         ours.awaitDescriptorsClosed();

@@ -119,7 +119,7 @@ public final class FramesProof {
 
     /** Waits for near-zero CPU use, which an idle server reaches and one in an infinite loop never does. */
     private static void atRest(ServerProcess server) {
-        Waiting.until("rest after the last frame", REST_MAX, () -> {
+        Waiting.until("the server is idle after the last frame", REST_MAX, () -> {
             Duration before = cpu(server);
             Waiting.pause(REST_WINDOW);
             return cpu(server).minus(before).compareTo(REST_CPU_MAX) < 0;

@@ -63,14 +63,13 @@ public final class WatchFollower {
             for (Event event : WatchResponse.parseFrom(bytes).getEventsList()) {
                 long revision = event.getKv().getModRevision();
                 if (revision != next) {
-                    throw new IllegalStateException(
-                            "the watcher got revision " + revision + " where " + next + " was due");
+                    throw new IllegalStateException("the watcher got revision " + revision + ", expected " + next);
                 }
                 next++;
                 events.put(revision, text(event));
             }
         } catch (InvalidProtocolBufferException e) {
-            throw new IllegalStateException("a watch response that is no protobuf", e);
+            throw new IllegalStateException("watch response is not valid protobuf", e);
         }
     }
 

@@ -61,7 +61,7 @@ public final class WatchedHistory {
                         unanswered.getOrDefault(event, new ArrayDeque<>()).poll();
                 if (late == null) {
                     return Optional.of(
-                            "nobody asked for " + event + " at revision " + revision + ", or it took effect before");
+                            "no client requested " + event + " at revision " + revision + ", or it was applied twice");
                 }
                 settled.add(new Operation(
                         late.client(),

@@ -234,7 +234,7 @@ public final class PermissionMatrix {
                 try {
                     yield "ok" + detail(request.response().parseFrom(bytes));
                 } catch (InvalidProtocolBufferException e) {
-                    throw new IllegalStateException("a response that is no protobuf", e);
+                    throw new IllegalStateException("response is not valid protobuf", e);
                 }
             }
         };

@@ -12,7 +12,7 @@ public final class StartFailure extends Exception {
     private final transient List<String> lines;
 
     StartFailure(String name, @Nullable Integer exit, List<String> lines) {
-        super(name + (exit == null ? " is not ready in time" : " ended with " + exit) + "; its log ends:\n"
+        super(name + (exit == null ? " did not become ready in time" : " ended with " + exit) + "; its log ends:\n"
                 + String.join("\n", lines.subList(Math.max(0, lines.size() - LINES_SHOWN_MAX), lines.size())));
         this.exit = exit;
         this.lines = List.copyOf(lines);

@@ -50,7 +50,7 @@ public record ToolRun(List<String> command, int exit, String stdout, String stde
                 Process process = builder.start();
                 if (!process.waitFor(RUN_SECONDS_MAX, TimeUnit.SECONDS)) {
                     process.destroyForcibly();
-                    throw new IllegalStateException("did not end within " + RUN_SECONDS_MAX + " s: " + command);
+                    throw new IllegalStateException("timed out after " + RUN_SECONDS_MAX + " s: " + command);
                 }
                 return new ToolRun(command, process.exitValue(), text(out.toFile()), text(err.toFile()));
             } finally {

@@ -23,7 +23,9 @@ public final class Waiting {
     public static void until(String what, Duration most, Duration between, BooleanSupplier condition) {
         long end = System.nanoTime() + most.toNanos();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > end) throw new IllegalStateException("not within " + most + ": " + what);
+            if (System.nanoTime() > end) {
+                throw new IllegalStateException("timed out after " + most + " waiting for: " + what);
+            }
             pause(between);
         }
     }

@@ -127,11 +127,11 @@ public final class RotationProof {
                 long before = connections.get();
                 replace(next);
                 Waiting.until(
-                        "the new certificate is shown",
+                        "the new certificate is served",
                         SOON,
                         () -> shown(port, context).equals(next));
                 Waiting.until(
-                        "clients have come back",
+                        "clients have reconnected",
                         SOON,
                         () -> connections.get() >= before + WRITERS || !failures.isEmpty());
             }

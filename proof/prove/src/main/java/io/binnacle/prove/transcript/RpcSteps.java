@@ -95,7 +95,7 @@ final class RpcSteps implements AutoCloseable {
         } else if (step.has("collect")) {
             return collect(step);
         }
-        throw new IllegalArgumentException("a step of no known kind: " + Comparison.shown(step.toString()));
+        throw new IllegalArgumentException("unknown kind of step: " + Comparison.shown(step.toString()));
     }
 
     private Opened named(JsonNode step, String kind) {

@@ -42,7 +42,7 @@ final class SnapshotCheck {
                         + remaining);
             }
             if (!message.getVersion().equals("3.7.0") || message.hasHeader()) {
-                differences.add("version or header of message " + i);
+                differences.add("wrong version or header in message " + i);
             }
         }
         byte[] sum = messages.getLast().getBlob().toByteArray();

@@ -32,9 +32,10 @@ final class LoadVerdictTest {
 
     @Test
     void verdictThatItsNumberDeniesIsNoVerdict() {
-        assertThat(read(SLOW.replace("0.7", "0.4"), 1)).contains("not by its number: PASS: Slowest request took 0.4s");
-        assertThat(read(FAST, 0)).contains("not by its number: PASS: Slowest request took 0.7s");
-        assertThat(read("PASS: Throughput is 120 writes/s\nPASS\n", 0)).startsWith("0 not by its number");
+        assertThat(read(SLOW.replace("0.7", "0.4"), 1))
+                .contains("verdict contradicts its figure: PASS: Slowest request took 0.4s");
+        assertThat(read(FAST, 0)).contains("verdict contradicts its figure: PASS: Slowest request took 0.7s");
+        assertThat(read("PASS: Throughput is 120 writes/s\nPASS\n", 0)).startsWith("0 verdict contradicts its figure");
     }
 
     @Test

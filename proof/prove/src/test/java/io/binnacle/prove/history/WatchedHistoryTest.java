@@ -60,7 +60,7 @@ final class WatchedHistoryTest {
         events.putAll(Map.of(2L, "k0=a", 3L, "k0=a"));
         add(new Put("k0", "a"), null, 0, 0);
 
-        assertThat(wrong(3)).startsWith("nobody asked for k0=a at revision 3");
+        assertThat(wrong(3)).startsWith("no client requested k0=a at revision 3");
     }
 
     @Test
@@ -71,7 +71,7 @@ final class WatchedHistoryTest {
 
         history.clear();
         add(new Put("k0", "a"), changed(3), 0, 10);
-        assertThat(wrong(2)).startsWith("nobody asked for k0=a at revision 2");
+        assertThat(wrong(2)).startsWith("no client requested k0=a at revision 2");
     }
 
     /**

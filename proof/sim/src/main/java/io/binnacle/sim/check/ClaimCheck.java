@@ -51,7 +51,7 @@ public final class ClaimCheck {
             if (end <= claim.fromNanos()) continue; // the lease may have expired before the response arrived
             if (claim.fromNanos() < untilNanos) {
                 long millis = (untilNanos - claim.fromNanos()) / 1_000_000;
-                throw new Violation(NAME, "two at once for " + millis + " ms: " + before + " and " + claim);
+                throw new Violation(NAME, "two holders overlap for " + millis + " ms: " + before + " and " + claim);
             }
             before = claim;
             untilNanos = end;

@@ -24,7 +24,7 @@ final class Compactions {
         for (Operation operation : operations) {
             if (isCompacted(operation.status())) {
                 if (!askedFor(compactions, operation)) {
-                    throw new Violation(NAME, "nobody has compacted so far: " + operation);
+                    throw new Violation(NAME, "no client requested a compaction up to that revision: " + operation);
                 }
             } else if (operation.outcome() == Operation.Outcome.DONE
                     && operation.request() instanceof RangeRequest range) {

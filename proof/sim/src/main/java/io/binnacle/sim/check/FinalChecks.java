@@ -47,7 +47,7 @@ public final class FinalChecks {
         long at = 0;
         for (WatchLog.Heard heard : auditor.heard()) {
             if (heard instanceof WatchLog.Compacted compacted) {
-                throw new Violation("history", "what the auditor had not heard of yet was compacted: " + compacted);
+                throw new Violation("history", "revisions were compacted before the auditor saw them: " + compacted);
             }
             if (!(heard instanceof WatchLog.Events events)) continue;
             for (Event event : events.events()) {

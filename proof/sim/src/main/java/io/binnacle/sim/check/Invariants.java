@@ -96,7 +96,7 @@ public final class Invariants {
             if (other != null && !other.equals(change)) {
                 throw new Violation(
                         NAME,
-                        "revision " + batch.revision() + " is something else on host "
+                        "revision " + batch.revision() + " differs on host "
                                 + life.host().number());
             }
         }

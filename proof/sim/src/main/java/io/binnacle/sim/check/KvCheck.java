@@ -141,7 +141,7 @@ public final class KvCheck {
                 Operation other = authors[(int) revision];
                 if (other != null) {
                     throw new Violation(
-                            NAME, "revision " + revision + " was given twice: " + other + " and " + operation);
+                            NAME, "revision " + revision + " was assigned twice: " + other + " and " + operation);
                 }
                 authors[(int) revision] = operation;
                 return;
@@ -151,8 +151,8 @@ public final class KvCheck {
         if (effect.events().isEmpty() && answer.equals(effect.response())) return;
         throw new Violation(
                 NAME,
-                "no place in the history explains " + operation + "; the changes at revision " + revision + " were "
-                        + text(history.changes(revision)) + ", the model answers "
+                "no point in the history explains " + operation + "; the changes at revision " + revision + " were "
+                        + text(history.changes(revision)) + ", the model returns "
                         + text(String.valueOf(effect.response())));
     }
 
@@ -177,7 +177,7 @@ public final class KvCheck {
             case RangeResponse range -> range.toBuilder().clearHeader().build();
             case DeleteRangeResponse delete -> delete.toBuilder().clearHeader().build();
             case TxnResponse txn -> bare(txn);
-            case null, default -> throw new IllegalStateException("no answer of an operation on keys: " + operation);
+            case null, default -> throw new IllegalStateException("not a KV response: " + operation);
         };
     }
 
@@ -278,7 +278,7 @@ public final class KvCheck {
             if (!assign(revision, candidates, takenBy, new ArrayList<>())) {
                 throw new Violation(
                         NAME,
-                        "nobody asked for revision " + revision + ": " + text(history.changes(revision))
+                        "no request accounts for revision " + revision + ": " + text(history.changes(revision))
                                 + refused(revision));
             }
         }

@@ -52,7 +52,7 @@ public final class KvHistory {
     public void append(long revision, List<Event> events) {
         if (revision != revision() + 1) {
             throw new Violation(
-                    "history", "after revision " + revision() + " a watcher of all keys was told of " + revision);
+                    "history", "after revision " + revision() + " a watcher of all keys received " + revision);
         }
         if (events.isEmpty()) throw new Violation("history", "revision " + revision + " changed nothing");
         for (Event event : events) add(revision, event);
@@ -79,7 +79,9 @@ public final class KvHistory {
     }
 
     private static void wrong(long revision, Event event, @Nullable KeyValue before) {
-        throw new Violation("history", "at revision " + revision + " came " + event + " where there was " + before);
+        throw new Violation(
+                "history",
+                "at revision " + revision + " event " + event + " is inconsistent with the previous state " + before);
     }
 
     private @Nullable KeyValue atStart(String key, long revision) {

@@ -98,7 +98,7 @@ final class KvModel {
             case DeleteRangeRequest delete -> delete(delete);
             case RangeRequest range -> range(range);
             case TxnRequest txn -> txn(txn);
-            default -> throw new IllegalStateException("no operation on keys: " + request.getClass());
+            default -> throw new IllegalStateException("not a KV request: " + request.getClass());
         };
     }
 
@@ -198,7 +198,7 @@ final class KvModel {
                 case REQUEST_PUT -> one.setResponsePut(put(op.getRequestPut()));
                 case REQUEST_DELETE_RANGE -> one.setResponseDeleteRange(delete(op.getRequestDeleteRange()));
                 case REQUEST_TXN -> one.setResponseTxn(txn(op.getRequestTxn()));
-                case REQUEST_NOT_SET -> throw new IllegalStateException("an operation without content");
+                case REQUEST_NOT_SET -> throw new IllegalStateException("empty operation");
             }
             response.addResponses(one);
         }
@@ -228,7 +228,7 @@ final class KvModel {
             case MOD -> Long.compare(pair.getModRevision(), compare.getModRevision());
             case LEASE -> Long.compare(pair.getLease(), compare.getLease());
             case VALUE -> ByteString.unsignedLexicographicalComparator().compare(pair.getValue(), compare.getValue());
-            case UNRECOGNIZED -> throw new IllegalStateException("a comparison that no client asks for");
+            case UNRECOGNIZED -> throw new IllegalStateException("unsupported comparison");
         };
         return switch (compare.getResult()) {
             case EQUAL -> order == 0;

@@ -56,7 +56,7 @@ public final class LeaseCheck {
             }
             case There there -> {
                 if (there.nanos() > gone.nanos()) {
-                    throw new Violation(NAME, "a lease that was gone is there: " + gone + ", " + there);
+                    throw new Violation(NAME, "a lease reappeared after it was gone: " + gone + ", " + there);
                 }
             }
             case EndAsked _, Gone _, Begun _ -> {}
@@ -82,7 +82,8 @@ public final class LeaseCheck {
             if (there.nanos() <= until) continue;
             throw new Violation(
                     NAME,
-                    "still there " + (there.nanos() - until) / 1_000_000 + " ms after it had to be gone: " + there);
+                    "still present " + (there.nanos() - until) / 1_000_000 + " ms after it should have expired: "
+                            + there);
         }
     }
 

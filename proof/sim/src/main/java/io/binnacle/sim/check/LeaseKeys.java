@@ -69,7 +69,7 @@ final class LeaseKeys {
             Set<ByteString> seen = new HashSet<>();
             for (ByteString key : answer.getKeysList()) {
                 if (!seen.add(key)) {
-                    throw new Violation(NAME, "a key of lease " + answer.getID() + " came twice: " + key);
+                    throw new Violation(NAME, "a key of lease " + answer.getID() + " was listed twice: " + key);
                 }
                 if (!history.hadLease(KvHistory.name(key), answer.getID())) {
                     throw new Violation(NAME, "lease " + answer.getID() + " never had key " + key);
@@ -86,7 +86,8 @@ final class LeaseKeys {
     private static void wrong(KeyValue pair, String why, @Nullable Operation operation) {
         throw new Violation(
                 NAME,
-                "key " + pair.getKey().toStringUtf8() + " of revision " + pair.getModRevision() + " hangs on lease "
-                        + pair.getLease() + ", " + why + (operation == null ? "" : "; " + operation));
+                "key " + pair.getKey().toStringUtf8() + " of revision " + pair.getModRevision()
+                        + " is attached to lease " + pair.getLease() + ", " + why
+                        + (operation == null ? "" : "; " + operation));
     }
 }

@@ -92,7 +92,7 @@ public final class Loyalty {
         if (life.member().membership().removed().contains(heard.leader())) return;
         throw new Violation(
                 "consensus",
-                "host " + life.host().number() + " heard of its leader " + (nowNanos - heard.nanos()) / 1_000_000
-                        + " ms ago and grants " + message);
+                "host " + life.host().number() + " heard from its leader " + (nowNanos - heard.nanos()) / 1_000_000
+                        + " ms ago but granted " + message);
     }
 }

@@ -64,7 +64,7 @@ final class Refusals {
                 case LEARNER -> true; // the client verified that the host was a learner
                 default -> false;
             };
-            if (!right) throw new Violation(NAME, "there was no reason for it: " + operation);
+            if (!right) throw new Violation(NAME, "rejected without cause: " + operation);
         }
         return gone;
     }

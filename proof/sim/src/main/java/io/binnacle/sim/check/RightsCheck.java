@@ -36,8 +36,7 @@ public final class RightsCheck {
         for (long revision = period.afterRevision() + 1; revision <= period.lastRevision(); revision++) {
             for (Event event : history.changes(revision)) {
                 if (!event.getKv().getKey().toStringUtf8().startsWith(RightsLog.KEYS)) continue;
-                throw new Violation(
-                        NAME, "revision " + revision + " was written without the right to it, in " + period);
+                throw new Violation(NAME, "revision " + revision + " was written without permission, in " + period);
             }
         }
     }
@@ -53,7 +52,7 @@ public final class RightsCheck {
     private static void judge(Operation operation, Period period) {
         boolean denied = operation.status() != null && operation.status().code() == Code.PERMISSION_DENIED;
         if (period.had() ? denied : operation.outcome() == Operation.Outcome.DONE) {
-            String what = denied ? "denied in spite of a right" : "accepted without a right";
+            String what = denied ? "denied despite having permission" : "accepted without permission";
             throw new Violation(NAME, what + " in " + period + ": " + operation);
         }
     }

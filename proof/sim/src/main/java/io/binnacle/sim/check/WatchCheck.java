@@ -52,7 +52,7 @@ final class WatchCheck {
                 }
             }
         }
-        if (check.next() != null) check.wrong("it never heard of", check.next());
+        if (check.next() != null) check.wrong("it never received", check.next());
     }
 
     /** A watcher that loses its stream between fragments requests its last revision again and receives all of it. */
@@ -68,7 +68,7 @@ final class WatchCheck {
         for (Event event : events.events()) {
             Event expected = next();
             if (expected == null || !matches(expected, event)) {
-                wrong("it heard of " + text(event) + " instead of", expected);
+                wrong("it received " + text(event) + " instead of", expected);
             }
             if (events.headerRevision() < revision) {
                 wrong("header revision " + events.headerRevision() + " below", expected);
@@ -80,7 +80,7 @@ final class WatchCheck {
         Event following = next();
         boolean within = revision == events.events().getLast().getKv().getModRevision();
         if (within && following != null && !events.fragment()) {
-            wrong("an answer ends within a revision before", following);
+            wrong("a response ends in the middle of a revision, before", following);
         }
     }
 

@@ -58,7 +58,8 @@ public final class WireInvariants {
         Long before = leaders.putIfAbsent(message.term(), message.from());
         if (before != null && before != message.from()) {
             throw new Violation(
-                    NAME, "members %x and %x lead in term %d".formatted(before, message.from(), message.term()));
+                    NAME,
+                    "members %x and %x are both leaders in term %d".formatted(before, message.from(), message.term()));
         }
     }
 
@@ -70,7 +71,8 @@ public final class WireInvariants {
             int content = entry.data() == null ? 0 : entry.data().hashCode();
             Integer before = contents.putIfAbsent(new Place(entry.term(), entry.index()), content);
             if (before != null && before != content) {
-                throw new Violation(NAME, "two entries " + entry.index() + " of term " + entry.term());
+                throw new Violation(
+                        NAME, "two different entries at index " + entry.index() + " in term " + entry.term());
             }
             has(entry.index(), entry.term(), message);
         }

@@ -177,7 +177,7 @@ final class AdminClient {
                 SnapshotResponse piece = SnapshotResponse.parseFrom(message.asByteBuffer());
                 bytes.writeBytes(piece.getBlob().toByteArray());
             } catch (InvalidProtocolBufferException malformed) {
-                throw new IllegalStateException("a piece that does not parse", malformed);
+                throw new IllegalStateException("malformed response chunk", malformed);
             }
             return random.nextInt(10) == 0 ? random.nextLong(30_000_000L) : 0;
         }

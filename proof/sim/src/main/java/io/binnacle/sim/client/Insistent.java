@@ -81,7 +81,7 @@ public final class Insistent {
         if (silenceNanosMax <= silenceNanosAllowed) return;
         throw new Violation(
                 "liveness",
-                "host " + host.number() + " gave no answer for " + silenceNanosMax / 1_000_000
-                        + " ms, though most members work and reach each other");
+                "host " + host.number() + " did not respond for " + silenceNanosMax / 1_000_000
+                        + " ms, though a majority is up and connected");
     }
 }

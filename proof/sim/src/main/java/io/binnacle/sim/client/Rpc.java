@@ -86,7 +86,7 @@ public final class Rpc {
                 whole.writeBytes(message.toByteArray());
                 response = parser.parseFrom(whole.toByteArray());
             } catch (InvalidProtocolBufferException malformed) {
-                throw new IllegalStateException("an answer that does not parse", malformed);
+                throw new IllegalStateException("malformed response", malformed);
             }
             return 0;
         }
@@ -102,7 +102,7 @@ public final class Rpc {
                 then.accept(new Answered<>(response));
             } else {
                 throw new Violation(
-                        "answers", "host " + host.number() + " ended " + path + " well and has answered nothing");
+                        "answers", "host " + host.number() + " completed " + path + " with OK but sent no response");
             }
         }
     }

@@ -39,7 +39,8 @@ final class SavedDatabase {
         int length = saved.length - DIGEST_BYTES;
         if (length <= 0 || length % SECTOR_BYTES != 0) {
             throw new Violation(
-                    "snapshot", "a saved snapshot ended well after " + saved.length + " bytes, without its digest");
+                    "snapshot",
+                    "a snapshot stream completed with OK after " + saved.length + " bytes, without its digest");
         }
         Bytes database = Bytes.of(saved).slice(0, length);
         if (!Arrays.equals(sha256(database.toByteArray()), Arrays.copyOfRange(saved, length, saved.length))) {

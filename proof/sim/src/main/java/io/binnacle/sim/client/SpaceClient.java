@@ -150,7 +150,7 @@ final class SpaceClient {
             return;
         }
         if (++rounds > ROUNDS_MAX) {
-            throw new Violation("quota", "there is no room though all was done for it " + ROUNDS_MAX + " times");
+            throw new Violation("quota", "still out of space after " + ROUNDS_MAX + " rounds of reclaiming it");
         }
         long knownNanos = world.now();
         later(() -> delete(knownNanos));

@@ -128,8 +128,8 @@ final class WatchClient {
             if (askedNanos != 0 && world.now() - askedNanos > PROGRESS_NANOS_MAX) {
                 throw new Violation(
                         "watch",
-                        "host " + host.number() + " has told client " + number + " of no progress for "
-                                + (world.now() - askedNanos) / 1_000_000 + " ms after it was asked");
+                        "host " + host.number() + " left client " + number + " without a progress notification for "
+                                + (world.now() - askedNanos) / 1_000_000 + " ms after its request");
             }
             boolean readsOn = slowNanosMax == 0 || records.stopping();
             boolean hasBegun = !created.isEmpty() && heardRevision >= startRevision;
@@ -155,7 +155,7 @@ final class WatchClient {
             try {
                 hear(WatchResponse.parseFrom(message.asByteBuffer()));
             } catch (InvalidProtocolBufferException malformed) {
-                throw new IllegalStateException("an answer that does not parse", malformed);
+                throw new IllegalStateException("malformed response", malformed);
             }
             return slowNanosMax == 0 || records.stopping() || random.nextInt(4) > 0 ? 0 : random.nextLong(slowNanosMax);
         }
@@ -170,7 +170,9 @@ final class WatchClient {
                 for (WatchLog one : created) one.add(new WatchLog.Progress(revision));
                 return;
             }
-            if (log == null) throw new Violation("watch", "an answer for a watcher that nobody asked for: " + response);
+            if (log == null) {
+                throw new Violation("watch", "response for a watcher that was never requested: " + response);
+            }
             if (response.getCreated() && !response.getCanceled()) {
                 long wanted = log.nextRevision() == 0 && fromBeginning ? 1 : log.nextRevision();
                 created.add(log);
@@ -178,7 +180,7 @@ final class WatchClient {
                 startRevision = Math.max(startRevision, start);
                 log.add(new WatchLog.Created(start));
             } else if (!created.contains(log)) {
-                throw new Violation("watch", "an answer for watcher " + id + " that was not created: " + response);
+                throw new Violation("watch", "response for watcher " + id + ", which was not created: " + response);
             } else if (response.getCanceled()) {
                 created.remove(log);
                 if (response.getCompactRevision() == 0) {

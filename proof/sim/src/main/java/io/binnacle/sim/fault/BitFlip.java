@@ -97,7 +97,7 @@ record BitFlip(Path path, long position, int bit, long member, WalSnapshot at, W
         try {
             if (disk.exists(path)) disk.flipBit(path, position, bit);
         } catch (IOException failed) {
-            throw new IllegalStateException("a bit cannot be turned back", failed);
+            throw new IllegalStateException("cannot undo a bit flip", failed);
         }
     }
 

@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 public final class Faults {
 
     private static final long SECOND = 1_000_000_000L;
-    
 
     private static final double DRIFT_MAX = 0.04;
 
@@ -129,7 +128,7 @@ public final class Faults {
 
     private DiskTrouble trouble(Host host) {
         DiskTrouble trouble = troubles.get(host);
-        if (trouble == null) throw new IllegalStateException("a host that is not known: " + host.number());
+        if (trouble == null) throw new IllegalStateException("unknown host " + host.number());
         return trouble;
     }
 

@@ -374,7 +374,7 @@ public final class Life {
 
     private void die(Throwable why) {
         watcher.died(this, why);
-        Check.that(ended, "a process that failed goes on");
+        Check.that(ended, "a failed process is still running");
     }
 
     void turned() {

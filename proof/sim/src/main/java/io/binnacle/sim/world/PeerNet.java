@@ -314,7 +314,7 @@ public final class PeerNet {
         }
 
         private TransportInbox tell() {
-            if (inbox == null) throw new IllegalStateException("a transport that is not connected");
+            if (inbox == null) throw new IllegalStateException("the transport is not connected");
             return inbox;
         }
 

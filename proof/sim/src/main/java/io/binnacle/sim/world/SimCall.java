@@ -131,7 +131,7 @@ final class SimCall implements Call {
         } catch (RuntimeException thrown) {
             if (StoreDamage.in(thrown) != null) life.failed(thrown);
             if (life.ending()) throw thrown;
-            throw new Violation("answers", path() + " has thrown " + thrown, thrown);
+            throw new Violation("answers", path() + " threw " + thrown, thrown);
         }
     }
 

@@ -88,7 +88,7 @@ public final class World {
             busyEvents = 0;
         }
         if (++busyEvents > EVENTS_PER_SECOND_MAX) {
-            throw new Violation("liveness", "somebody never rests: " + busyEvents + " events in one second");
+            throw new Violation("liveness", "busy loop: " + busyEvents + " events in one second");
         }
     }
 

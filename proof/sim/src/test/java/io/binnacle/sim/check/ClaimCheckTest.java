@@ -63,7 +63,9 @@ final class ClaimCheckTest {
         enters("lock/b", 2);
         claims("lock", "lock/b", 2, 4, 2 * SECOND);
 
-        assertThatThrownBy(this::check).isInstanceOf(Violation.class).hasMessageContaining("two at once for 2800 ms");
+        assertThatThrownBy(this::check)
+                .isInstanceOf(Violation.class)
+                .hasMessageContaining("two holders overlap for 2800 ms");
     }
 
     @Test

@@ -59,7 +59,7 @@ final class KvCheckTest {
         story.check();
 
         story.answered(read, Story.found(), 2, 21, 30);
-        finds("no place");
+        finds("no point in the history");
     }
 
     @Test
@@ -77,7 +77,7 @@ final class KvCheckTest {
         story.done(Story.put("a", "1"), 0, 10);
         story.answered(Story.put("a", "1"), PutResponse.getDefaultInstance(), 2, 0, 10);
 
-        finds("given twice");
+        finds("assigned twice");
     }
 
     @Test
@@ -92,7 +92,7 @@ final class KvCheckTest {
         story.happens(Story.put("a", "1"));
         story.answered(Story.put("a", "2"), PutResponse.getDefaultInstance(), 2, 0, 10);
 
-        finds("no place");
+        finds("no point in the history");
     }
 
     @Test
@@ -100,14 +100,14 @@ final class KvCheckTest {
         story.done(Story.put("a", "1"), 0, 10);
         story.answered(Story.delete("a", "b"), DeleteRangeResponse.getDefaultInstance(), 2, 11, 20);
 
-        finds("no place");
+        finds("no point in the history");
     }
 
     @Test
     void aChangeThatNobodyAskedForIsFound() {
         story.happens(Story.put("a", "1"));
 
-        finds("nobody asked");
+        finds("no request accounts");
     }
 
     @Test
@@ -117,7 +117,7 @@ final class KvCheckTest {
         story.check();
 
         story.happens(Story.put("a", "1"));
-        finds("nobody asked");
+        finds("no request accounts");
     }
 
     @Test
@@ -126,7 +126,7 @@ final class KvCheckTest {
         story.answered(Story.get("a"), Story.found(pair("a", 2)), 2, 0, 10);
         story.unknown(Story.put("a", "1"), 11);
 
-        finds("nobody asked");
+        finds("no request accounts");
     }
 
     @Test
@@ -136,7 +136,7 @@ final class KvCheckTest {
         story.operations.add(refused);
         story.happens(Story.put("a", "1"));
 
-        finds("nobody asked");
+        finds("no request accounts");
     }
 
     @Test
@@ -153,7 +153,7 @@ final class KvCheckTest {
         story.done(Story.put("b", "2", 7), 11, 20);
         story.happens(Story.delete("a", "b"));
 
-        finds("nobody asked");
+        finds("no request accounts");
     }
 
     @Test
@@ -161,7 +161,7 @@ final class KvCheckTest {
         KvHistory history = new KvHistory();
         assertThatThrownBy(() -> history.append(2, List.of())).hasMessageContaining("changed nothing");
         assertThatThrownBy(() -> history.append(3, List.of(Event.getDefaultInstance())))
-                .hasMessageContaining("was told of 3");
+                .hasMessageContaining("received 3");
     }
 
     @Test
@@ -192,7 +192,7 @@ final class KvCheckTest {
         Operation refused = new Operation(1, old, 30);
         refused.failed(new Status(Code.OUT_OF_RANGE, "etcdserver: mvcc: required revision has been compacted"), 40);
         story.operations.add(refused);
-        finds("nobody has compacted");
+        finds("no client requested a compaction");
 
         Operation compaction =
                 new Operation(2, CompactionRequest.newBuilder().setRevision(3).build(), 25);
@@ -214,7 +214,7 @@ final class KvCheckTest {
     void aRefusalThatTheRequestGivesNoReasonForIsFound() {
         refused(Story.put("a", "1"), Code.INVALID_ARGUMENT, "etcdserver: key is not provided", 0, 5);
 
-        finds("no reason");
+        finds("without cause");
     }
 
     @Test
@@ -223,7 +223,7 @@ final class KvCheckTest {
         story.check();
 
         refused(Story.put("a", "1"), Code.NOT_FOUND, "etcdserver: requested lease not found", 6, 10);
-        finds("no reason");
+        finds("without cause");
     }
 
     @Test
@@ -240,6 +240,6 @@ final class KvCheckTest {
         story.check();
 
         refused(read, Code.OUT_OF_RANGE, "etcdserver: mvcc: required revision is a future revision", 11, 20);
-        finds("no reason");
+        finds("without cause");
     }
 }

@@ -50,7 +50,7 @@ final class LeaseCheckTest {
         log.add(new LeaseLog.Gone(1, 3 * SECOND, "time-to-live"));
         log.add(new LeaseLog.There(1, 4 * SECOND));
 
-        assertThatThrownBy(this::check).isInstanceOf(Violation.class).hasMessageContaining("is there");
+        assertThatThrownBy(this::check).isInstanceOf(Violation.class).hasMessageContaining("reappeared");
     }
 
     @Test
@@ -73,6 +73,6 @@ final class LeaseCheckTest {
         LeaseCheck.checkEnds(log, 0, SECOND + 1, SECOND); // passes if a new leader reset the lease
         assertThatThrownBy(() -> LeaseCheck.checkEnds(log, 0, 0, SECOND))
                 .isInstanceOf(Violation.class)
-                .hasMessageContaining("had to be gone");
+                .hasMessageContaining("should have expired");
     }
 }

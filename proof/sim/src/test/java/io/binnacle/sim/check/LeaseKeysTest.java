@@ -19,7 +19,9 @@ class LeaseKeysTest {
     }
 
     private void finds(boolean whole) {
-        assertThatThrownBy(() -> check(whole)).isInstanceOf(Violation.class).hasMessageContaining("hangs on lease 7");
+        assertThatThrownBy(() -> check(whole))
+                .isInstanceOf(Violation.class)
+                .hasMessageContaining("attached to lease 7");
     }
 
     @Test

@@ -44,7 +44,9 @@ final class RightsCheckTest {
         log.add(new RightsLog.Period(false, 10, 20, 1, 1));
         story.done(Story.get(KEY), 11, 12);
 
-        assertThatThrownBy(this::check).isInstanceOf(Violation.class).hasMessageContaining("accepted without a right");
+        assertThatThrownBy(this::check)
+                .isInstanceOf(Violation.class)
+                .hasMessageContaining("accepted without permission");
     }
 
     @Test
@@ -55,7 +57,7 @@ final class RightsCheckTest {
 
         assertThatThrownBy(this::check)
                 .isInstanceOf(Violation.class)
-                .hasMessageContaining("revision 2 was written without the right");
+                .hasMessageContaining("revision 2 was written without permission");
     }
 
     @Test
@@ -63,6 +65,6 @@ final class RightsCheckTest {
         log.add(new RightsLog.Period(true, 10, 20, 1, 1));
         denied(11, 12);
 
-        assertThatThrownBy(this::check).isInstanceOf(Violation.class).hasMessageContaining("in spite of a right");
+        assertThatThrownBy(this::check).isInstanceOf(Violation.class).hasMessageContaining("despite having permission");
     }
 }

@@ -70,7 +70,7 @@ final class WatchCheckTest {
     void theEndOfTheAccountMustBeThere() {
         log.add(story.events(2, 3, 5));
 
-        finds("never heard of");
+        finds("never received");
     }
 
     @Test
@@ -90,7 +90,7 @@ final class WatchCheckTest {
         log.add(new WatchLog.Events(6, both.events().subList(1, 2), false, 0));
         log.add(story.events(6));
 
-        finds("within a revision");
+        finds("in the middle of a revision");
     }
 
     @Test

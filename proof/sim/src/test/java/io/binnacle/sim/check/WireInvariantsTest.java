@@ -30,7 +30,7 @@ final class WireInvariantsTest {
     void twoLeadersInATermAreFound() {
         invariants.sent(append(1, 2, 1, 1, 2, "a", 0));
 
-        finds(append(3, 2, 1, 1, 2, "a", 0), "lead in term 2");
+        finds(append(3, 2, 1, 1, 2, "a", 0), "both leaders in term 2");
     }
 
     @Test
@@ -46,7 +46,7 @@ final class WireInvariantsTest {
     void twoContentsOfOnePlaceInTheLogAreFound() {
         invariants.sent(append(1, 2, 1, 1, 2, "a", 0));
 
-        finds(append(1, 2, 1, 1, 2, "b", 0), "two entries");
+        finds(append(1, 2, 1, 1, 2, "b", 0), "two different entries");
     }
 
     @Test
