@@ -84,6 +84,8 @@ public final class MixedProof {
         work(cluster, witnesses, REQUESTS_AWAY);
         cluster.start(member, commands.get(member));
         cluster.requireEqualHashes();
+        // etcd keeps its whole log for 30 s after sending a snapshot, so only its first one is certain.
+        if (cluster.process(leader).log().contains("skip compaction since there is an inflight snapshot")) return;
         ServerLog log = cluster.process(member).log();
         Waiting.until("a snapshot at m" + member, Duration.ofSeconds(10), () -> log.contains("applied snapshot"));
     }
