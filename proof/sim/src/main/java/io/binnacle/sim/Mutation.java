@@ -11,10 +11,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A deliberate fault: a patch whose header says what must find it.
  *
- * @param foundBy the checker that must report it, or a text that the command must print
+ * @param foundBy the checker that must report it, or a text that the command or test must fail with
  * @param seed the seed that found it last
  * @param endToEnd whether it must be found from what clients see alone
- * @param command the command that must fail on it, or null if the simulator judges it
+ * @param command the command that must fail on it, or null
+ * @param test the test that must fail on it, or null
  * @param sources the files that it changes
  */
 record Mutation(
@@ -23,6 +24,7 @@ record Mutation(
         long seed,
         boolean endToEnd,
         @Nullable String command,
+        @Nullable TestMethod test,
         List<String> sources) {
 
     private static final String END_TO_END = ", end to end";
@@ -32,8 +34,9 @@ record Mutation(
         List<String> foundBy = values(lines, "Found by: ");
         List<String> seed = values(lines, "Seed: ");
         List<String> command = values(lines, "Command: ");
-        if (foundBy.size() != 1 || seed.size() + command.size() != 1) {
-            throw new IOException(patch + " needs a line 'Found by:', and either 'Seed:' or 'Command:'");
+        List<String> test = values(lines, "Test: ");
+        if (foundBy.size() != 1 || seed.size() + command.size() + test.size() != 1) {
+            throw new IOException(patch + " needs a line 'Found by:', and one of 'Seed:', 'Test:' and 'Command:'");
         }
         return new Mutation(
                 patch,
@@ -41,6 +44,7 @@ record Mutation(
                 seed.isEmpty() ? 0 : Long.parseLong(seed.getFirst()),
                 foundBy.getFirst().endsWith(END_TO_END),
                 command.isEmpty() ? null : command.getFirst(),
+                test.isEmpty() ? null : TestMethod.parse(test.getFirst()),
                 values(lines, "+++ b/"));
     }
 

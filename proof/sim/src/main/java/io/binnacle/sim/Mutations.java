@@ -22,7 +22,7 @@ public final class Mutations {
     /** Real clusters do not repeat themselves, so one run may miss a fault. */
     private static final int COMMAND_RUNS_MAX = 3;
 
-    private static final int SHOWN_MAX = 160;
+    private static final int SHOWN_MAX = 240;
 
     private final Path scratch;
     /** Whether a seed holds without any mutation. If not, its violation would be credited to every one. */
@@ -51,6 +51,8 @@ public final class Mutations {
         Path classes = mutation.compile(scratch);
         String command = mutation.command();
         if (command != null) return commandFinds(mutation, command, classes);
+        TestMethod test = mutation.test();
+        if (test != null) return testFinds(mutation, test, classes);
         MutationAgent.swap(classes, true);
         Report found = search(mutation);
         MutationAgent.swap(classes, false);
@@ -84,6 +86,20 @@ public final class Mutations {
 
     private static Report simulate(long seed, boolean endToEnd) {
         return new Simulation(seed, Seeds.seconds(seed), Seeds.members(seed), endToEnd, null).run();
+    }
+
+    private static boolean testFinds(Mutation mutation, TestMethod test, Path classes) throws IOException {
+        Throwable unmutated = test.failure();
+        if (unmutated != null) {
+            say(mutation, "ITS TEST FAILS WITHOUT IT TOO: " + unmutated);
+            return false;
+        }
+        MutationAgent.swap(classes, true);
+        Throwable failure = test.failure();
+        MutationAgent.swap(classes, false);
+        boolean found = failure != null && failure.toString().contains(mutation.foundBy());
+        say(mutation, (found ? "found by " : "NOT FOUND by ") + test.method() + ": " + failure);
+        return found;
     }
 
     /** Runs a command whose servers load the mutated classes. It must fail and print the expected text. */

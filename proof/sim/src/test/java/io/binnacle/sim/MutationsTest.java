@@ -30,7 +30,12 @@ class MutationsTest {
             for (Path patch : patches) {
                 assertThat(check(root, patch)).as("%s", patch.getFileName()).isEmpty();
                 Mutation mutation = Mutation.read(patch);
-                if (mutation.command() == null) {
+                TestMethod test = mutation.test();
+                if (test != null) {
+                    Path source = root.resolve(test.module())
+                            .resolve("src/test/java/" + test.type().replace('.', '/') + ".java");
+                    assertThat(source).content().contains("void " + test.method() + "()");
+                } else if (mutation.command() == null) {
                     assertThat(mutation.foundBy())
                             .as("the one checker of %s", mutation.name())
                             .matches("[a-z]+");

@@ -110,6 +110,19 @@ final class ThesisTest {
                 .isEqualTo(2);
     }
 
+    @Test // §3.5
+    void followerRejectsAnAppendAfterAnEntryOfAnotherTerm() {
+        TestNet net = new TestNet(3, false, false);
+        net.node(3)
+                .step(Message.append(3, 1, 5, 1, 2, EntrySlice.of(new Entry(EntryType.NORMAL, false, 5, 3, null)), 2));
+        net.node(3).step(Message.append(3, 2, 7, 6, 3, EntrySlice.EMPTY, 3));
+        net.turn(3);
+        assertThat(net.sent(MessageType.APP_RESP))
+                .as("responses to the appends")
+                .extracting(Message::to, Message::reject)
+                .containsExactly(tuple(1L, false), tuple(2L, true));
+    }
+
     @Test // §3.6.1
     void candidateWithAnOlderLogGetsNoVote() {
         TestNet net = new TestNet(3, false, false).elect(1).isolate(3);
