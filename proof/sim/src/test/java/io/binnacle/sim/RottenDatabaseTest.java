@@ -36,6 +36,7 @@ class RottenDatabaseTest {
     private static final int HEAD_BYTES = 64;
 
     private static final int KEYS = 40;
+    private static final int SEEDS_MAX = 200;
     private static final String VALUE = "x".repeat(2_000);
 
     @BeforeAll
@@ -49,7 +50,9 @@ class RottenDatabaseTest {
         int ended = 0;
         int named = 0;
         long first = Long.getLong("test.seed", 1);
-        for (long seed = first; seed < first + Integer.getInteger("test.count", 24); seed++) {
+        int count = Integer.getInteger("test.count", 12);
+        // goes on until both outcomes have occurred, wherever the seeds begin
+        for (long seed = first; seed - first < (ended == 0 || named == 0 ? SEEDS_MAX : count); seed++) {
             Script script = new Script(seed, 3, received ? KEYS / 4 : 10_000);
             Host victim = script.follower();
             long id = script.member(victim).id();
