@@ -14,7 +14,7 @@ import java.util.SplittableRandom;
 
 /**
  * Removed members whose processes keep running for a while, since operators take time to stop them. Clients still know
- * their addresses. They must never become leader, and their responses are checked like any others.
+ * their addresses. Their responses are checked like any others.
  */
 final class Leavers implements Addresses {
 
@@ -80,9 +80,12 @@ final class Leavers implements Addresses {
         });
     }
 
-    /** Checks that a newly elected leader is not a removed member. */
-    void judge(Life leader) {
-        if (!leaving.contains(leader.host())) return;
+    /**
+     * Checks that a newly elected leader has not applied its own removal. Until it learns that the removal is
+     * committed, it may win the votes of others that have not learned it either (thesis §4.2.2).
+     */
+    static void judge(Life leader) {
+        if (!leader.member().membership().removed().contains(leader.member().id())) return;
         throw new Violation(
                 "membership",
                 "host " + leader.host().number() + " is the leader in term "

@@ -398,9 +398,9 @@ final class Simulation implements Cluster, LifeWatcher {
     public void turned(Life life) {
         if (!invariants.look(life, !endToEnd)) return;
         leaderChanges++;
-        if (!endToEnd) leavers.judge(life);
+        if (!endToEnd) Leavers.judge(life);
         steadyNanos = Math.max(steadyNanos, world.now());
-        leader = life.host();
+        leader = hosts.contains(life.host()) ? life.host() : null;
         world.note("leader host " + life.host().number() + " term "
                 + life.member().consensus().leadership().term());
     }

@@ -1,6 +1,7 @@
 package io.binnacle.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
 import io.binnacle.api.etcdserverpb.MemberRemoveResponse;
@@ -8,6 +9,9 @@ import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.base.Check;
+import io.binnacle.member.consensus.ApplyLoop;
+import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
@@ -90,6 +94,26 @@ class RemovedLeaderTest {
                     .as("cut after %d ms", 6 * after)
                     .isPositive();
         }
+    }
+
+    @Test
+    void onlyAMemberThatKnowsOfItsRemovalIsBarredFromLeading() throws Exception {
+        Script script = new Script(1, 3, 10_000);
+        script.run(6 * SECOND);
+        Life leaves = Check.present(script.follower().life());
+        long id = leaves.member().id();
+        LocalMember leader = script.member(script.leader());
+        leaves.hold(
+                leaves.agents().stream()
+                        .filter(ApplyLoop.class::isInstance)
+                        .findFirst()
+                        .orElseThrow(),
+                SECOND / 2);
+        remove(script, script.leader(), leaves.host());
+        script.until("it is removed", () -> leader.membership().removed().contains(id));
+        Leavers.judge(leaves);
+        script.until("it knows", () -> leaves.member().membership().removed().contains(id));
+        assertThatThrownBy(() -> Leavers.judge(leaves)).hasMessageStartingWith("membership: ");
     }
 
     @Test
