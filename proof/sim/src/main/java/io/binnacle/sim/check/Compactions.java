@@ -62,7 +62,7 @@ final class Compactions {
         for (Operation compaction : compactions) {
             if (compaction == refused || compaction.calledNanos() >= refused.returnedNanos()) continue;
             long compacted = ((CompactionRequest) compaction.request()).getRevision();
-            for (long revision : Refusals.revisions(refused.request())) {
+            for (long revision : Refusals.compactable(refused)) {
                 if (revision < compacted || (again && revision == compacted)) return true;
             }
         }

@@ -48,7 +48,7 @@ final class Refusals {
             Status status = operation.status();
             if (operation.outcome() != Operation.Outcome.REFUSED || status == null) continue;
             boolean right = switch (status.message()) {
-                case COMPACTED -> !revisions(operation.request()).isEmpty();
+                case COMPACTED -> !compactable(operation).isEmpty();
                 case FUTURE -> mayLieAhead(operation, seenNanos);
                 case NO_LEASE -> {
                     Set<Long> leases = leases(operation.request());
@@ -98,8 +98,13 @@ final class Refusals {
         return false;
     }
 
+    /** The revisions whose compaction fails an operation. As in etcd, that includes the one at which a stream began. */
+    static Set<Long> compactable(Operation operation) {
+        return operation.streamedFrom() > 0 ? Set.of(operation.streamedFrom()) : revisions(operation.request());
+    }
+
     /** The revisions that a request refers to. */
-    static Set<Long> revisions(Message request) {
+    private static Set<Long> revisions(Message request) {
         Set<Long> revisions = new TreeSet<>();
         switch (request) {
             case RangeRequest range -> revisions.add(range.getRevision());

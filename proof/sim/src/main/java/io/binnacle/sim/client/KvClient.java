@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
 import io.binnacle.api.etcdserverpb.PutResponse;
+import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.RangeStreamResponse;
 import io.binnacle.api.etcdserverpb.TxnResponse;
@@ -86,6 +87,9 @@ final class KvClient {
     /** Sends a request and records the contents of the response. */
     private <T extends Message> void send(String method, Message request, Parser<T> parser, Function<T, Message> held) {
         Operation operation = new Operation(number, request, world.now());
+        if (method.equals("RangeStream") && request instanceof RangeRequest range && range.getRevision() == 0) {
+            operation.streamedFrom(range.getSerializable() ? 1 : records.seenRevision());
+        }
         records.add(operation);
         Host host = addresses.hosts().get(at % addresses.hosts().size());
         long timeout = random.nextLong(TIMEOUT_NANOS_MIN, TIMEOUT_NANOS_MAX);

@@ -21,6 +21,7 @@ public final class Operation {
     private final Message request;
     private final long calledNanos;
     private long returnedNanos = Long.MAX_VALUE;
+    private long streamedFrom;
     private Outcome outcome = Outcome.UNKNOWN;
     private @Nullable Message response;
     private @Nullable Status status;
@@ -100,6 +101,16 @@ public final class Operation {
     /** The error status; null if the operation succeeded or never finished. */
     public @Nullable Status status() {
         return status;
+    }
+
+    /** Marks it as a stream that reads at whichever revision is current when it begins, which is at least this one. */
+    public void streamedFrom(long revision) {
+        streamedFrom = revision;
+    }
+
+    /** The oldest revision that a stream of the current state may be reading at; 0 for all other operations. */
+    public long streamedFrom() {
+        return streamedFrom;
     }
 
     @Override
