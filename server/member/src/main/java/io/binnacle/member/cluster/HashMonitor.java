@@ -163,7 +163,8 @@ public final class HashMonitor implements Agent {
                 .log("starting compact hash check");
         checkingCompactions = true;
         List<CompactionHashes.Stored> newestFirst = member.store().compactionHashes().all().reversed().stream()
-                .filter(stored -> stored.revision() > checkedRevision)
+                // a peer that has yet to compact reports the hash as it was before
+                .filter(stored -> stored.revision() > checkedRevision && stored.asBefore())
                 .toList();
         checkCompaction(newestFirst, 0);
     }
