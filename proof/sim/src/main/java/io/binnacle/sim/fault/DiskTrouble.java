@@ -13,8 +13,9 @@ final class DiskTrouble implements DiskFault.Plan {
     private static final long LONG_SYNC_NANOS = 10_000_000_000L;
     private static final int AFTER_RENAME_MAX = 10;
     /** How many disk mutations, including those at startup, the next process may make before the power fails. */
-private static final int OPERATIONS_ON_CACHE_MAX = 80;
-private static final int META_BYTES = 2 * 4096;
+    private static final int OPERATIONS_ON_CACHE_MAX = 80;
+
+    private static final int META_BYTES = 2 * 4096;
 
     private final SplittableRandom random;
     private boolean slow;
@@ -31,7 +32,7 @@ private static final int META_BYTES = 2 * 4096;
     /** The fault triggered since the last heal, or null. */
     private @Nullable DiskFault struck;
 
-private boolean struckDatabaseSync;
+    private boolean struckDatabaseSync;
 
     private @Nullable BitFlip flipped;
     private @Nullable BitFlip unjudged;
@@ -104,11 +105,12 @@ private boolean struckDatabaseSync;
     }
 
     /**
-* Fails the power under a process that builds on what its predecessor left in the cache. If that was a commit, the power fails while the next one is half written.
-*/
-void failPowerOnCache() {
-if (struckDatabaseSync) cue = operation -> writesDatabase(operation) && !writesMetaPage(operation);
-failPower(random.nextInt(struckDatabaseSync ? 3 : OPERATIONS_ON_CACHE_MAX));
+     * Fails the power under a process that builds on what its predecessor left in the cache. If that was a commit, the
+     * power fails while the next one is half written.
+     */
+    void failPowerOnCache() {
+        if (struckDatabaseSync) cue = operation -> writesDatabase(operation) && !writesMetaPage(operation);
+        failPower(random.nextInt(struckDatabaseSync ? 3 : OPERATIONS_ON_CACHE_MAX));
     }
 
     private static boolean writesDatabase(DiskOperation operation) {
@@ -183,8 +185,11 @@ failPower(random.nextInt(struckDatabaseSync ? 3 : OPERATIONS_ON_CACHE_MAX));
         DiskFault failure = cue == null ? failure(operation.kind()) : null;
         if (cue != null && cue.test(operation)) cue = null;
         if (failure != null) {
-            if (struck == null) { struckDatabaseSync = operation.kind() == DiskOperation.Kind.SYNC && operation.path().endsWith("db"); }
-struck = failure;
+            if (struck == null) {
+                struckDatabaseSync = operation.kind() == DiskOperation.Kind.SYNC
+                        && operation.path().endsWith("db");
+            }
+            struck = failure;
             return failure;
         }
         if (syncHangs && operation.kind() == DiskOperation.Kind.SYNC) {
