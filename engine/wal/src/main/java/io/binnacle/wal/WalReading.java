@@ -24,10 +24,10 @@ public final class WalReading {
     }
 
     /** Entry types. */
-    private static final long NORMAL = 0;
+    private static final int NORMAL = 0;
 
-    private static final long CHANGE = 1;
-    private static final long CHANGE_V2 = 2;
+    private static final int CHANGE = 1;
+    private static final int CHANGE_V2 = 2;
 
     private final WalSnapshot at;
     private final EntryPositions positions;
@@ -200,10 +200,15 @@ public final class WalReading {
      * terms never decrease.
      */
     private void checkEntry(SegmentName segment, long offset, Entry entry) throws WalException {
-        boolean known =
-                entry.type() == NORMAL || entry.type() == CHANGE_V2 || (entry.type() == CHANGE && entry.data() != null);
         long position = entry.index() - at.index() - 1;
         Entry before = position > 0 && position <= entries.size() ? entries.get((int) position - 1) : null;
+        boolean known = switch (entry.type()) {
+            case NORMAL -> true;
+            case CHANGE -> entry.data() != null;
+            // Leaving a joint configuration needs no data, but is never the first entry of a term.
+            case CHANGE_V2 -> entry.data() != null || !startsTerm(entry, before);
+            default -> false;
+        };
         boolean ordered = before == null || Long.compareUnsigned(before.term(), entry.term()) <= 0;
         if (known && ordered && entry.term() != 0 && entry.index() != 0) return;
         throw failure(
@@ -213,6 +218,11 @@ public final class WalReading {
                         + (before == null ? "" : " after one of term " + Long.toUnsignedString(before.term())),
                 segment,
                 offset);
+    }
+
+    private boolean startsTerm(Entry entry, @Nullable Entry before) {
+        if (before != null) return entry.term() != before.term();
+        return state != null && Long.compareUnsigned(entry.term(), state.term()) > 0;
     }
 
     private void entry(SegmentName segment, long offset, int crcBefore, Entry entry) throws WalException {

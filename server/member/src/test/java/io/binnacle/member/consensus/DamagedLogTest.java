@@ -17,6 +17,7 @@ import io.binnacle.wal.WalException;
 import io.binnacle.wal.WalReading;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Random;
@@ -133,6 +134,21 @@ class DamagedLogTest {
             file.write(0, ByteBuffer.wrap(whole));
             file.sync();
         }
+        startsWithEverything();
+    }
+
+    @Test
+    void aFinalHardStateWhoseTypeFlippedIsNotTakenForAnEntry() throws Exception {
+        ByteBuffer frames = ByteBuffer.wrap(content(segment())).order(ByteOrder.LITTLE_ENDIAN);
+        int last = 0;
+        for (int at = 0; frames.getLong(at) != 0; at += 8 + ((frames.getInt(at) + 7) & ~7)) last = at;
+        int type = last + 9; // after the length and the field's tag
+        assertThat(frames.get(type)).as("a hard state").isEqualTo((byte) 3);
+
+        disk.flipBit(segment(), type, 0);
+
+        assertThatThrownBy(this::start).isInstanceOf(WalException.class).hasMessageEndingWith("position: " + last);
+        disk.flipBit(segment(), type, 0);
         startsWithEverything();
     }
 
