@@ -92,12 +92,15 @@ final class ProgramTest {
         assertThat(runs.getFirst().command().name()).isEqualTo("one");
 
         assertThat(run("g")).isEqualTo(1);
-        assertThat(errors())
-                .isEqualTo("Error: unknown command \"g\" for \"tool\"\n\n"
-                        + "Did you mean this?\n"
-                        + "\tget\n"
-                        + "\tgroup\n\n"
-                        + "Run 'tool --help' for usage.\n");
+        assertThat(errors()).isEqualTo("""
+            Error: unknown command "g" for "tool"
+
+            Did you mean this?
+            \tget
+            \tgroup
+
+            Run 'tool --help' for usage.
+            """);
     }
 
     @Test
