@@ -35,7 +35,7 @@ final class MovedMemberIT {
         String own = "http://127.0.0.1:" + ServerSetup.freePort();
         String clients = "http://127.0.0.1:" + ServerSetup.freePort();
         follows(url -> List.of(
-                Needs.ourServer().command().getFirst(),
+                Repository.root().resolve("bin/etcd").toString(),
                 "--name=a",
                 "--data-dir=" + temp.resolve("data"),
                 "--listen-peer-urls=" + own,
