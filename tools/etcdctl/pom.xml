@@ -25,6 +25,11 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
+      <artifactId>binnacle-io</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
       <artifactId>binnacle-api</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -100,6 +100,23 @@ final class ProgramsIT {
     }
 
     @Test
+    void sigintReleasesALockThatAScriptTookInTheBackground() throws Exception {
+        try (EmbeddedMember _ = member();
+                EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
+            String ignoringSigint = "trap '' INT; exec \"$0\" --endpoints=\"$1\" lock job";
+            Process lock = new ProcessBuilder("sh", "-c", ignoringSigint, ETCDCTL, setup.clientAddress()).start();
+            started.add(lock.toHandle());
+            assertThat(lock.inputReader().readLine()).startsWith("job/");
+
+            ToolRun.of(List.of("kill", "-INT", Long.toString(lock.pid())));
+
+            assertThat(lock.waitFor(WAIT_MAX)).as("ended").isTrue();
+            assertThat(lock.exitValue()).isZero();
+            assertThat(client.everything().getKvsList()).isEmpty();
+        }
+    }
+
+    @Test
     void aLockFailsIfItsLeaseIsRevokedWhileItsChildRuns() throws Exception {
         try (EmbeddedMember _ = member();
                 EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {

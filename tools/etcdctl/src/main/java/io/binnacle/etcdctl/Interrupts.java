@@ -1,5 +1,6 @@
 package io.binnacle.etcdctl;
 
+import io.binnacle.io.Signal;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +21,7 @@ final class Interrupts {
 
     /** Registers an action to run when the process receives a termination signal. */
     static void onSignal(Runnable what) {
+        Signal.heedIgnored();
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> {
             what.run();
             try {
