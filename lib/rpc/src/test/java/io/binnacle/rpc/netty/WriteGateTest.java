@@ -119,7 +119,7 @@ class WriteGateTest {
         int buffered = 0;
         for (int at = 0; at < 100; at++) {
             SlowChannel channel = new SlowChannel(outflow);
-            ByteBuf answer = Unpooled.wrappedBuffer(new byte[1_000_000]);
+            ByteBuf answer = Unpooled.wrappedBuffer(new byte[1_000_000 - at]); // the oldest is the largest
             channel.pipeline().write(answer);
             buffered += answer.refCnt();
             closings.add(channel::runPendingTasks);
