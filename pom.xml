@@ -21,17 +21,22 @@
     <module>lib/api</module>
     <module>lib/rpc</module>
     <module>lib/client</module>
+    <module>lib/objects</module>
+    <module>lib/cloud</module>
     <module>engine/raft</module>
     <module>engine/wal</module>
     <module>engine/bolt</module>
     <module>engine/backend</module>
     <module>engine/mvcc</module>
+    <module>engine/archive</module>
+    <module>engine/restore</module>
     <module>server/jsonapi</module>
     <module>server/member</module>
     <module>server/proxy</module>
     <module>server/etcd</module>
     <module>tools/etcdctl</module>
     <module>tools/etcdutl</module>
+    <module>tools/etcdbrctl</module>
     <module>proof/lint</module>
     <module>proof/sim</module>
     <module>proof/prove</module>
