@@ -105,8 +105,8 @@ public interface Backend extends AutoCloseable {
     /** Bytes of {@link #sizeBytes()} that hold live pages. */
     long sizeInUseBytes();
 
-    /** The bytes in pages that hold committed data, excluding free and pending pages. */
-    long liveBytes();
+    /** The bytes in pages that hold committed data, plus {@link #uncommittedBytes()}. Counts no write twice. */
+    long usedBytes();
 
     /** Bytes written and not yet committed: keys, values and a fixed cost for each. */
     long uncommittedBytes();

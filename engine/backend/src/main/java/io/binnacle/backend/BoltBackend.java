@@ -282,8 +282,8 @@ public final class BoltBackend implements Backend {
     }
 
     @Override
-    public long liveBytes() {
-        return committer.generation().file().liveBytes();
+    public long usedBytes() {
+        return queue.usedBytes();
     }
 
     @Override

@@ -59,6 +59,8 @@ final class BufferQueue {
      * only by the holder of the file.
      */
     private FilePin pin;
+    /** The live bytes of {@link #pin} less {@link #committedBytes}; written under the monitor. */
+    private volatile long usedOffset;
     /** The number of times {@link #pin} has been replaced; written under the monitor. */
     private volatile long fileStates;
     /**
@@ -77,6 +79,7 @@ final class BufferQueue {
     BufferQueue(BackendConfig config, FilePin pin) {
         this.config = config;
         this.pin = pin;
+        this.usedOffset = pin.liveBytes();
         this.active = new WriteBuffer(pin.index(), pin.term());
     }
 
@@ -293,6 +296,11 @@ final class BufferQueue {
         return Math.max(0, writtenBytes.getAcquire() - committedBytes.getAcquire());
     }
 
+    /** The live bytes of the file plus the uncommitted ones. A commit moves bytes between the two in one step. */
+    long usedBytes() {
+        return usedOffset + writtenBytes.getAcquire();
+    }
+
     private boolean isDue(long nowNanos) {
         return !active.isEmpty() && nowNanos - active.dirtySinceNanos() >= config.sealNanos();
     }
@@ -300,6 +308,7 @@ final class BufferQueue {
     /** Call with the monitor held. */
     private synchronized void stand(FilePin newest) {
         pin = newest;
+        usedOffset = newest.liveBytes() - committedBytes.getPlain();
         fileStates = fileStates + 1;
     }
 

@@ -115,7 +115,7 @@ final class Committer implements Agent {
 
     private void write(List<WriteBuffer> batch) {
         long began = clock.nanoTime();
-        BoltWriter writer = generation.file().begin();
+        BoltWriter writer = generation.file().beginBesideReaders();
         boolean written = false;
         try {
             writer.fillPercent(Bucket.KEY.bucketName(), KEY_FILL_PERCENT);

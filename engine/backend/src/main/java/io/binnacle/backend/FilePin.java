@@ -72,6 +72,11 @@ final class FilePin {
         return term;
     }
 
+    /** The bytes in the file's live pages. Call only while this is the newest state. */
+    long liveBytes() {
+        return generation.file().liveBytes();
+    }
+
     boolean isHeld() {
         return holds.get() > 0;
     }

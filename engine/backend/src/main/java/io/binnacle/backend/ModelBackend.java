@@ -225,8 +225,8 @@ public final class ModelBackend implements Backend {
     }
 
     @Override
-    public synchronized long liveBytes() {
-        return sizeBytes();
+    public synchronized long usedBytes() {
+        return sizeBytes() + uncommittedBytes;
     }
 
     @Override

@@ -97,6 +97,22 @@ class BoltBackendTest {
     }
 
     @Test
+    void theNextCommitReusesThePagesThatACommitFreed() throws Exception {
+        String value = "v".repeat(30_000);
+        for (int index = 1; index <= 100; index++) put(index, value);
+        backend.committer().onClose();
+        for (int index = 1; index <= 100; index++) backend.delete(Bucket.KEY, RevisionKey.put(index + 1, 0));
+        backend.maintained();
+        backend.committer().onClose();
+        long size = backend.sizeBytes();
+
+        for (int index = 101; index <= 190; index++) put(index, value);
+        backend.committer().onClose();
+
+        assertThat(backend.sizeBytes()).isEqualTo(size);
+    }
+
+    @Test
     void whatBelongsToNoEntryIsCommittedWithIndexAndTermOfTheLast() throws Exception {
         put(1, "a");
         backend.put(Bucket.AUTH, Bytes.utf8("k"), Bytes.utf8("v"));

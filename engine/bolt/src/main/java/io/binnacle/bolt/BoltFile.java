@@ -133,12 +133,24 @@ public final class BoltFile implements AutoCloseable {
      * @throws IllegalStateException if one is already open or the file is read-only
      */
     public BoltWriter begin() {
+        return begin(newest.pinned(true));
+    }
+
+    /**
+     * Like {@link #begin()}, but reuses the pages that the last commit freed even while its state is pinned. bbolt
+     * holds them back, although that state cannot reach them. For a caller that always pins the newest state.
+     */
+    public BoltWriter beginBesideReaders() {
+        return begin(false);
+    }
+
+    private BoltWriter begin(boolean holdLastFreed) {
         checkUsable();
         if (options.readOnly()) throw new IllegalStateException("opened for reading only");
         if (!writing.compareAndSet(false, true)) throw new IllegalStateException("a write transaction is open");
         older.removeIf(snapshot -> !snapshot.pinned(false));
         List<BoltSnapshot> readers = new ArrayList<>(older);
-        if (newest.pinned(true)) readers.add(newest);
+        if (holdLastFreed) readers.add(newest);
         freelist.release(readers.stream().mapToLong(BoltSnapshot::txid).toArray());
         return new BoltWriter(this, pages, freelist, newest.meta());
     }

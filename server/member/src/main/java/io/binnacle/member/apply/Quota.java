@@ -33,7 +33,7 @@ public final class Quota {
     /** Whether to admit a request with this cost in bytes. Zero-cost requests are always admitted. */
     public boolean admits(long costBytes) {
         if (costBytes == 0 || limitBytes < 0) return true;
-        return backend.liveBytes() + backend.uncommittedBytes() + costBytes < limitBytes
+        return backend.usedBytes() + costBytes < limitBytes
                 && backend.sizeBytes() - limitBytes < limitBytes / APART_PARTS;
     }
 
