@@ -2,6 +2,7 @@ package io.binnacle.base.command;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,7 @@ public final class Program {
     private final Command root;
     private final ProgramStyle style;
     private final HelpText help;
+    private @Nullable Consumer<String> failures;
 
     /** Creates a program for this command tree, adding {@code help} and the hidden completion commands. */
     public Program(Command root, ProgramStyle style, String helpGroup) {
@@ -26,6 +28,12 @@ public final class Program {
                         + " help [path to command] for full details.")
                 .group(helpGroup)
                 .runs(this::help));
+    }
+
+    /** Hands the messages of failed commands to a log. Syntax errors are still printed with the usage. */
+    public Program reportingFailures(Consumer<String> log) {
+        failures = log;
+        return this;
     }
 
     /** Runs a command line and returns the exit code. All output is flushed on return, unless the pipe is broken. */
@@ -103,7 +111,11 @@ public final class Program {
         if (message != null) {
             String error = "Error: " + message + "\n";
             console.out().flush(); // preserves order if both streams share a destination
-            console.err().print(error);
+            if (failures == null || failure.showsUsage()) {
+                console.err().print(error);
+            } else {
+                failures.accept(message);
+            }
             if (failure.showsUsage()) {
                 console.err().print(help.usage(command, true) + "\n" + (style.errorsTwice() ? error : ""));
             }

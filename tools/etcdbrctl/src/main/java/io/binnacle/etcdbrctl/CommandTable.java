@@ -1,0 +1,63 @@
+package io.binnacle.etcdbrctl;
+
+import io.binnacle.base.Release;
+import io.binnacle.base.command.Command;
+import io.binnacle.base.command.Completion;
+import io.binnacle.base.command.Flag;
+import io.binnacle.base.command.Invocation;
+import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.etcdbrctl.cli.OutputFormat;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The commands of etcdbrctl. */
+final class CommandTable {
+    private static final String PROGRAM = "etcdbrctl";
+
+    private CommandTable() {}
+
+    static Command root() {
+        return new Command(PROGRAM, "Backs up an etcd cluster continuously and restores any moment of it.")
+                .flags(Flag.bool("version", "print the version").letter('v'))
+                .persistentFlags(Log.FLAG, OutputFormat.FLAG)
+                .runs(CommandTable::version)
+                .children(commands().toArray(Command[]::new));
+    }
+
+    private static List<Command> commands() {
+        List<Command> commands = new ArrayList<>();
+        // Backing up
+
+        // Restoring
+
+        // Looking after a store
+
+        // Running beside a member
+
+        commands.add(completion());
+        return commands;
+    }
+
+    private static void version(Invocation call) {
+        if (!call.flags().bool("version")) return;
+        Log log = Log.of(call);
+        log.info("etcd-backup-restore Version: v0.44.0");
+        log.info("Binnacle: " + Release.running());
+        log.info("Java Version: " + Runtime.version());
+    }
+
+    private static Command completion() {
+        Command completion = new Command("completion", "Print a shell's completion script");
+        for (String shell : Completion.SHELLS) {
+            completion.children(new Command(shell, "Print the completion script for " + shell)
+                    .flags(Flag.bool("no-descriptions", "complete names without describing them"))
+                    .exactly(0)
+                    .runs(call -> {
+                        String script = Completion.script(shell, PROGRAM);
+                        boolean bare = call.flags().bool("no-descriptions");
+                        call.out().print(bare ? script.replace(" __complete ", " __completeNoDesc ") : script);
+                    }));
+        }
+        return completion;
+    }
+}

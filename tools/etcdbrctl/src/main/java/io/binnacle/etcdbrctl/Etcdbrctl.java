@@ -1,0 +1,60 @@
+package io.binnacle.etcdbrctl;
+
+import io.binnacle.base.Threads;
+import io.binnacle.base.command.Console;
+import io.binnacle.base.command.NativeLine;
+import io.binnacle.base.command.Output;
+import io.binnacle.base.command.Program;
+import io.binnacle.base.command.ProgramStyle;
+import io.binnacle.etcdbrctl.cli.Log;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/** The etcdbrctl entry point. */
+public final class Etcdbrctl {
+    /** Below the 30 seconds after which Kubernetes kills a pod. */
+    private static final int STOP_SECONDS_MAX = 25;
+
+    private Etcdbrctl() {}
+
+    /** Runs the program and exits the JVM with its exit code. SIGINT and SIGTERM interrupt the command. */
+    public static void main(String[] arguments) {
+        Console console = new Console(
+                System.getenv(),
+                Path.of(""),
+                System.in,
+                new Output(new FileOutputStream(FileDescriptor.out)),
+                new Output(new FileOutputStream(FileDescriptor.err)),
+                Console.onTerminal(2));
+        Log log = new Log(console.err(), Log.INFO);
+        Thread command = Thread.currentThread();
+        command.setUncaughtExceptionHandler((_, cause) -> {
+            log.error("etcdbrctl failed unexpectedly", cause);
+            Runtime.getRuntime().halt(2);
+        });
+        Runtime.getRuntime()
+                .addShutdownHook(Threads.platform("stop", log::error).unstarted(() -> stop(command, log)));
+        Runtime.getRuntime().halt(run(NativeLine.of(arguments), console));
+    }
+
+    /** Runs a command line and returns the exit code. Interrupting the thread stops the command as a signal does. */
+    public static int run(List<String> arguments, Console console) {
+        return new Program(CommandTable.root(), new ProgramStyle(true, false, "", List.of(), false), "")
+                .reportingFailures(new Log(console.err(), Log.INFO)::fatal)
+                .run(arguments, console);
+    }
+
+    /** Keeps the JVM alive until the command's thread halts it with the command's own exit code. */
+    private static void stop(Thread command, Log log) {
+        command.interrupt();
+        try {
+            command.join(Duration.ofSeconds(STOP_SECONDS_MAX));
+            log.fatal("the command did not stop within " + STOP_SECONDS_MAX + " seconds");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * What all commands share: the {@link io.binnacle.etcdbrctl.cli.Log}, the output format and the reading of small files.
+ * Starts no thread and depends on no other package of the program.
+ */
+@NullMarked
+package io.binnacle.etcdbrctl.cli;
+
+import org.jspecify.annotations.NullMarked;
