@@ -19,6 +19,11 @@
       <artifactId>binnacle-base</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>binnacle-api</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <!-- An independent header codec for tests to compare against. -->
     <dependency>
       <groupId>io.netty</groupId>

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param keepaliveTimeoutMillis how long to wait for a ping response
  * @param keepaliveIdle whether connections without calls are pinged too
  * @param threads creates each connection's thread
+ * @param gatherMillis how long small responses may pile up unread, which saves a wake-up for each; usually 0
  */
 public record ChannelSettings(
         List<Endpoint> endpoints,
@@ -30,13 +31,56 @@ public record ChannelSettings(
         int keepaliveMillis,
         int keepaliveTimeoutMillis,
         boolean keepaliveIdle,
-        ThreadFactory threads) {
+        ThreadFactory threads,
+        int gatherMillis) {
     /** Servers treat more frequent pings as an attack. */
     private static final long KEEPALIVE_NANOS_MIN = TimeUnit.SECONDS.toNanos(10);
 
     /** Copies the list. */
     public ChannelSettings {
         endpoints = List.copyOf(endpoints);
+    }
+
+    /** Settings under which responses are read as soon as they arrive. */
+    public ChannelSettings(
+            List<Endpoint> endpoints,
+            @Nullable SSLContext tls,
+            boolean namesChecked,
+            String serverName,
+            String userAgent,
+            int messageBytesMax,
+            int keepaliveMillis,
+            int keepaliveTimeoutMillis,
+            boolean keepaliveIdle,
+            ThreadFactory threads) {
+        this(
+                endpoints,
+                tls,
+                namesChecked,
+                serverName,
+                userAgent,
+                messageBytesMax,
+                keepaliveMillis,
+                keepaliveTimeoutMillis,
+                keepaliveIdle,
+                threads,
+                0);
+    }
+
+    /** A copy with another {@link #gatherMillis}. */
+    public ChannelSettings gathering(int millis) {
+        return new ChannelSettings(
+                endpoints,
+                tls,
+                namesChecked,
+                serverName,
+                userAgent,
+                messageBytesMax,
+                keepaliveMillis,
+                keepaliveTimeoutMillis,
+                keepaliveIdle,
+                threads,
+                millis);
     }
 
     /**

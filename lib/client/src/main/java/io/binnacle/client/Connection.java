@@ -75,7 +75,7 @@ final class Connection implements AutoCloseable {
         this.keepaliveTimeoutMillis = settings.keepaliveTimeoutMillis();
         this.keepaliveIdle = settings.keepaliveIdle();
         this.messageBytesMax = settings.messageBytesMax();
-        this.reader = new FrameReader(link.socket().getInputStream(), this::silent);
+        this.reader = new FrameReader(link.input(settings.gatherMillis()), this::silent);
         this.writer = new FrameWriter(link.socket().getOutputStream());
     }
 

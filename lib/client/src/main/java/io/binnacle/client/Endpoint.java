@@ -76,7 +76,7 @@ public record Endpoint(String text, String scheme, String target) {
     }
 
     /** The reason this endpoint cannot be dialled, worded as in Go's net package; empty if it is valid. */
-    String flaw() {
+    public String flaw() {
         if (target.isEmpty()) return "missing address";
         if (socketFile()) return "";
         int colon = portColon(target);

@@ -1,6 +1,7 @@
 package io.binnacle.client;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.Socket;
 
 /**
@@ -11,6 +12,14 @@ import java.net.Socket;
  * @param peer the addresses of both ends
  */
 record Link(Socket socket, Socket wire, Peer peer) implements AutoCloseable {
+    /** The inbound bytes. A Unix socket cannot tell whether any are waiting, so it never gathers. */
+    InputStream input(int gatherMillis) throws IOException {
+        InputStream in = socket.getInputStream();
+        return gatherMillis == 0 || wire instanceof UnixSocket
+                ? in
+                : GatheringInput.of(in, wire.getInputStream(), gatherMillis);
+    }
+
     /** Closes the connection even during a write, which closing the TLS socket would wait for. */
     void cut() {
         end(wire);

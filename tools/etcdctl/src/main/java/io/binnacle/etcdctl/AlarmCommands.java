@@ -5,6 +5,7 @@ import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmResponse;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Invocation;
+import io.binnacle.client.etcd.Rpc;
 
 /** {@code alarm}. */
 final class AlarmCommands {

@@ -8,6 +8,8 @@ import io.binnacle.api.etcdserverpb.AuthStatusResponse;
 import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Invocation;
+import io.binnacle.client.etcd.Rpc;
+import io.binnacle.client.etcd.RpcFailure;
 
 /** {@code auth}. */
 final class AuthCommands {

@@ -4,6 +4,7 @@ import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Console;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.client.Endpoint;
+import io.binnacle.client.etcd.ClientConfig;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -77,7 +78,7 @@ final class CheckDatascale {
         String url = (secured ? "https://" : "http://") + first.target() + "/metrics";
         HttpClient.Builder client =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(Duration.ofSeconds(5));
-        if (secured) client.sslContext(config.tls().context(console));
+        if (secured) client.sslContext(Connector.context(config.tls(), console));
         try (HttpClient http = client.build()) {
             HttpRequest request = HttpRequest.newBuilder(URI.create(url))
                     .timeout(Duration.ofSeconds(10))

@@ -10,6 +10,10 @@ import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.base.command.ProgressBar;
+import io.binnacle.client.etcd.Client;
+import io.binnacle.client.etcd.KeyRanges;
+import io.binnacle.client.etcd.Rpc;
+import io.binnacle.client.etcd.RpcFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +45,7 @@ final class CheckLoad implements AutoCloseable {
         this.prefix = prefix;
         for (int i = 0; i < connections; i++) {
             try {
-                clients.add(Client.connect(
+                clients.add(Connector.connect(
                         session.config().many(), call.console(), new JsonLog(call.err(), "etcd-client")));
             } catch (RpcFailure e) {
                 throw e.exit(Exits.BAD_CONNECTION);
@@ -181,7 +185,7 @@ final class CheckLoad implements AutoCloseable {
     private void defragment() throws CommandFailure {
         for (String endpoint : session.config().endpoints()) {
             call.out().line("Defragmenting \"" + endpoint + "\"");
-            try (Client client = Client.connect(
+            try (Client client = Connector.connect(
                     session.config().at(List.of(endpoint)), call.console(), new JsonLog(call.err(), "etcd-client"))) {
                 client.unary(Rpc.defragment(), DefragmentRequest.getDefaultInstance(), STEP_NANOS);
             } catch (RpcFailure e) {

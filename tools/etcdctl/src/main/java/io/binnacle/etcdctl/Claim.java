@@ -13,6 +13,10 @@ import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.api.mvccpb.KeyValue;
+import io.binnacle.client.etcd.Client;
+import io.binnacle.client.etcd.KeyRanges;
+import io.binnacle.client.etcd.Rpc;
+import io.binnacle.client.etcd.RpcFailure;
 import org.jspecify.annotations.Nullable;
 
 /** A leased key under a shared prefix. The owner of the oldest key holds the lock or is the leader. */

@@ -4,6 +4,7 @@ import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.GoNumbers;
 import io.binnacle.base.command.Invocation;
+import io.binnacle.client.etcd.Rpc;
 
 /** {@code compaction}. */
 final class CompactionCommand {

@@ -7,6 +7,7 @@ import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.GoNumbers;
 import io.binnacle.base.command.GoQuote;
 import io.binnacle.base.command.Output;
+import io.binnacle.client.etcd.KeyRanges;
 
 /** One comparison in a transaction: {@code target("key") op "value"}. */
 final class Comparison {

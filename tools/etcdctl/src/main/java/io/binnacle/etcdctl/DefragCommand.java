@@ -6,6 +6,9 @@ import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.GoDuration;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.base.command.ProgressBar;
+import io.binnacle.client.etcd.Client;
+import io.binnacle.client.etcd.Rpc;
+import io.binnacle.client.etcd.RpcFailure;
 
 /** {@code defrag}: defragments one member at a time, since each may pause while it works. */
 final class DefragCommand {

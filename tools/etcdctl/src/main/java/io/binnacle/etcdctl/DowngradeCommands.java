@@ -5,6 +5,7 @@ import io.binnacle.api.etcdserverpb.DowngradeRequest.DowngradeAction;
 import io.binnacle.api.etcdserverpb.DowngradeResponse;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Invocation;
+import io.binnacle.client.etcd.Rpc;
 
 /** {@code downgrade}. */
 final class DowngradeCommands {

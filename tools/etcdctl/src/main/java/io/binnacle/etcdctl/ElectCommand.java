@@ -5,6 +5,8 @@ import io.binnacle.api.etcdserverpb.ResponseHeader;
 import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Invocation;
+import io.binnacle.client.etcd.KeyRanges;
+import io.binnacle.client.etcd.RpcFailure;
 import java.util.List;
 
 /** {@code elect}: campaigns in a named election, or observes its leader. */

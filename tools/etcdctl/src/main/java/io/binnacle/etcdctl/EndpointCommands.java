@@ -15,6 +15,10 @@ import io.binnacle.base.command.GoDuration;
 import io.binnacle.base.command.HumanBytes;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.base.command.TextTable;
+import io.binnacle.client.etcd.Client;
+import io.binnacle.client.etcd.ClientConfig;
+import io.binnacle.client.etcd.Rpc;
+import io.binnacle.client.etcd.RpcFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
@@ -63,7 +67,7 @@ final class EndpointCommands {
     private static Health probe(Invocation call, ClientConfig config, String endpoint, long nanos) {
         long began = System.nanoTime();
         String error = "";
-        try (Client client = Client.connect(config, call.console(), new JsonLog(call.err(), "client"))) {
+        try (Client client = Connector.connect(config, call.console(), new JsonLog(call.err(), "client"))) {
             error = error(client, nanos);
         } catch (RpcFailure e) {
             error = e.text();
@@ -164,7 +168,7 @@ final class EndpointCommands {
     /** Connects to one endpoint. A failed login fails the command. */
     static Client connect(Invocation call, Session.Settings settings, String endpoint) throws CommandFailure {
         try {
-            return Client.connect(
+            return Connector.connect(
                     settings.config().at(List.of(endpoint)), call.console(), new JsonLog(call.err(), "etcd-client"));
         } catch (RpcFailure e) {
             throw e.exit(Exits.BAD_CONNECTION);

@@ -9,6 +9,7 @@ import io.binnacle.base.command.NativeLine;
 import io.binnacle.base.command.Output;
 import io.binnacle.base.command.Program;
 import io.binnacle.client.dns.NameCache;
+import io.binnacle.client.etcd.Client;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.nio.file.Path;
@@ -16,7 +17,6 @@ import java.util.List;
 
 /** The etcdctl entry point. */
 public final class Etcdctl {
-    static final String API_VERSION = "3.7";
 
     private Etcdctl() {}
 
@@ -43,7 +43,7 @@ public final class Etcdctl {
     static void version(Invocation call) {
         call.out()
                 .line("etcdctl version: " + Release.ETCD)
-                .line("API version: " + API_VERSION)
+                .line("API version: " + Client.API_VERSION)
                 .line("Binnacle: " + Release.running());
     }
 

@@ -10,6 +10,10 @@ import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.FlagValues;
 import io.binnacle.base.command.GoQuote;
 import io.binnacle.base.command.Invocation;
+import io.binnacle.client.etcd.Client;
+import io.binnacle.client.etcd.KeyRanges;
+import io.binnacle.client.etcd.Rpc;
+import io.binnacle.client.etcd.RpcFailure;
 import java.util.List;
 import java.util.Locale;
 

@@ -1,6 +1,10 @@
 package io.binnacle.etcdctl;
 
 import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
+import io.binnacle.client.etcd.Client;
+import io.binnacle.client.etcd.ClientConfig;
+import io.binnacle.client.etcd.Rpc;
+import io.binnacle.client.etcd.RpcFailure;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 

@@ -5,6 +5,7 @@ import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.base.command.RawText;
+import io.binnacle.client.etcd.RpcFailure;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

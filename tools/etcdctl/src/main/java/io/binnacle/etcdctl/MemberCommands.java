@@ -16,6 +16,7 @@ import io.binnacle.base.command.GoQuote;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.base.command.TextTable;
 import io.binnacle.base.url.UrlCheck;
+import io.binnacle.client.etcd.Rpc;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -4,6 +4,8 @@ import io.binnacle.api.etcdserverpb.Member;
 import io.binnacle.api.etcdserverpb.MemberListRequest;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Invocation;
+import io.binnacle.client.etcd.Rpc;
+import io.binnacle.client.etcd.RpcFailure;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -17,6 +17,13 @@ import io.binnacle.base.command.GoQuote;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.base.command.Output;
 import io.binnacle.base.command.ProgressBar;
+import io.binnacle.client.etcd.Client;
+import io.binnacle.client.etcd.ClientConfig;
+import io.binnacle.client.etcd.Credentials;
+import io.binnacle.client.etcd.KeyRanges;
+import io.binnacle.client.etcd.Rpc;
+import io.binnacle.client.etcd.RpcFailure;
+import io.binnacle.client.etcd.TlsSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -61,7 +68,7 @@ final class MirrorCommand {
                 flags.string("dest-key"),
                 flags.string("dest-cacert"),
                 false);
-        tls.check(call.console());
+        Connector.check(tls, call.console());
         Credentials who = Session.Settings.credentials(
                 call, flags.string("dest-user"), flags.string("dest-password"), "Destination Password: ");
         ClientConfig config = new ClientConfig(
@@ -95,7 +102,7 @@ final class MirrorCommand {
 
     private static Client target(ClientConfig config, Invocation call) throws CommandFailure {
         try {
-            return Client.connect(config, call.console(), new JsonLog(call.err(), "etcd-client"));
+            return Connector.connect(config, call.console(), new JsonLog(call.err(), "etcd-client"));
         } catch (RpcFailure e) {
             throw e.exit(Exits.BAD_CONNECTION);
         }

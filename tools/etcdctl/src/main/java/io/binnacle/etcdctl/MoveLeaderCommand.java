@@ -7,6 +7,9 @@ import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.GoNumbers;
 import io.binnacle.base.command.Invocation;
+import io.binnacle.client.etcd.Client;
+import io.binnacle.client.etcd.Rpc;
+import io.binnacle.client.etcd.RpcFailure;
 
 /** {@code move-leader}: finds the leader among the endpoints and sends it the request. */
 final class MoveLeaderCommand {
@@ -23,7 +26,7 @@ final class MoveLeaderCommand {
         try (Session session = Session.open(call)) {
             long end = System.nanoTime() + call.flags().nanos("command-timeout");
             for (String endpoint : session.config().endpoints()) {
-                try (Client client = Client.connect(
+                try (Client client = Connector.connect(
                         session.config().at(java.util.List.of(endpoint)),
                         call.console(),
                         new JsonLog(call.err(), "etcd-client"))) {

@@ -6,6 +6,8 @@ import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.FlagValues;
 import io.binnacle.base.command.GoNumbers;
 import io.binnacle.base.command.Invocation;
+import io.binnacle.client.etcd.KeyRanges;
+import io.binnacle.client.etcd.Rpc;
 import java.io.IOException;
 import java.util.List;
 

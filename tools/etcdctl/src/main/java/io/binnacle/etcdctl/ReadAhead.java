@@ -1,6 +1,8 @@
 package io.binnacle.etcdctl;
 
 import io.binnacle.api.etcdserverpb.WatchResponse;
+import io.binnacle.client.etcd.ClientConfig;
+import io.binnacle.client.etcd.RpcFailure;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 

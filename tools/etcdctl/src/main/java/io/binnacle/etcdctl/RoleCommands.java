@@ -14,6 +14,9 @@ import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.GoQuote;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.base.command.Output;
+import io.binnacle.client.etcd.Client;
+import io.binnacle.client.etcd.KeyRanges;
+import io.binnacle.client.etcd.Rpc;
 import java.util.List;
 import java.util.Locale;
 

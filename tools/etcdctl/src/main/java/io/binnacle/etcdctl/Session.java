@@ -4,6 +4,12 @@ import com.google.protobuf.MessageLite;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.FlagValues;
 import io.binnacle.base.command.Invocation;
+import io.binnacle.client.etcd.Client;
+import io.binnacle.client.etcd.ClientConfig;
+import io.binnacle.client.etcd.Credentials;
+import io.binnacle.client.etcd.Method;
+import io.binnacle.client.etcd.RpcFailure;
+import io.binnacle.client.etcd.TlsSettings;
 import java.util.List;
 
 /** A command's context: its settings from flags and environment, its printer and its connection. Not thread-safe. */
@@ -24,7 +30,8 @@ final class Session implements AutoCloseable {
     static Session open(Invocation call) throws CommandFailure {
         Settings settings = Settings.of(call, true);
         try {
-            Client client = Client.connect(settings.config(), call.console(), new JsonLog(call.err(), "etcd-client"));
+            Client client =
+                    Connector.connect(settings.config(), call.console(), new JsonLog(call.err(), "etcd-client"));
             return new Session(call, settings.printer(), settings.config(), client);
         } catch (RpcFailure e) {
             throw e.exit(Exits.BAD_CONNECTION);
@@ -49,7 +56,7 @@ final class Session implements AutoCloseable {
             if (flags.bool("debug")) Environment.dump(call);
             Printer printer = Printer.of(call);
             TlsSettings tls = tls(call);
-            tls.check(call.console());
+            Connector.check(tls, call.console());
             // the lookup runs, and may fail, even if its result is unused
             List<String> found = Discovery.endpoints(call);
             List<String> endpoints = discovery ? found : flags.strings("endpoints");

@@ -7,6 +7,8 @@ import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.base.command.Program;
 import io.binnacle.base.command.ProgramStyle;
+import io.binnacle.client.etcd.Client;
+import io.binnacle.client.etcd.Rpc;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -14,6 +14,8 @@ import io.binnacle.api.etcdserverpb.AuthUserRevokeRoleRequest;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.FlagValues;
 import io.binnacle.base.command.Invocation;
+import io.binnacle.client.etcd.Client;
+import io.binnacle.client.etcd.Rpc;
 import java.io.IOException;
 import java.util.List;
 

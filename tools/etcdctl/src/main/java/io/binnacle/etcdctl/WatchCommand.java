@@ -6,6 +6,8 @@ import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.GoQuote;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.base.command.Program;
+import io.binnacle.client.etcd.ClientConfig;
+import io.binnacle.client.etcd.RpcFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

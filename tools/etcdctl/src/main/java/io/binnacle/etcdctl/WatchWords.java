@@ -5,6 +5,7 @@ import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.FlagValues;
 import io.binnacle.base.command.Invocation;
+import io.binnacle.client.etcd.KeyRanges;
 import java.util.List;
 import java.util.Map;
 

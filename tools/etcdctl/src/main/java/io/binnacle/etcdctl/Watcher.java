@@ -4,6 +4,9 @@ import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.etcdserverpb.WatchProgressRequest;
 import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
+import io.binnacle.client.etcd.Client;
+import io.binnacle.client.etcd.Rpc;
+import io.binnacle.client.etcd.RpcFailure;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 

@@ -7,6 +7,7 @@ import io.binnacle.base.command.Output;
 import io.binnacle.base.pem.HostNames;
 import io.binnacle.base.pem.OwnKey;
 import io.binnacle.base.pem.RotatingKey;
+import io.binnacle.client.etcd.TlsSettings;
 import io.binnacle.rpc.CertificateMaker;
 import io.binnacle.rpc.CertificateMaker.Made;
 import io.binnacle.rpc.CertificateMaker.Subject;
@@ -65,8 +66,8 @@ class CertificateRotationTest {
         StringBuilder trusted = new StringBuilder();
         for (Made client : clients) trusted.append(client.certificatePem());
         Files.writeString(folder.resolve("ca.crt"), trusted);
-        ServerSocket listener = new TlsSettings(true, "server.crt", "server.key", "ca.crt", false)
-                .context(console())
+        ServerSocket listener = Connector.context(
+                        new TlsSettings(true, "server.crt", "server.key", "ca.crt", false), console())
                 .getServerSocketFactory()
                 .createServerSocket(0, 8, InetAddress.getLoopbackAddress());
         listener.setSoTimeout(60_000);

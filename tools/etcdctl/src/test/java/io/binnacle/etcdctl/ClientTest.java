@@ -9,6 +9,12 @@ import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.command.Console;
 import io.binnacle.base.command.Output;
+import io.binnacle.client.etcd.Client;
+import io.binnacle.client.etcd.ClientConfig;
+import io.binnacle.client.etcd.Credentials;
+import io.binnacle.client.etcd.Method;
+import io.binnacle.client.etcd.Rpc;
+import io.binnacle.client.etcd.TlsSettings;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.CallReceiver;
@@ -93,7 +99,7 @@ class ClientTest {
                 0,
                 ClientConfig::thread);
         Console console = new Console(Map.of(), Path.of(""), new ByteArrayInputStream(new byte[0]), err, err, false);
-        try (Client client = Client.connect(config, console, new JsonLog(err, "etcd-client"))) {
+        try (Client client = Connector.connect(config, console, new JsonLog(err, "etcd-client"))) {
             client.unary(method, request, TimeUnit.SECONDS.toNanos(10));
         }
     }

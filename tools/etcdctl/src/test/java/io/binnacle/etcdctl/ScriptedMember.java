@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.command.Console;
 import io.binnacle.base.command.Output;
+import io.binnacle.client.etcd.Client;
+import io.binnacle.client.etcd.ClientConfig;
+import io.binnacle.client.etcd.Credentials;
+import io.binnacle.client.etcd.TlsSettings;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.CallReceiver;
@@ -59,7 +63,7 @@ final class ScriptedMember implements AutoCloseable {
                 0,
                 ClientConfig::thread);
         Console console = new Console(Map.of(), Path.of(""), new ByteArrayInputStream(new byte[0]), err, err, false);
-        client = Client.connect(config, console, new JsonLog(err, "etcd-client"));
+        client = Connector.connect(config, console, new JsonLog(err, "etcd-client"));
     }
 
     String address() {

@@ -7,6 +7,11 @@ import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.command.Console;
 import io.binnacle.base.command.Output;
+import io.binnacle.client.etcd.Client;
+import io.binnacle.client.etcd.ClientConfig;
+import io.binnacle.client.etcd.Credentials;
+import io.binnacle.client.etcd.Rpc;
+import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.CertificateMaker;
 import io.binnacle.rpc.CertificateMaker.Made;
@@ -119,7 +124,7 @@ class ServerNameTest {
             server.serve();
             ClientConfig config = new ClientConfig(
                     List.of("https://" + host + ":" + server.port()),
-                    new io.binnacle.etcdctl.TlsSettings(true, "", "", "ca.crt", false),
+                    new io.binnacle.client.etcd.TlsSettings(true, "", "", "ca.crt", false),
                     Credentials.NOBODY,
                     0,
                     0,
@@ -136,7 +141,7 @@ class ServerNameTest {
     }
 
     private static String outcome(ClientConfig config, Console console) throws Exception {
-        try (Client client = Client.connect(config, console, new JsonLog(console.err(), "etcd-client"))) {
+        try (Client client = Connector.connect(config, console, new JsonLog(console.err(), "etcd-client"))) {
             while (true) {
                 try {
                     client.unary(Rpc.range(), RangeRequest.getDefaultInstance(), TimeUnit.MILLISECONDS.toNanos(100));
@@ -212,8 +217,8 @@ class ServerNameTest {
                 .encryption(new TlsEncryption(tls, Thread::startVirtualThread, (_, _, _, _) -> {}))
                 .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))) {
             server.serve();
-            io.binnacle.etcdctl.TlsSettings shown =
-                    new io.binnacle.etcdctl.TlsSettings(true, "server.crt", "server.key", "ca.crt", false);
+            io.binnacle.client.etcd.TlsSettings shown =
+                    new io.binnacle.client.etcd.TlsSettings(true, "server.crt", "server.key", "ca.crt", false);
             ClientConfig config = new ClientConfig(
                     List.of("localhost:" + server.port()),
                     shown,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.base.command.Console;
 import io.binnacle.base.command.Output;
+import io.binnacle.client.etcd.TlsSettings;
 import io.binnacle.rpc.CertificateMaker;
 import io.binnacle.rpc.CertificateMaker.Made;
 import io.binnacle.rpc.CertificateMaker.Subject;
@@ -40,7 +41,7 @@ class TlsSettingsTest {
     private Object context(String certificate, String key) throws Exception {
         Output nowhere = new Output(OutputStream.nullOutputStream());
         Console console = new Console(Map.of(), folder, InputStream.nullInputStream(), nowhere, nowhere, false);
-        return new TlsSettings(true, certificate, key, "", false).context(console);
+        return Connector.context(new TlsSettings(true, certificate, key, "", false), console);
     }
 
     @Test

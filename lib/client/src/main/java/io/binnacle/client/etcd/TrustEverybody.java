@@ -1,4 +1,4 @@
-package io.binnacle.etcdctl;
+package io.binnacle.client.etcd;
 
 import java.net.Socket;
 import java.security.cert.X509Certificate;

@@ -1,7 +1,11 @@
-package io.binnacle.etcdctl;
+package io.binnacle.client.etcd;
 
+import io.binnacle.client.ChannelSettings;
+import io.binnacle.client.Endpoint;
 import java.util.List;
 import java.util.concurrent.ThreadFactory;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Connection settings for a cluster.
@@ -16,7 +20,7 @@ import java.util.concurrent.ThreadFactory;
  * @param receiveBytesMax maximum response size, 0 for the default
  * @param threads creates the connection threads
  */
-record ClientConfig(
+public record ClientConfig(
         List<String> endpoints,
         TlsSettings tls,
         Credentials credentials,
@@ -27,20 +31,21 @@ record ClientConfig(
         int receiveBytesMax,
         ThreadFactory threads) {
     private static final int SEND_DEFAULT = 2 << 20;
+    private static final long KEEPALIVE_MILLIS_MIN = 10_000;
 
-    ClientConfig {
+    public ClientConfig {
         endpoints = List.copyOf(endpoints);
     }
 
     /** Creates a connection thread. Uses a platform thread because virtual threads cost more at startup. */
-    static Thread thread(Runnable work) {
+    public static Thread thread(Runnable work) {
         Thread thread = new Thread(work, "connection");
         thread.setDaemon(true);
         return thread;
     }
 
     /** A copy with different endpoints for the same cluster. */
-    ClientConfig at(List<String> others) {
+    public ClientConfig at(List<String> others) {
         return new ClientConfig(
                 others,
                 tls,
@@ -54,7 +59,7 @@ record ClientConfig(
     }
 
     /** A copy that uses virtual threads, for runs with too many connections for platform threads. */
-    ClientConfig many() {
+    public ClientConfig many() {
         return new ClientConfig(
                 endpoints,
                 tls,
@@ -65,6 +70,26 @@ record ClientConfig(
                 sendBytesMax,
                 receiveBytesMax,
                 Thread.ofVirtual().factory());
+    }
+
+    /** Whether connections use TLS, which the first endpoint decides. */
+    public boolean secured() {
+        return Endpoint.of(endpoints.getFirst()).secured(tls.configured());
+    }
+
+    /** The settings for the connections; {@code context} is null unless they are {@link #secured}. */
+    public ChannelSettings transport(@Nullable SSLContext context, String userAgent) {
+        return new ChannelSettings(
+                endpoints.stream().map(Endpoint::of).toList(),
+                context,
+                !tls.unchecked(),
+                "",
+                userAgent,
+                receiveLimit(),
+                (int) Math.clamp(keepaliveNanos / 1_000_000, KEEPALIVE_MILLIS_MIN, Integer.MAX_VALUE),
+                Math.clamp(keepaliveTimeoutNanos / 1_000_000, 1, Integer.MAX_VALUE),
+                false,
+                threads);
     }
 
     int sendLimit() {

@@ -1,11 +1,11 @@
-package io.binnacle.etcdctl;
+package io.binnacle.client.etcd;
 
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.client.Code;
 import io.binnacle.client.Status;
 
 /** A failed call, with the same error text as in Go's client. */
-final class RpcFailure extends Exception {
+public final class RpcFailure extends Exception {
     private static final long serialVersionUID = 1;
     private final Code code;
     private final String description;
@@ -18,34 +18,34 @@ final class RpcFailure extends Exception {
         this.untouched = status.untouched();
     }
 
-    RpcFailure(Code code, String description) {
+    public RpcFailure(Code code, String description) {
         this(new Status(code, description));
     }
 
-    static RpcFailure of(Status status) {
+    public static RpcFailure of(Status status) {
         return new RpcFailure(status);
     }
 
-    Code code() {
+    public Code code() {
         return code;
     }
 
-    String description() {
+    public String description() {
         return description;
     }
 
     /** Whether the server definitely has not started processing the request. */
-    boolean untouched() {
+    public boolean untouched() {
         return untouched;
     }
 
     /** Whether this is the given server error. */
-    boolean is(String text) {
+    public boolean is(String text) {
         return description.equals(text);
     }
 
     /** The user-facing message: a server's own errors verbatim, anything else in gRPC's format. */
-    String text() {
+    public String text() {
         if (code == Code.DEADLINE_EXCEEDED) return "context deadline exceeded";
         boolean known =
                 description.startsWith("etcdserver: ") && !description.equals("etcdserver: permission not given");
@@ -53,12 +53,12 @@ final class RpcFailure extends Exception {
     }
 
     /** The message in gRPC's format. */
-    String raw() {
+    public String raw() {
         return "rpc error: code = " + code.shown() + " desc = " + description;
     }
 
     /** A suggestion for the user if the connection failed; otherwise empty. The error line itself matches etcd's. */
-    String hint() {
+    public String hint() {
         if (!description.startsWith("latest balancer error")) return "";
         if (description.contains("tls: certificate required")) {
             return "the member requires a client certificate: specify one with --cert and --key";
@@ -79,7 +79,7 @@ final class RpcFailure extends Exception {
     }
 
     /** Converts this to a command failure with the given exit code. */
-    CommandFailure exit(int exit) {
+    public CommandFailure exit(int exit) {
         return CommandFailure.of(exit, text());
     }
 }

@@ -1,70 +1,58 @@
-package io.binnacle.etcdctl;
+package io.binnacle.client.etcd;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import io.binnacle.api.etcdserverpb.AuthenticateRequest;
-import io.binnacle.base.Release;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Console;
 import io.binnacle.client.Call;
 import io.binnacle.client.Channel;
 import io.binnacle.client.ChannelSettings;
 import io.binnacle.client.Code;
-import io.binnacle.client.Endpoint;
 import io.binnacle.client.Peer;
 import io.binnacle.client.Status;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
-import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A connection to a cluster. Calls rotate through the endpoints, wait for one that responds, and are retried when that
  * is safe. Thread-safe.
  */
-final class Client implements AutoCloseable {
+public final class Client implements AutoCloseable {
     /** No deadline. */
-    static final long FOREVER = Call.FOREVER;
+    public static final long FOREVER = Call.FOREVER;
 
-    private static final String FAILED = "retrying of unary invoker failed";
+    /** The version of the API that this client speaks. */
+    public static final String API_VERSION = "3.7";
+
+    /** Learns of each failed attempt of a unary call, on the caller's thread. */
+    @FunctionalInterface
+    public interface Observer {
+        /** Attempts count from 0; {@code peer} is null if no connection was made. */
+        void failed(Method<?, ?> method, int attempt, RpcFailure failure, @Nullable Peer peer);
+    }
+
     private static final int ATTEMPTS_MAX = 100;
     private static final long PAUSE_NANOS = 25_000_000;
-    private static final long KEEPALIVE_MILLIS_MIN = 10_000;
 
     private final Channel channel;
     private final ClientConfig config;
-    private final JsonLog log;
-    private final String target;
+    private final Observer observer;
     private volatile String token;
     /** Whether a stream has been opened since connecting. */
     private final AtomicBoolean streamed = new AtomicBoolean();
 
-    private Client(Channel channel, ClientConfig config, JsonLog log) {
+    private Client(Channel channel, ClientConfig config, Observer observer) {
         this.channel = channel;
         this.config = config;
-        this.log = log;
-        this.target = "etcd-endpoints://0x" + Integer.toHexString(System.identityHashCode(this)) + "/"
-                + config.endpoints().getFirst();
+        this.observer = observer;
         this.token = config.credentials().token();
     }
 
     /** Connects lazily, but logs in immediately if a user is configured. */
-    static Client connect(ClientConfig config, Console console, JsonLog log) throws CommandFailure, RpcFailure {
-        if (config.endpoints().isEmpty()) {
-            throw CommandFailure.of(Exits.BAD_CONNECTION, "etcdclient: no available endpoints");
-        }
-        if (config.sendBytesMax() > 0
-                && config.receiveBytesMax() > 0
-                && config.sendBytesMax() > config.receiveBytesMax()) {
-            throw CommandFailure.of(
-                    Exits.BAD_CONNECTION,
-                    "gRPC message recv limit (" + config.receiveBytesMax() + " bytes) must be greater than send limit ("
-                            + config.sendBytesMax() + " bytes)");
-        }
-        Client client = new Client(channel(config, console), config, log);
+    public static Client connect(ClientConfig config, ChannelSettings transport, Observer observer) throws RpcFailure {
+        Client client = new Client(new Channel(transport), config, observer);
         boolean ready = false;
         try {
             if (config.credentials().login()) client.login(config.dialNanos());
@@ -73,24 +61,6 @@ final class Client implements AutoCloseable {
         } finally {
             if (!ready) client.close();
         }
-    }
-
-    private static Channel channel(ClientConfig config, Console console) throws CommandFailure {
-        List<Endpoint> endpoints = config.endpoints().stream().map(Endpoint::of).toList();
-        SSLContext tls = endpoints.getFirst().secured(config.tls().configured())
-                ? config.tls().context(console)
-                : null;
-        return new Channel(new ChannelSettings(
-                endpoints,
-                tls,
-                !config.tls().unchecked(),
-                "",
-                "etcdctl/" + Release.ETCD,
-                config.receiveLimit(),
-                (int) Math.clamp(config.keepaliveNanos() / 1_000_000, KEEPALIVE_MILLIS_MIN, Integer.MAX_VALUE),
-                Math.clamp(config.keepaliveTimeoutNanos() / 1_000_000, 1, Integer.MAX_VALUE),
-                false,
-                config.threads()));
     }
 
     private void login(long nanos) throws RpcFailure {
@@ -121,7 +91,7 @@ final class Client implements AutoCloseable {
      *
      * @param nanos the timeout, including all retries; {@link #FOREVER} for none
      */
-    <Q extends MessageLite, R extends MessageLite> R unary(Method<Q, R> method, Q request, long nanos)
+    public <Q extends MessageLite, R extends MessageLite> R unary(Method<Q, R> method, Q request, long nanos)
             throws RpcFailure {
         long deadline = deadline(nanos);
         for (int attempt = 0; ; attempt++) {
@@ -145,19 +115,19 @@ final class Client implements AutoCloseable {
      * authenticated. The caller then re-authenticates by name and password or by certificate. A user-supplied token
      * cannot be renewed.
      */
-    boolean stale(String refusal) {
+    public boolean stale(String refusal) {
         return config.credentials().token().isEmpty()
                 && (refusal.endsWith("etcdserver: revision of auth store is old")
                         || refusal.endsWith("etcdserver: invalid auth token"));
     }
 
     /** The number of endpoints. */
-    int endpoints() {
+    public int endpoints() {
         return config.endpoints().size();
     }
 
     /** Whether a stream with no deadline can resume at another endpoint, after a new login, or after a delay. */
-    boolean passing(RpcFailure e) {
+    public boolean passing(RpcFailure e) {
         return switch (e.code()) {
             case UNAVAILABLE, INTERNAL, DEADLINE_EXCEEDED -> true;
             default -> stale(e.description()) || othersMayServe(e);
@@ -206,7 +176,7 @@ final class Client implements AutoCloseable {
                     status.ok()
                             ? new Status(Code.INTERNAL, "cardinality violation: received no response message")
                             : status);
-            warn(method, attempt, failure, call.peer());
+            observer.failed(method, attempt, failure, call.peer());
             throw failure;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -230,50 +200,10 @@ final class Client implements AutoCloseable {
 
     private Map<String, String> metadata(boolean leader) {
         Map<String, String> metadata = HashMap.newHashMap(3);
-        metadata.put("client-api-version", Etcdctl.API_VERSION);
+        metadata.put("client-api-version", API_VERSION);
         if (!token.isEmpty()) metadata.put("token", token);
         if (leader) metadata.put("hasleader", "true");
         return metadata;
-    }
-
-    private void warn(Method<?, ?> method, int attempt, RpcFailure failure, @Nullable Peer peer) {
-        String shown = peer == null
-                ? "Peer{Addr: <nil>, LocalAddr: <nil>, AuthInfo: <nil>}"
-                : "Peer{Addr: '" + peer.remote() + "', LocalAddr: '" + peer.local() + "', AuthInfo: '" + peer.security()
-                        + "'}";
-        if (failure.hint().isEmpty()) {
-            log.line(
-                    "warn",
-                    FAILED,
-                    "target",
-                    target,
-                    "peer",
-                    shown,
-                    "method",
-                    method.path(),
-                    "attempt",
-                    attempt,
-                    "error",
-                    failure.raw());
-        } else {
-            log.line(
-                    "warn",
-                    FAILED,
-                    "target",
-                    target,
-                    "peer",
-                    shown,
-                    "method",
-                    method.path(),
-                    "attempt",
-                    attempt,
-                    "error",
-                    failure.raw(),
-                    "endpoints",
-                    String.join(",", config.endpoints()),
-                    "try",
-                    failure.hint());
-        }
     }
 
     /**
@@ -283,7 +213,7 @@ final class Client implements AutoCloseable {
      * @param openNanos the connection timeout; {@link #FOREVER} for none
      * @param nanos the timeout for the whole stream; {@link #FOREVER} for none
      */
-    <Q extends MessageLite, R extends MessageLite> Stream<Q, R> stream(
+    public <Q extends MessageLite, R extends MessageLite> Stream<Q, R> stream(
             Method<Q, R> method, boolean leader, long openNanos, long nanos) throws RpcFailure, InterruptedException {
         long until = deadline(Math.min(openNanos, nanos));
         long deadline = deadline(nanos);
@@ -299,7 +229,7 @@ final class Client implements AutoCloseable {
     }
 
     /** A bidirectional message stream. One thread reads; any thread may write, one at a time. */
-    static final class Stream<Q extends MessageLite, R extends MessageLite> implements AutoCloseable {
+    public static final class Stream<Q extends MessageLite, R extends MessageLite> implements AutoCloseable {
         private final Method<Q, R> method;
         private final Call call;
 
@@ -308,28 +238,37 @@ final class Client implements AutoCloseable {
             this.call = call;
         }
 
-        synchronized void send(Q message) throws InterruptedException {
+        public synchronized void send(Q message) throws InterruptedException {
             call.send(message.toByteArray(), false);
         }
 
         /** Signals that nothing more will be sent. */
-        synchronized void halfClose() {
+        public synchronized void halfClose() {
             call.halfClose();
         }
 
         /** The next message; null if the stream ended normally. */
-        @Nullable
-        R next() throws RpcFailure, InterruptedException {
+        public @Nullable R next() throws RpcFailure, InterruptedException {
+            byte[] message = nextEncoded();
+            return message == null ? null : parsed(method, message);
+        }
+
+        /** Waits up to the given time for a message or the end of the stream; false on timeout. */
+        public boolean await(long nanos) throws InterruptedException {
+            return call.await(nanos);
+        }
+
+        /** The next message, unparsed; null if the stream ended normally. */
+        public byte @Nullable [] nextEncoded() throws RpcFailure, InterruptedException {
             byte[] message = call.take();
-            if (message != null) return parsed(method, message);
+            if (message != null) return message;
             Status status = ended(call);
             if (status.ok()) return null;
             throw RpcFailure.of(status);
         }
 
         /** Waits up to the given time for the next message; null on timeout or at the end of the stream. */
-        @Nullable
-        R next(long nanos) throws RpcFailure, InterruptedException {
+        public @Nullable R next(long nanos) throws RpcFailure, InterruptedException {
             return call.await(nanos) ? next() : null;
         }
 

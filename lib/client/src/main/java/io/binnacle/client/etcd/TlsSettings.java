@@ -1,4 +1,4 @@
-package io.binnacle.etcdctl;
+package io.binnacle.client.etcd;
 
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Console;
@@ -14,6 +14,7 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.KeyManager;
@@ -31,26 +32,40 @@ import org.jspecify.annotations.Nullable;
  * @param authority the CA certificates file, or empty for the system's CAs
  * @param unchecked whether to skip verification of the server's certificate
  */
-record TlsSettings(boolean configured, String certificate, String key, String authority, boolean unchecked) {
+public record TlsSettings(boolean configured, String certificate, String key, String authority, boolean unchecked) {
+    /** The files cannot be used; the message says why. */
+    public static final class Unusable extends Exception {
+        private static final long serialVersionUID = 1;
+
+        private Unusable(String message) {
+            super(message, null, false, false);
+        }
+
+        /** Converts this to a command failure with the given exit code. */
+        public CommandFailure exit(int exit) {
+            return CommandFailure.of(exit, String.valueOf(getMessage()));
+        }
+    }
+
     /** Checks what can be checked without a server. */
-    void check(Console console) throws CommandFailure {
+    public void check(Console console) throws Unusable {
         if (certificate.isEmpty() != key.isEmpty()) {
-            throw Exits.badArguments(
+            throw new Unusable(
                     "KeyFile and CertFile must both be present[key: " + key + ", cert: " + certificate + "]");
         }
         for (String file : new String[] {certificate, key, authority}) {
             if (!file.isEmpty() && !Files.isReadable(console.file(file))) {
                 String why = Files.exists(console.file(file)) ? "permission denied" : "no such file or directory";
-                throw Exits.badArguments("open " + file + ": " + why);
+                throw new Unusable("open " + file + ": " + why);
             }
         }
     }
 
-    /** Builds the SSL context for connections. */
-    SSLContext context(Console console) throws CommandFailure {
+    /** Builds the SSL context for connections. {@code unreadable} learns why a rotated certificate was not taken. */
+    public SSLContext context(Console console, Consumer<String> unreadable) throws Unusable {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            KeyManager[] keys = certificate.isEmpty() ? null : keys(console);
+            KeyManager[] keys = certificate.isEmpty() ? null : keys(console, unreadable);
             TrustManager[] trust = null; // system default
             if (unchecked) {
                 trust = new TrustManager[] {new TrustEverybody()};
@@ -60,21 +75,16 @@ record TlsSettings(boolean configured, String certificate, String key, String au
             context.init(keys, trust, null);
             return context;
         } catch (IOException | GeneralSecurityException e) {
-            throw Exits.badArguments("tls: " + e.getMessage());
+            throw new Unusable("tls: " + e.getMessage());
         }
     }
 
-    private KeyManager[] keys(Console console) throws IOException, CommandFailure {
-        JsonLog log = new JsonLog(console.err(), "etcd-client");
+    private KeyManager[] keys(Console console, Consumer<String> unreadable) throws IOException, Unusable {
         try {
-            RotatingKey own = new RotatingKey(
-                    console.file(certificate),
-                    console.file(key),
-                    _ -> {},
-                    reason -> log.line("warn", RotatingKey.WARNING, "error", reason));
+            RotatingKey own = new RotatingKey(console.file(certificate), console.file(key), _ -> {}, unreadable);
             return new KeyManager[] {new OwnKey(own)};
         } catch (GeneralSecurityException e) {
-            throw Exits.badArguments(String.valueOf(e.getMessage()));
+            throw new Unusable(String.valueOf(e.getMessage()));
         }
     }
 

@@ -1,4 +1,4 @@
-package io.binnacle.etcdctl;
+package io.binnacle.client.etcd;
 
 /**
  * The caller's credentials: an existing token, a user name and password to log in with, or none.
@@ -7,10 +7,10 @@ package io.binnacle.etcdctl;
  * @param name the user name; empty for anonymous
  * @param password the user's password
  */
-record Credentials(String token, String name, String password) {
-    static final Credentials NOBODY = new Credentials("", "", "");
+public record Credentials(String token, String name, String password) {
+    public static final Credentials NOBODY = new Credentials("", "", "");
 
-    boolean login() {
+    public boolean login() {
         return token.isEmpty() && !name.isEmpty() && !password.isEmpty();
     }
 }

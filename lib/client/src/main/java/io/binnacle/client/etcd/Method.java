@@ -1,4 +1,4 @@
-package io.binnacle.etcdctl;
+package io.binnacle.client.etcd;
 
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -16,7 +16,7 @@ import com.google.protobuf.UnsafeByteOperations;
  * @param repeatable whether a call is retried when the first attempt's outcome is unknown
  */
 @SuppressWarnings("UnusedTypeParameter") // constrains the request type
-record Method<Q extends MessageLite, R extends MessageLite>(String path, Parser<R> replies, boolean repeatable) {
+public record Method<Q extends MessageLite, R extends MessageLite>(String path, Parser<R> replies, boolean repeatable) {
     private static final String PACKAGE = "/etcdserverpb.";
 
     /**

@@ -1,4 +1,4 @@
-package io.binnacle.etcdctl;
+package io.binnacle.client.etcd;
 
 import com.google.protobuf.ByteString;
 import io.binnacle.api.kv.Range;
@@ -6,19 +6,19 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.command.RawText;
 
 /** Key range bounds in the form the API expects. */
-final class KeyRanges {
+public final class KeyRanges {
     /** As a key, the smallest possible key; as a range end, "unbounded". */
-    static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
+    public static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
     private KeyRanges() {}
 
     /** The raw bytes of a command-line argument. */
-    static ByteString bytes(String word) {
+    public static ByteString bytes(String word) {
         return ByteString.copyFrom(RawText.bytes(word));
     }
 
     /** The first key after all keys with the prefix; "unbounded" if no such key exists. */
-    static ByteString prefixEnd(ByteString prefix) {
+    public static ByteString prefixEnd(ByteString prefix) {
         return ByteString.copyFrom(
                 Range.prefixEnd(Bytes.of(prefix.toByteArray())).toByteArray());
     }

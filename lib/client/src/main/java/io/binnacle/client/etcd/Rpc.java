@@ -1,4 +1,4 @@
-package io.binnacle.etcdctl;
+package io.binnacle.client.etcd;
 
 import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmResponse;
@@ -86,170 +86,170 @@ import io.binnacle.api.etcdserverpb.WatchResponse;
  * The API methods that commands call. They are functions so that a run loads only the message classes its command
  * needs.
  */
-final class Rpc {
+public final class Rpc {
     private Rpc() {}
 
-    static Method<RangeRequest, RangeResponse> range() {
+    public static Method<RangeRequest, RangeResponse> range() {
         return Method.repeatable("KV/Range", RangeResponse.parser());
     }
 
-    static Method<RangeRequest, RangeStreamResponse> rangeStream() {
+    public static Method<RangeRequest, RangeStreamResponse> rangeStream() {
         return Method.once("KV/RangeStream", RangeStreamResponse.parser());
     }
 
-    static Method<PutRequest, PutResponse> put() {
+    public static Method<PutRequest, PutResponse> put() {
         return Method.once("KV/Put", PutResponse.parser());
     }
 
-    static Method<DeleteRangeRequest, DeleteRangeResponse> delete() {
+    public static Method<DeleteRangeRequest, DeleteRangeResponse> delete() {
         return Method.once("KV/DeleteRange", DeleteRangeResponse.parser());
     }
 
-    static Method<TxnRequest, TxnResponse> txn() {
+    public static Method<TxnRequest, TxnResponse> txn() {
         return Method.once("KV/Txn", TxnResponse.parser());
     }
 
-    static Method<CompactionRequest, CompactionResponse> compact() {
+    public static Method<CompactionRequest, CompactionResponse> compact() {
         return Method.once("KV/Compact", CompactionResponse.parser());
     }
 
-    static Method<WatchRequest, WatchResponse> watch() {
+    public static Method<WatchRequest, WatchResponse> watch() {
         return Method.once("Watch/Watch", WatchResponse.parser());
     }
 
-    static Method<LeaseGrantRequest, LeaseGrantResponse> leaseGrant() {
+    public static Method<LeaseGrantRequest, LeaseGrantResponse> leaseGrant() {
         return Method.repeatable("Lease/LeaseGrant", LeaseGrantResponse.parser());
     }
 
-    static Method<LeaseRevokeRequest, LeaseRevokeResponse> leaseRevoke() {
+    public static Method<LeaseRevokeRequest, LeaseRevokeResponse> leaseRevoke() {
         return Method.repeatable("Lease/LeaseRevoke", LeaseRevokeResponse.parser());
     }
 
-    static Method<LeaseKeepAliveRequest, LeaseKeepAliveResponse> leaseKeepAlive() {
+    public static Method<LeaseKeepAliveRequest, LeaseKeepAliveResponse> leaseKeepAlive() {
         return Method.once("Lease/LeaseKeepAlive", LeaseKeepAliveResponse.parser());
     }
 
-    static Method<LeaseTimeToLiveRequest, LeaseTimeToLiveResponse> leaseTimeToLive() {
+    public static Method<LeaseTimeToLiveRequest, LeaseTimeToLiveResponse> leaseTimeToLive() {
         return Method.repeatable("Lease/LeaseTimeToLive", LeaseTimeToLiveResponse.parser());
     }
 
-    static Method<LeaseLeasesRequest, LeaseLeasesResponse> leaseLeases() {
+    public static Method<LeaseLeasesRequest, LeaseLeasesResponse> leaseLeases() {
         return Method.repeatable("Lease/LeaseLeases", LeaseLeasesResponse.parser());
     }
 
-    static Method<MemberAddRequest, MemberAddResponse> memberAdd() {
+    public static Method<MemberAddRequest, MemberAddResponse> memberAdd() {
         return Method.once("Cluster/MemberAdd", MemberAddResponse.parser());
     }
 
-    static Method<MemberRemoveRequest, MemberRemoveResponse> memberRemove() {
+    public static Method<MemberRemoveRequest, MemberRemoveResponse> memberRemove() {
         return Method.once("Cluster/MemberRemove", MemberRemoveResponse.parser());
     }
 
-    static Method<MemberUpdateRequest, MemberUpdateResponse> memberUpdate() {
+    public static Method<MemberUpdateRequest, MemberUpdateResponse> memberUpdate() {
         return Method.once("Cluster/MemberUpdate", MemberUpdateResponse.parser());
     }
 
-    static Method<MemberListRequest, MemberListResponse> memberList() {
+    public static Method<MemberListRequest, MemberListResponse> memberList() {
         return Method.repeatable("Cluster/MemberList", MemberListResponse.parser());
     }
 
-    static Method<MemberPromoteRequest, MemberPromoteResponse> memberPromote() {
+    public static Method<MemberPromoteRequest, MemberPromoteResponse> memberPromote() {
         return Method.once("Cluster/MemberPromote", MemberPromoteResponse.parser());
     }
 
-    static Method<AlarmRequest, AlarmResponse> alarm() {
+    public static Method<AlarmRequest, AlarmResponse> alarm() {
         return Method.repeatable("Maintenance/Alarm", AlarmResponse.parser());
     }
 
-    static Method<StatusRequest, StatusResponse> status() {
+    public static Method<StatusRequest, StatusResponse> status() {
         return Method.repeatable("Maintenance/Status", StatusResponse.parser());
     }
 
-    static Method<DefragmentRequest, DefragmentResponse> defragment() {
+    public static Method<DefragmentRequest, DefragmentResponse> defragment() {
         return Method.once("Maintenance/Defragment", DefragmentResponse.parser());
     }
 
-    static Method<HashKVRequest, HashKVResponse> hashKv() {
+    public static Method<HashKVRequest, HashKVResponse> hashKv() {
         return Method.repeatable("Maintenance/HashKV", HashKVResponse.parser());
     }
 
-    static Method<SnapshotRequest, SnapshotResponse> snapshot() {
+    public static Method<SnapshotRequest, SnapshotResponse> snapshot() {
         return Method.once("Maintenance/Snapshot", SnapshotResponse.parser());
     }
 
-    static Method<MoveLeaderRequest, MoveLeaderResponse> moveLeader() {
+    public static Method<MoveLeaderRequest, MoveLeaderResponse> moveLeader() {
         return Method.repeatable("Maintenance/MoveLeader", MoveLeaderResponse.parser());
     }
 
-    static Method<DowngradeRequest, DowngradeResponse> downgrade() {
+    public static Method<DowngradeRequest, DowngradeResponse> downgrade() {
         return Method.once("Maintenance/Downgrade", DowngradeResponse.parser());
     }
 
-    static Method<AuthenticateRequest, AuthenticateResponse> authenticate() {
+    public static Method<AuthenticateRequest, AuthenticateResponse> authenticate() {
         return Method.once("Auth/Authenticate", AuthenticateResponse.parser());
     }
 
-    static Method<AuthEnableRequest, AuthEnableResponse> authEnable() {
+    public static Method<AuthEnableRequest, AuthEnableResponse> authEnable() {
         return Method.once("Auth/AuthEnable", AuthEnableResponse.parser());
     }
 
-    static Method<AuthDisableRequest, AuthDisableResponse> authDisable() {
+    public static Method<AuthDisableRequest, AuthDisableResponse> authDisable() {
         return Method.once("Auth/AuthDisable", AuthDisableResponse.parser());
     }
 
-    static Method<AuthStatusRequest, AuthStatusResponse> authStatus() {
+    public static Method<AuthStatusRequest, AuthStatusResponse> authStatus() {
         return Method.repeatable("Auth/AuthStatus", AuthStatusResponse.parser());
     }
 
-    static Method<AuthUserAddRequest, AuthUserAddResponse> userAdd() {
+    public static Method<AuthUserAddRequest, AuthUserAddResponse> userAdd() {
         return Method.once("Auth/UserAdd", AuthUserAddResponse.parser());
     }
 
-    static Method<AuthUserDeleteRequest, AuthUserDeleteResponse> userDelete() {
+    public static Method<AuthUserDeleteRequest, AuthUserDeleteResponse> userDelete() {
         return Method.once("Auth/UserDelete", AuthUserDeleteResponse.parser());
     }
 
-    static Method<AuthUserGetRequest, AuthUserGetResponse> userGet() {
+    public static Method<AuthUserGetRequest, AuthUserGetResponse> userGet() {
         return Method.repeatable("Auth/UserGet", AuthUserGetResponse.parser());
     }
 
-    static Method<AuthUserListRequest, AuthUserListResponse> userList() {
+    public static Method<AuthUserListRequest, AuthUserListResponse> userList() {
         return Method.repeatable("Auth/UserList", AuthUserListResponse.parser());
     }
 
-    static Method<AuthUserChangePasswordRequest, AuthUserChangePasswordResponse> userPassword() {
+    public static Method<AuthUserChangePasswordRequest, AuthUserChangePasswordResponse> userPassword() {
         return Method.once("Auth/UserChangePassword", AuthUserChangePasswordResponse.parser());
     }
 
-    static Method<AuthUserGrantRoleRequest, AuthUserGrantRoleResponse> userGrant() {
+    public static Method<AuthUserGrantRoleRequest, AuthUserGrantRoleResponse> userGrant() {
         return Method.once("Auth/UserGrantRole", AuthUserGrantRoleResponse.parser());
     }
 
-    static Method<AuthUserRevokeRoleRequest, AuthUserRevokeRoleResponse> userRevoke() {
+    public static Method<AuthUserRevokeRoleRequest, AuthUserRevokeRoleResponse> userRevoke() {
         return Method.once("Auth/UserRevokeRole", AuthUserRevokeRoleResponse.parser());
     }
 
-    static Method<AuthRoleAddRequest, AuthRoleAddResponse> roleAdd() {
+    public static Method<AuthRoleAddRequest, AuthRoleAddResponse> roleAdd() {
         return Method.once("Auth/RoleAdd", AuthRoleAddResponse.parser());
     }
 
-    static Method<AuthRoleDeleteRequest, AuthRoleDeleteResponse> roleDelete() {
+    public static Method<AuthRoleDeleteRequest, AuthRoleDeleteResponse> roleDelete() {
         return Method.once("Auth/RoleDelete", AuthRoleDeleteResponse.parser());
     }
 
-    static Method<AuthRoleGetRequest, AuthRoleGetResponse> roleGet() {
+    public static Method<AuthRoleGetRequest, AuthRoleGetResponse> roleGet() {
         return Method.repeatable("Auth/RoleGet", AuthRoleGetResponse.parser());
     }
 
-    static Method<AuthRoleListRequest, AuthRoleListResponse> roleList() {
+    public static Method<AuthRoleListRequest, AuthRoleListResponse> roleList() {
         return Method.repeatable("Auth/RoleList", AuthRoleListResponse.parser());
     }
 
-    static Method<AuthRoleGrantPermissionRequest, AuthRoleGrantPermissionResponse> roleGrant() {
+    public static Method<AuthRoleGrantPermissionRequest, AuthRoleGrantPermissionResponse> roleGrant() {
         return Method.once("Auth/RoleGrantPermission", AuthRoleGrantPermissionResponse.parser());
     }
 
-    static Method<AuthRoleRevokePermissionRequest, AuthRoleRevokePermissionResponse> roleRevoke() {
+    public static Method<AuthRoleRevokePermissionRequest, AuthRoleRevokePermissionResponse> roleRevoke() {
         return Method.once("Auth/RoleRevokePermission", AuthRoleRevokePermissionResponse.parser());
     }
 }

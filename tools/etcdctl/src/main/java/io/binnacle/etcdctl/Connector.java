@@ -1,0 +1,104 @@
+package io.binnacle.etcdctl;
+
+import io.binnacle.base.Release;
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Console;
+import io.binnacle.base.pem.RotatingKey;
+import io.binnacle.client.Peer;
+import io.binnacle.client.etcd.Client;
+import io.binnacle.client.etcd.ClientConfig;
+import io.binnacle.client.etcd.Method;
+import io.binnacle.client.etcd.RpcFailure;
+import io.binnacle.client.etcd.TlsSettings;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/** Connects clients with etcdctl's exit codes, and logs their failed attempts as Go's client does. Thread-safe. */
+final class Connector implements Client.Observer {
+    private static final String FAILED = "retrying of unary invoker failed";
+
+    private final ClientConfig config;
+    private final JsonLog log;
+
+    private Connector(ClientConfig config, JsonLog log) {
+        this.config = config;
+        this.log = log;
+    }
+
+    /** Connects lazily, but logs in immediately if a user is configured. */
+    static Client connect(ClientConfig config, Console console, JsonLog log) throws CommandFailure, RpcFailure {
+        if (config.endpoints().isEmpty()) {
+            throw CommandFailure.of(Exits.BAD_CONNECTION, "etcdclient: no available endpoints");
+        }
+        if (config.sendBytesMax() > 0
+                && config.receiveBytesMax() > 0
+                && config.sendBytesMax() > config.receiveBytesMax()) {
+            throw CommandFailure.of(
+                    Exits.BAD_CONNECTION,
+                    "gRPC message recv limit (" + config.receiveBytesMax() + " bytes) must be greater than send limit ("
+                            + config.sendBytesMax() + " bytes)");
+        }
+        SSLContext tls = config.secured() ? context(config.tls(), console) : null;
+        return Client.connect(config, config.transport(tls, "etcdctl/" + Release.ETCD), new Connector(config, log));
+    }
+
+    static void check(TlsSettings tls, Console console) throws CommandFailure {
+        try {
+            tls.check(console);
+        } catch (TlsSettings.Unusable e) {
+            throw e.exit(Exits.BAD_ARGUMENTS);
+        }
+    }
+
+    static SSLContext context(TlsSettings tls, Console console) throws CommandFailure {
+        JsonLog log = new JsonLog(console.err(), "etcd-client");
+        try {
+            return tls.context(console, reason -> log.line("warn", RotatingKey.WARNING, "error", reason));
+        } catch (TlsSettings.Unusable e) {
+            throw e.exit(Exits.BAD_ARGUMENTS);
+        }
+    }
+
+    @Override
+    public void failed(Method<?, ?> method, int attempt, RpcFailure failure, @Nullable Peer peer) {
+        String target = "etcd-endpoints://0x" + Integer.toHexString(System.identityHashCode(this)) + "/"
+                + config.endpoints().getFirst();
+        String shown = peer == null
+                ? "Peer{Addr: <nil>, LocalAddr: <nil>, AuthInfo: <nil>}"
+                : "Peer{Addr: '" + peer.remote() + "', LocalAddr: '" + peer.local() + "', AuthInfo: '" + peer.security()
+                        + "'}";
+        if (failure.hint().isEmpty()) {
+            log.line(
+                    "warn",
+                    FAILED,
+                    "target",
+                    target,
+                    "peer",
+                    shown,
+                    "method",
+                    method.path(),
+                    "attempt",
+                    attempt,
+                    "error",
+                    failure.raw());
+        } else {
+            log.line(
+                    "warn",
+                    FAILED,
+                    "target",
+                    target,
+                    "peer",
+                    shown,
+                    "method",
+                    method.path(),
+                    "attempt",
+                    attempt,
+                    "error",
+                    failure.raw(),
+                    "endpoints",
+                    String.join(",", config.endpoints()),
+                    "try",
+                    failure.hint());
+        }
+    }
+}
