@@ -40,6 +40,11 @@
       <artifactId>binnacle-etcdutl</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>binnacle-etcdbrctl</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <!-- Embedded members, which start much faster than processes. -->
     <dependency>
       <groupId>io.binnacle</groupId>
