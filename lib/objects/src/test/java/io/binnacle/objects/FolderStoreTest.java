@@ -1,0 +1,68 @@
+package io.binnacle.objects;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class FolderStoreTest extends StoreContract {
+    @TempDir
+    Path folder;
+
+    @Override
+    protected ObjectStore open(String prefix) {
+        return new FolderStore(folder.resolve(prefix));
+    }
+
+    @Nested
+    final class WithoutHardLinks extends StoreContract {
+        @Override
+        protected ObjectStore open(String prefix) {
+            return new FolderStore(folder.resolve(prefix), (link, _) -> {
+                throw new FileSystemException(link.toString(), null, "Operation not permitted");
+            });
+        }
+    }
+
+    @Test
+    void whatAKilledWriterLeftIsHiddenAndLaterRemoved() throws IOException {
+        Path uploads = Files.createDirectories(folder.resolve("p/.uploads"));
+        Path running = Files.writeString(uploads.resolve("1.part"), "half");
+        Path abandoned = Files.writeString(uploads.resolve("2.part"), "half");
+        Files.setLastModifiedTime(abandoned, FileTime.from(Instant.now().minus(Duration.ofHours(2))));
+        assertThat(open("p").list("", "")).isEmpty();
+        put(open("p"), "a", "x");
+        try (Stream<Path> left = Files.list(uploads)) {
+            assertThat(left).containsExactly(running);
+        }
+    }
+
+    @Test
+    void readingCreatesNothingAndWritingCreatesPrivateFiles() throws IOException {
+        assertThat(open("p").list("", "")).isEmpty();
+        assertThat(folder).isEmptyDirectory();
+        put(open("p"), "v2/a", "x");
+        assertThat(List.of("p", "p/v2", "p/v2/a"))
+                .map(name -> PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve(name))))
+                .containsExactly("rwx------", "rwx------", "rw-------");
+    }
+
+    @Test
+    void aFileInPlaceOfTheFolderIsNotTakenForAnEmptyStore() throws IOException {
+        Path file = Files.createFile(folder.resolve("p"));
+        assertThatThrownBy(() -> open("p").list("", "")).hasMessage("cannot list " + file + ": not a directory");
+        assertThatThrownBy(() -> put(open("p"), "a", "x")).hasMessageStartingWith("cannot write " + file);
+    }
+}

@@ -1,0 +1,173 @@
+package io.binnacle.etcdbrctl.store;
+
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Console;
+import io.binnacle.base.command.Flag;
+import io.binnacle.base.command.FlagType;
+import io.binnacle.base.command.FlagValues;
+import io.binnacle.base.command.GoQuote;
+import io.binnacle.objects.FolderStore;
+import io.binnacle.objects.ObjectNames;
+import io.binnacle.objects.ObjectStore;
+import io.binnacle.objects.RateLimit;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The flags of one of the stores that a command works with. */
+public enum StoreFlags {
+    /** The store that holds the backups. */
+    PRIMARY(""),
+    /** The store that {@code copy} reads. Its provider and prefix default to those of the primary store. */
+    SOURCE("source-"),
+    /** The store that holds a second copy. */
+    SECONDARY("secondary-");
+
+    private static final long CHUNK_BYTES_MIN = 5 << 20;
+    private static final Pattern RATE = Pattern.compile("(\\d{1,12})(?:([kKMG])(i?))?B?(?:/s)?");
+
+    private final String role;
+
+    StoreFlags(String role) {
+        this.role = role;
+    }
+
+    /** The flags, to be added to a command. */
+    public List<Flag> flags() {
+        return List.of(
+                text("storage-provider", "kind of store: Local, S3, GCS, ABS, Swift, OSS, ECS or OCS")
+                        .offering("Local", "S3", "GCS", "ABS", "Swift", "OSS", "ECS", "OCS"),
+                text(
+                        "store-container",
+                        "bucket, or for Local a folder under $HOME (or set " + variablePrefix() + "STORAGE_CONTAINER)"),
+                text("store-folder", "folder to use as the store, instead of a provider and container")
+                        .offeringDirectories(),
+                text("store-prefix", "path of this cluster's backups within the bucket or folder"),
+                text("store-endpoint-override", "URL of the store, if it is not the provider's usual one"),
+                text("store-cacert", "PEM file of further authorities to trust for the store's certificate"),
+                flag(
+                                FlagType.STRING,
+                                "store-login",
+                                "credentials",
+                                "credentials (from files or variables), or machine (asks the cloud's metadata service)")
+                        .offering("credentials", "machine"),
+                flag(FlagType.DURATION, "store-timeout", "30s", "how long a request to the store may make no progress"),
+                text("store-upload-limit", "bytes per second written to the store, such as 20MB or 512KiB"),
+                text("store-download-limit", "bytes per second read from the store, such as 20MB or 512KiB"),
+                flag(
+                        FlagType.UINT,
+                        "max-parallel-chunk-uploads",
+                        "5",
+                        "above 1, a part is sent while the next one is prepared"),
+                flag(
+                        FlagType.INT,
+                        "min-chunk-size",
+                        Long.toString(CHUNK_BYTES_MIN),
+                        "bytes in each part of an upload, kept between 12 and 24 MiB"),
+                flag(FlagType.STRING, "snapstore-temp-directory", "/tmp", "folder for temporary files")
+                        .offeringDirectories());
+    }
+
+    private Flag text(String name, String usage) {
+        return flag(FlagType.STRING, name, "", usage);
+    }
+
+    private Flag flag(FlagType type, String name, String initial, String usage) {
+        return Flag.of(type, role + name, initial, usage);
+    }
+
+    private String variablePrefix() {
+        return this == PRIMARY ? "" : name() + "_";
+    }
+
+    /** Checks the values. Credentials are not read until the store is opened. */
+    public StoreSettings read(FlagValues values, Console console) throws CommandFailure {
+        if (values.number(role + "max-parallel-chunk-uploads") == 0) {
+            throw invalid("max parallel chunk uploads should be greater than zero");
+        }
+        if (values.number(role + "min-chunk-size") < CHUNK_BYTES_MIN) {
+            throw invalid("min chunk size for multi-part chunk upload should be greater than or equal to 5 MiB");
+        }
+        String prefix = prefix(values);
+        return new StoreSettings(
+                !inherited(values, "storage-provider").isEmpty()
+                        || !values.string(role + "store-folder").isEmpty(),
+                prefix,
+                console.file(values.string(role + "snapstore-temp-directory")),
+                opener(values, console, prefix),
+                rate(values, "store-upload-limit"),
+                rate(values, "store-download-limit"));
+    }
+
+    private StoreSettings.Opener opener(FlagValues values, Console console, String prefix) throws CommandFailure {
+        String folder = values.string(role + "store-folder");
+        String named = values.string(role + "store-container");
+        if (!folder.isEmpty()) {
+            if (!named.isEmpty() || !isLocal(values.string(role + "storage-provider"))) {
+                throw invalid("--" + role
+                        + "store-folder takes the place of a provider and container; give one or the other");
+            }
+            return () -> new FolderStore(console.file(folder + "/" + prefix));
+        }
+        Map<String, String> environment = console.environment();
+        String container =
+                named.isEmpty() ? environment.getOrDefault(variablePrefix() + "STORAGE_CONTAINER", "") : named;
+        String provider = inherited(values, "storage-provider");
+        if (isLocal(provider)) return () -> underHome(console, container, prefix);
+        return () -> {
+            throw new IOException("unsupported storage provider : " + provider);
+        };
+    }
+
+    private static boolean isLocal(String provider) {
+        return provider.isEmpty() || provider.equals("Local");
+    }
+
+    /** Even an absolute container lies under the home folder: existing manifests mount their volume there. */
+    private ObjectStore underHome(Console console, String container, String prefix) throws IOException {
+        String home = console.environment().getOrDefault("HOME", "");
+        if (home.isEmpty()) throw new IOException("$HOME is not defined; set it, or use --" + role + "store-folder");
+        Path root = Path.of(home, container.isEmpty() ? "default.bkp" : container, prefix);
+        return new FolderStore(console.directory().resolve(root).normalize());
+    }
+
+    private String inherited(FlagValues values, String name) {
+        String own = values.string(role + name);
+        return own.isEmpty() && this == SOURCE && values.has(name) ? values.string(name) : own;
+    }
+
+    /** A leading slash stays, because in a bucket it is part of the key. */
+    private String prefix(FlagValues values) throws CommandFailure {
+        String given = inherited(values, "store-prefix");
+        String path = Arrays.stream(given.split("/", -1))
+                .filter(part -> !part.isEmpty() && !part.equals("."))
+                .collect(Collectors.joining("/"));
+        if (!path.isEmpty() && !ObjectNames.isValid(path)) {
+            throw invalid("store-prefix", given, "a path within the container");
+        }
+        return given.startsWith("/") ? "/" + path : path;
+    }
+
+    private RateLimit rate(FlagValues values, String name) throws CommandFailure {
+        String text = values.string(role + name);
+        Matcher rate = RATE.matcher(text.isEmpty() ? "0" : text);
+        if (!rate.matches()) throw invalid(name, text, "bytes per second, such as 20MB or 512KiB");
+        int power = rate.group(2) == null ? 0 : 1 + "KMG".indexOf(rate.group(2).toUpperCase(Locale.ROOT));
+        double unit = Math.pow("i".equals(rate.group(3)) ? 1024 : 1000, power);
+        return new RateLimit((long) (Double.parseDouble(rate.group(1)) * unit));
+    }
+
+    private CommandFailure invalid(String name, String value, String expected) {
+        return invalid("--" + role + name + " must be " + expected + ", not " + GoQuote.quote(value));
+    }
+
+    private static CommandFailure invalid(String reason) {
+        return CommandFailure.of(1, "failed to validate the options: " + reason);
+    }
+}
