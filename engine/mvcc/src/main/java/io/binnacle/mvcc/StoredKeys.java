@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 public final class StoredKeys {
 
     /** Key in bucket {@code meta}: the revision of the last requested compaction, encoded as a revision key. */
-    static final Bytes SCHEDULED = Bytes.utf8("scheduledCompactRev");
+    public static final Bytes SCHEDULED = Bytes.utf8("scheduledCompactRev");
     /** Key in bucket {@code meta}: the revision of the last finished compaction, encoded as a revision key. */
-    static final Bytes FINISHED = Bytes.utf8("finishedCompactRev");
+    public static final Bytes FINISHED = Bytes.utf8("finishedCompactRev");
 
     /** Below this in-use size, a read-ahead thread costs more than it saves. */
     private static final long ALONE_BYTES_MAX = 32 << 20;

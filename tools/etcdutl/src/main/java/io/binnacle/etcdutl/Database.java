@@ -1,7 +1,5 @@
 package io.binnacle.etcdutl;
 
-import io.binnacle.backend.Bucket;
-import io.binnacle.base.Bytes;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.bolt.BoltException;
@@ -72,11 +70,5 @@ final class Database {
     static CommandFailure damaged(Invocation call, BoltException e) {
         call.err().line("panic: " + e.getMessage());
         return CommandFailure.silent(CRASH_EXIT);
-    }
-
-    /** Puts a key-value pair, creating the bucket if necessary. */
-    static void put(io.binnacle.bolt.BoltWriter writer, Bucket bucket, Bytes key, Bytes value) {
-        writer.createBucket(bucket.bucketName());
-        writer.put(bucket.bucketName(), key, value);
     }
 }

@@ -7,6 +7,7 @@ import io.binnacle.base.command.Invocation;
 import io.binnacle.base.command.ProgressBar;
 import io.binnacle.bolt.BoltException;
 import io.binnacle.io.SystemDisk;
+import io.binnacle.restore.InitialCluster;
 import io.binnacle.wal.WalException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -145,10 +146,7 @@ final class SnapshotRestore {
             directory(disk, Objects.requireNonNull(wal.getParent()));
             made.add(wal);
             made.add(wal.resolveSibling(wal.getFileName() + ".tmp"));
-            RestoredMember member = new RestoredMember(call, disk, log, cluster, flags.string("name"));
-            member.rewriteDatabase(db, bump);
-            member.writeLog(wal, snap);
-            member.setIndex(db);
+            new RestoreSteps(call, log, db, cluster).run(disk, wal, snap, bump);
         } catch (WalException e) {
             throw new WalFailure(e);
         }

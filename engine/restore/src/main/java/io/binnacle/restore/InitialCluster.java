@@ -1,4 +1,4 @@
-package io.binnacle.etcdutl;
+package io.binnacle.restore;
 
 import io.binnacle.base.GoJson;
 import io.binnacle.base.MemberIds;
@@ -20,9 +20,9 @@ import java.util.TreeMap;
  * @param members in ascending id order
  * @param clusterId unsigned
  */
-record InitialCluster(List<Founder> members, long clusterId) {
+public record InitialCluster(List<Founder> members, long clusterId) {
     /** A founding member. */
-    record Founder(long id, String name, List<String> peerUrls) {
+    public record Founder(long id, String name, List<String> peerUrls) {
         /** The member's JSON as stored in the log and the database. */
         String json() {
             StringBuilder json = new StringBuilder("{\"id\":")
@@ -35,7 +35,8 @@ record InitialCluster(List<Founder> members, long clusterId) {
         }
     }
 
-    InitialCluster {
+    /** Copies the list. */
+    public InitialCluster {
         members = List.copyOf(members);
     }
 
@@ -45,7 +46,7 @@ record InitialCluster(List<Founder> members, long clusterId) {
      * @param text {@code name=url,name=url}
      * @param advertised the URLs of {@code name}, which must match those in {@code text}
      */
-    static InitialCluster of(String text, String token, String name, String advertised) throws CommandFailure {
+    public static InitialCluster of(String text, String token, String name, String advertised) throws CommandFailure {
         List<String> own = UrlCheck.list(advertised);
         Map<String, List<String>> byName = parsed(text);
         List<String> listed = byName.get(name);

@@ -1,0 +1,67 @@
+package io.binnacle.restore;
+
+import io.binnacle.api.wire.ProtoFormatException;
+import io.binnacle.backend.Bucket;
+import io.binnacle.backend.RevisionKey;
+import io.binnacle.base.Bytes;
+import io.binnacle.bolt.BoltBucket;
+import io.binnacle.bolt.BoltException;
+import io.binnacle.bolt.BoltFile;
+import io.binnacle.bolt.BoltOptions;
+import io.binnacle.bolt.BoltSnapshot;
+import io.binnacle.io.Disk;
+import io.binnacle.io.PageAccess;
+import io.binnacle.io.SystemDisk;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** Opens bolt files without mapping them, and turns their unchecked failures into ones that name the file. */
+final class BoltAccess {
+    /** Mapped pages would count as the process's memory. Small blocks, because a used file's pages are scattered. */
+    static final Disk DISK = new SystemDisk(new PageAccess.Positional(1 << 20, 16 << 10));
+
+    /** Work on a file. */
+    interface Work {
+        void run() throws IOException;
+    }
+
+    /** Work on a file that has a result. */
+    interface Query<T> {
+        T get() throws IOException;
+    }
+
+    private BoltAccess() {}
+
+    static BoltFile open(Path path, BoltOptions options) throws IOException {
+        return get(path, () -> BoltFile.open(DISK, path, options));
+    }
+
+    static <T> T get(Path path, Query<T> query) throws IOException {
+        try {
+            return query.get();
+        } catch (BoltException | ProtoFormatException e) {
+            throw new IOException("database " + path + ": " + e.getMessage(), e);
+        }
+    }
+
+    static void run(Path path, Work work) throws IOException {
+        get(path, () -> {
+            work.run();
+            return path;
+        });
+    }
+
+    /** A bucket that every etcd database has. */
+    static BoltBucket bucket(BoltSnapshot state, Bucket bucket) throws IOException {
+        BoltBucket found = state.bucket(bucket.bucketName());
+        if (found != null) return found;
+        throw new IOException(
+                "not an etcd database: it has no bucket " + bucket.bucketName().toUtf8());
+    }
+
+    /** The main revision of a record's key. */
+    static long revision(Bytes key) throws IOException {
+        if (!RevisionKey.is(key)) throw new IOException("the database holds a malformed revision: " + key);
+        return RevisionKey.main(key);
+    }
+}

@@ -1,0 +1,48 @@
+package io.binnacle.restore;
+
+import io.binnacle.backend.Bucket;
+import io.binnacle.backend.MetaKeys;
+import io.binnacle.base.Bytes;
+import io.binnacle.bolt.BoltBucket;
+import io.binnacle.bolt.BoltCursor;
+import io.binnacle.bolt.BoltSnapshot;
+import io.binnacle.mvcc.StoredKeys;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a database says about itself.
+ *
+ * @param revision the revision a member would start at
+ * @param compactRevision the last requested compaction, or -1 if there was none
+ * @param authRevision grows with every change to users and roles
+ * @param sizeBytes the size that counts against the quota
+ */
+public record DatabaseFacts(long revision, long compactRevision, long authRevision, long sizeBytes) {
+    private static final Bytes AUTH_REVISION = Bytes.utf8("authRevision");
+
+    /** Reads a database or snapshot file. A snapshot's checksum is not verified. */
+    public static DatabaseFacts read(Path file) throws IOException {
+        try (Database database = Database.open(file)) {
+            return database.facts();
+        }
+    }
+
+    static DatabaseFacts of(BoltSnapshot state) throws IOException {
+        BoltCursor records = BoltAccess.bucket(state, Bucket.KEY).cursor();
+        BoltBucket meta = BoltAccess.bucket(state, Bucket.META);
+        long compacted = Math.max(revision(meta.get(StoredKeys.SCHEDULED)), revision(meta.get(StoredKeys.FINISHED)));
+        long last = records.last() ? revision(records.key()) : 1;
+        BoltBucket auth = state.bucket(Bucket.AUTH.bucketName());
+        Bytes counter = auth == null ? null : auth.get(AUTH_REVISION);
+        if (counter != null && counter.length() != Long.BYTES) {
+            throw new IOException("the database holds a malformed auth revision: " + counter);
+        }
+        return new DatabaseFacts(Math.max(last, compacted), compacted, MetaKeys.number(counter), state.lengthBytes());
+    }
+
+    private static long revision(@Nullable Bytes key) throws IOException {
+        return key == null ? -1 : BoltAccess.revision(key);
+    }
+}

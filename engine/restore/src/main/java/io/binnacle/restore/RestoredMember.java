@@ -1,0 +1,108 @@
+package io.binnacle.restore;
+
+import io.binnacle.api.etcdserverpb.Metadata;
+import io.binnacle.api.raftpb.ConfChange;
+import io.binnacle.api.raftpb.ConfState;
+import io.binnacle.api.raftpb.Entry;
+import io.binnacle.api.raftpb.HardState;
+import io.binnacle.api.raftpb.Snapshot;
+import io.binnacle.api.raftpb.SnapshotMetadata;
+import io.binnacle.api.raftpb.WalSnapshot;
+import io.binnacle.backend.Bucket;
+import io.binnacle.backend.MetaKeys;
+import io.binnacle.backend.RevisionKey;
+import io.binnacle.base.Bytes;
+import io.binnacle.bolt.BoltWriter;
+import io.binnacle.io.Disk;
+import io.binnacle.mvcc.StoredKeys;
+import io.binnacle.wal.MembershipDocument;
+import io.binnacle.wal.SnapFiles;
+import io.binnacle.wal.Wal;
+import io.binnacle.wal.WalConfig;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Creates the files of a member that starts from an existing database. Its cluster is new, with new ids, and its log
+ * starts with an entry adding each member. The caller decides which steps share a transaction.
+ */
+public final class RestoredMember {
+    /** The {@code raftpb.EntryType} of a membership change. */
+    private static final int CONF_CHANGE = 1;
+
+    private static final int ADD_NODE = 0;
+    private static final long TERM = 1;
+
+    private final InitialCluster cluster;
+
+    /** Takes the new cluster. */
+    public RestoredMember(InitialCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    /** Removes the old cluster's members. */
+    public static void removeMembers(BoltWriter writer) {
+        for (Bucket bucket : List.of(Bucket.MEMBERS, Bucket.MEMBERS_REMOVED)) {
+            writer.deleteBucket(bucket.bucketName());
+            writer.createBucket(bucket.bucketName());
+        }
+    }
+
+    /** Raises the store's revision with an empty record, and schedules a compaction there. */
+    public static void bump(BoltWriter writer, long revision) {
+        put(writer, Bucket.KEY, RevisionKey.put(revision, 0), Bytes.EMPTY);
+        put(writer, Bucket.META, StoredKeys.SCHEDULED, RevisionKey.put(revision, 0));
+    }
+
+    /** Stores the new cluster's members. */
+    public void addMembers(BoltWriter writer) {
+        for (InitialCluster.Founder member : cluster.members()) {
+            put(writer, Bucket.MEMBERS, Bytes.utf8(Long.toHexString(member.id())), Bytes.utf8(member.json()));
+        }
+    }
+
+    /** Writes the named member's log and snapshot file, which record the addition of all members. */
+    public void writeLog(Disk disk, String name, Path wal, Path snap) throws IOException {
+        InitialCluster.Founder self = cluster.members().stream()
+                .filter(m -> m.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+        Metadata metadata = Metadata.newBuilder()
+                .setNodeID(self.id())
+                .setClusterID(cluster.clusterId())
+                .build();
+        List<Entry> entries = new ArrayList<>();
+        List<Long> voters = new ArrayList<>();
+        List<MembershipDocument.Member> documented = new ArrayList<>();
+        for (InitialCluster.Founder member : cluster.members()) {
+            ConfChange change = new ConfChange(0, ADD_NODE, member.id(), Bytes.utf8(member.json()));
+            entries.add(new Entry(CONF_CHANGE, true, TERM, entries.size() + 1L, change.encoded()));
+            voters.add(member.id());
+            documented.add(
+                    new MembershipDocument.Member(member.id(), member.name(), member.peerUrls(), List.of(), false));
+        }
+        long last = entries.size();
+        ConfState voting = new ConfState(voters, List.of(), List.of(), List.of(), false, false);
+        try (Wal log = Wal.create(disk, wal, Bytes.of(metadata.toByteArray()), WalConfig.DEFAULT)) {
+            log.append(new HardState(TERM, voters.getFirst(), last), entries);
+            log.flush();
+            Bytes document = MembershipDocument.of(documented, List.of(), null);
+            new SnapFiles(disk, snap).write(new Snapshot(document, new SnapshotMetadata(voting, last, TERM)));
+            log.snapshot(new WalSnapshot(last, TERM, voting));
+        }
+    }
+
+    /** Sets the consistent index so that the database covers exactly the new log's entries. */
+    public void setIndex(BoltWriter writer) {
+        int entries = cluster.members().size();
+        put(writer, Bucket.META, MetaKeys.CONSISTENT_INDEX, MetaKeys.number(entries));
+        put(writer, Bucket.META, MetaKeys.TERM, MetaKeys.number(TERM));
+    }
+
+    private static void put(BoltWriter writer, Bucket bucket, Bytes key, Bytes value) {
+        writer.createBucket(bucket.bucketName());
+        writer.put(bucket.bucketName(), key, value);
+    }
+}

@@ -1,0 +1,100 @@
+package io.binnacle.etcdutl;
+
+import io.binnacle.backend.Bucket;
+import io.binnacle.backend.RevisionKey;
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Invocation;
+import io.binnacle.bolt.BoltBucket;
+import io.binnacle.bolt.BoltCursor;
+import io.binnacle.bolt.BoltFile;
+import io.binnacle.bolt.BoltSnapshot;
+import io.binnacle.bolt.BoltWriter;
+import io.binnacle.io.Disk;
+import io.binnacle.restore.InitialCluster;
+import io.binnacle.restore.RestoredMember;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/**
+ * Turns a copied database into a new member's. The transactions and log lines follow etcd's, so that the resulting
+ * files match.
+ */
+final class RestoreSteps {
+    private interface Change {
+        void apply(BoltFile file, BoltWriter writer);
+    }
+
+    private final Invocation call;
+    private final UtlLog log;
+    private final Path db;
+    private final InitialCluster cluster;
+
+    RestoreSteps(Invocation call, UtlLog log, Path db, InitialCluster cluster) {
+        this.call = call;
+        this.log = log;
+        this.db = db;
+        this.cluster = cluster;
+    }
+
+    void run(Disk disk, Path wal, Path snap, long bump) throws IOException, CommandFailure, InterruptedException {
+        RestoredMember member = new RestoredMember(cluster);
+        log.info("Trimming membership information from the backend...");
+        twice((_, writer) -> RestoredMember.removeMembers(writer));
+        if (bump != 0) twice((file, writer) -> bump(file, writer, bump));
+        transaction((_, writer) -> member.addMembers(writer));
+        cluster.members().forEach(this::logAdded);
+        member.writeLog(disk, call.flags().string("name"), wal, snap);
+        transaction((_, writer) -> member.setIndex(writer));
+    }
+
+    private void logAdded(InitialCluster.Founder member) {
+        log.info(
+                "added member",
+                "cluster-id",
+                Long.toHexString(cluster.clusterId()),
+                "local-member-id",
+                "0",
+                "added-peer-id",
+                Long.toHexString(member.id()),
+                "added-peer-peer-urls",
+                member.peerUrls(),
+                "added-peer-is-learner",
+                false);
+    }
+
+    private void bump(BoltFile file, BoltWriter writer, long by) {
+        long latest = 0;
+        try (BoltSnapshot snapshot = file.snapshot()) {
+            BoltBucket keys = snapshot.bucket(Bucket.KEY.bucketName());
+            if (keys != null) {
+                BoltCursor cursor = keys.cursor();
+                latest = cursor.last() ? RevisionKey.main(cursor.key()) : 0;
+            }
+        }
+        long next = latest + by;
+        log.info("bumping latest revision", "latest-revision", latest, "bump-amount", by, "new-latest-revision", next);
+        log.info("marking revision compacted", "revision", next);
+        RestoredMember.bump(writer, next);
+    }
+
+    /**
+     * Commits the change and then an empty transaction, as etcd does here. The second commit only advances the
+     * transaction id.
+     */
+    private void twice(Change change) throws CommandFailure, InterruptedException {
+        transaction(change);
+        transaction((_, _) -> {});
+    }
+
+    private void transaction(Change change) throws CommandFailure, InterruptedException {
+        try (BoltFile file = Database.open(call, db, db.toString(), false, log)) {
+            BoltWriter writer = file.begin();
+            try {
+                change.apply(file, writer);
+                writer.commit();
+            } finally {
+                writer.rollback();
+            }
+        }
+    }
+}
