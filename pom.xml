@@ -21,6 +21,7 @@
     <module>lib/api</module>
     <module>lib/rpc</module>
     <module>lib/client</module>
+    <module>lib/yaml</module>
     <module>lib/objects</module>
     <module>lib/cloud</module>
     <module>engine/raft</module>

@@ -94,8 +94,9 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
-      <groupId>org.snakeyaml</groupId>
-      <artifactId>snakeyaml-engine</artifactId>
+      <groupId>io.binnacle</groupId>
+      <artifactId>binnacle-yaml</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.jctools</groupId>

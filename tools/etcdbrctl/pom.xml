@@ -40,6 +40,11 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
+      <artifactId>binnacle-yaml</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
       <artifactId>binnacle-objects</artifactId>
       <version>${project.version}</version>
     </dependency>

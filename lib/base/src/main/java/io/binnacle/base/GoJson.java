@@ -1,8 +1,9 @@
 package io.binnacle.base;
 
+import java.math.BigDecimal;
 import java.util.Locale;
 
-/** JSON string escaping as in etcd, which differs from common libraries in which characters are escaped and how. */
+/** JSON strings and numbers as etcd writes them, which differs from common libraries in escapes and exponents. */
 public final class GoJson {
 
     private GoJson() {}
@@ -56,5 +57,18 @@ public final class GoJson {
 
     private static void escape(StringBuilder to, char c) {
         to.append("\\u").append(String.format(Locale.ROOT, "%04x", (int) c));
+    }
+
+    /** Formats a number as Go's JSON encoder does. */
+    public static String number(BigDecimal number) {
+        BigDecimal shortest = number.stripTrailingZeros();
+        int magnitude = shortest.precision() - shortest.scale() - 1; // the exponent in scientific notation
+        if (shortest.signum() == 0 || (magnitude >= -6 && magnitude < 21)) return shortest.toPlainString();
+        String digits = shortest.unscaledValue().abs().toString();
+        String mantissa = digits.length() == 1 ? digits : digits.charAt(0) + "." + digits.substring(1);
+        return (shortest.signum() < 0 ? "-" : "")
+                + mantissa
+                + (magnitude < 0 ? "e-" : "e+")
+                + String.format(Locale.ROOT, "%02d", Math.abs(magnitude));
     }
 }

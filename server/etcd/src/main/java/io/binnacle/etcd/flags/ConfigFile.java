@@ -5,6 +5,7 @@ import io.binnacle.etcd.flags.FileKey.Group;
 import io.binnacle.etcd.flags.FileKey.Leaf;
 import io.binnacle.etcd.flags.FileKey.Mismatch;
 import io.binnacle.etcd.flags.Flags.Definition;
+import io.binnacle.yaml.YamlText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -63,7 +64,12 @@ public final class ConfigFile {
 
     /** Like {@link #read}, but takes the file's contents. */
     public static Flags parse(Map<String, Definition> definitions, String text) throws ConfigError {
-        Object json = YamlText.read(text);
+        Object json;
+        try {
+            json = YamlText.read(text);
+        } catch (YamlText.Malformed wrong) {
+            throw new ConfigError(String.valueOf(wrong.getMessage()));
+        }
         ConfigFile file = new ConfigFile();
         if (json instanceof Map<?, ?> top) {
             file.take(FileKeys.all(definitions), top, "configYAML", "");

@@ -1,10 +1,10 @@
 package io.binnacle.etcd.flags;
 
+import io.binnacle.base.GoJson;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -98,22 +98,9 @@ sealed interface FileKey {
         boolean whole = decimal.signum() == 0 || decimal.stripTrailingZeros().scale() <= 0;
         BigInteger number = whole ? decimal.toBigInteger() : BigInteger.ZERO;
         if (!whole || number.compareTo(from) < 0 || number.compareTo(below) >= 0) {
-            throw new Mismatch("number " + number(decimal), goType);
+            throw new Mismatch("number " + GoJson.number(decimal), goType);
         }
         return number.bitLength() > 63 ? Long.MAX_VALUE : number.longValue();
-    }
-
-    /** Formats a number as Go's JSON encoder does. */
-    static String number(BigDecimal number) {
-        BigDecimal shortest = number.stripTrailingZeros();
-        int magnitude = shortest.precision() - shortest.scale() - 1; // the exponent in scientific notation
-        if (shortest.signum() == 0 || (magnitude >= -6 && magnitude < 21)) return shortest.toPlainString();
-        String digits = shortest.unscaledValue().abs().toString();
-        String mantissa = digits.length() == 1 ? digits : digits.charAt(0) + "." + digits.substring(1);
-        return (shortest.signum() < 0 ? "-" : "")
-                + mantissa
-                + (magnitude < 0 ? "e-" : "e+")
-                + String.format(Locale.ROOT, "%02d", Math.abs(magnitude));
     }
 
     /** The value's JSON type name. */

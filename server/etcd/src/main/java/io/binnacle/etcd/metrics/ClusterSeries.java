@@ -1,5 +1,6 @@
 package io.binnacle.etcd.metrics;
 
+import io.binnacle.base.metrics.Series;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Membership;
 import io.binnacle.member.apply.SemVer;

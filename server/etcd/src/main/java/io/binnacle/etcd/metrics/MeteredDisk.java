@@ -2,6 +2,7 @@ package io.binnacle.etcd.metrics;
 
 import io.binnacle.base.Histogram;
 import io.binnacle.base.command.GoDuration;
+import io.binnacle.base.metrics.Series;
 import io.binnacle.io.Clock;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;

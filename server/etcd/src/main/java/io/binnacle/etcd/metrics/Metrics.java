@@ -1,5 +1,7 @@
 package io.binnacle.etcd.metrics;
 
+import io.binnacle.base.metrics.ProcessSeries;
+import io.binnacle.base.metrics.Series;
 import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.etcd.flags.FeatureGates;
 import io.binnacle.member.apply.Refusal;

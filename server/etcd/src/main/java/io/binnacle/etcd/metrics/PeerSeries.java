@@ -1,6 +1,7 @@
 package io.binnacle.etcd.metrics;
 
 import io.binnacle.base.Histogram;
+import io.binnacle.base.metrics.Series;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.peer.PeerEvents;
 import java.util.Map;

@@ -2,6 +2,7 @@ package io.binnacle.etcd.metrics;
 
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Histogram;
+import io.binnacle.base.metrics.Series;
 import io.binnacle.member.apply.KindDurations;
 import io.binnacle.member.apply.MemberCounts;
 import io.binnacle.member.service.ClientRequests;

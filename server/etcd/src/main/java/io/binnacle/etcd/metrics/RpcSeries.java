@@ -1,5 +1,6 @@
 package io.binnacle.etcd.metrics;
 
+import io.binnacle.base.metrics.Series;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.RpcMethod;

@@ -3,6 +3,7 @@ package io.binnacle.etcd.metrics;
 import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.backend.BackendCounts;
 import io.binnacle.base.Histogram;
+import io.binnacle.base.metrics.Series;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.MemberCounts;
 import io.binnacle.member.consensus.LocalMember;

@@ -1,5 +1,6 @@
 package io.binnacle.etcd.metrics;
 
+import io.binnacle.base.metrics.Series;
 import io.binnacle.io.Clock;
 import io.binnacle.rpc.RequestFailure;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package io.binnacle.etcd.proxy;
 
-import io.binnacle.etcd.metrics.ProcessSeries;
+import io.binnacle.base.metrics.ProcessSeries;
+import io.binnacle.base.metrics.Series;
 import io.binnacle.etcd.metrics.RpcSeries;
-import io.binnacle.etcd.metrics.Series;
 import io.binnacle.etcd.metrics.UnexpectedErrors;
 import io.binnacle.proxy.grpc.GrpcProxy;
 import io.binnacle.rpc.RpcObserver;

@@ -1,4 +1,4 @@
-package io.binnacle.etcd.metrics;
+package io.binnacle.base.metrics;
 
 import java.io.IOException;
 import java.lang.management.GarbageCollectorMXBean;
@@ -21,6 +21,7 @@ public final class ProcessSeries {
 
     private ProcessSeries() {}
 
+    /** Registers all of these metrics. */
     public static void add(Series series) {
         process(series);
         runtime(series);
@@ -225,7 +226,7 @@ public final class ProcessSeries {
      * Reads a column from the second pair of lines (IpExt) in {@code /proc/self/net/netstat}: one line of names, one of
      * values.
      */
-    private static double octets(String name) {
+    public static double octets(String name) {
         List<String> lines = linesOf("net/netstat").stream()
                 .filter(line -> line.startsWith("IpExt:"))
                 .toList();

@@ -1,5 +1,7 @@
-package io.binnacle.etcd.flags;
+package io.binnacle.yaml;
 
+import io.binnacle.base.GoJson;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -26,7 +28,16 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
  * Parses the first YAML document into JSON values. Plain scalars follow YAML 1.1, as in Go's YAML library ({@code yes},
  * {@code 010}, {@code 1_0}, {@code <<}). Values are maps sorted by key, lists, strings, booleans, numbers and null.
  */
-final class YamlText {
+public final class YamlText {
+
+    /** Thrown for text that is not YAML. The message matches Go's. */
+    public static final class Malformed extends IOException {
+        private static final long serialVersionUID = 1;
+
+        private Malformed(String message) {
+            super(message);
+        }
+    }
 
     private static final int NODES_MAX = 100_000;
     private static final int DEPTH_MAX = 100;
@@ -46,9 +57,9 @@ final class YamlText {
     /**
      * Returns the first document's value, or null for empty input.
      *
-     * @throws ConfigError with etcd's message if the YAML is invalid
+     * @throws Malformed with etcd's message if the YAML is invalid
      */
-    static @Nullable Object read(String text) throws ConfigError {
+    public static @Nullable Object read(String text) throws Malformed {
         try {
             Iterator<Node> documents = new Compose(LoadSettings.builder()
                             .setLabel("configuration")
@@ -68,8 +79,8 @@ final class YamlText {
         }
     }
 
-    private static ConfigError malformed(String why) {
-        return new ConfigError("error converting YAML to JSON: yaml: " + why);
+    private static Malformed malformed(String why) {
+        return new Malformed("error converting YAML to JSON: yaml: " + why);
     }
 
     /** Go's library numbers lines from zero for parser errors and from one for scanner errors, and omits line zero. */
@@ -103,7 +114,7 @@ final class YamlText {
         return problem;
     }
 
-    private @Nullable Object value(Node node, int depth) throws ConfigError {
+    private @Nullable Object value(Node node, int depth) throws Malformed {
         // An alias reuses a node, so a short document can expand to a huge or infinite value.
         if (++nodes > NODES_MAX || depth > DEPTH_MAX) throw malformed("document contains excessive aliasing");
         return switch (node) {
@@ -118,7 +129,7 @@ final class YamlText {
         };
     }
 
-    private Map<String, @Nullable Object> map(MappingNode mapping, int depth) throws ConfigError {
+    private Map<String, @Nullable Object> map(MappingNode mapping, int depth) throws Malformed {
         Map<String, @Nullable Object> map = new TreeMap<>();
         Map<String, @Nullable Object> merged = new TreeMap<>();
         for (NodeTuple pair : mapping.getValue()) {
@@ -138,7 +149,7 @@ final class YamlText {
     }
 
     /** Merges in the entries of one or more maps; earlier maps win. */
-    private static void merge(Map<String, @Nullable Object> merged, @Nullable Object from) throws ConfigError {
+    private static void merge(Map<String, @Nullable Object> merged, @Nullable Object from) throws Malformed {
         switch (from) {
             case Map<?, ?> one -> one.forEach((key, value) -> merged.putIfAbsent((String) key, value));
             case List<?> many -> {
@@ -148,11 +159,11 @@ final class YamlText {
         }
     }
 
-    private static String keyOf(@Nullable Object key) throws ConfigError {
+    private static String keyOf(@Nullable Object key) throws Malformed {
         return switch (key) {
             case String text -> text;
             case Boolean bool -> bool.toString();
-            case BigDecimal number -> FileKey.number(number);
+            case BigDecimal number -> GoJson.number(number);
             case null, default -> throw malformed("unsupported map key");
         };
     }
@@ -160,7 +171,11 @@ final class YamlText {
     /** Resolves plain scalars here, because the engine's YAML 1.2 rules do not apply. */
     private static @Nullable Object scalar(ScalarNode scalar) {
         String text = scalar.getValue();
-        if (scalar.getScalarStyle() != ScalarStyle.PLAIN) return text;
+        return scalar.getScalarStyle() == ScalarStyle.PLAIN ? plain(text) : text;
+    }
+
+    /** What a scalar without quotes stands for. */
+    static @Nullable Object plain(String text) {
         if (NULLS.contains(text)) return null;
         if (TRUES.contains(text)) return true;
         if (FALSES.contains(text)) return false;

@@ -1,4 +1,4 @@
-package io.binnacle.etcd.metrics;
+package io.binnacle.base.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.binnacle.etcd.metrics;
+package io.binnacle.base.metrics;
 
 import io.binnacle.base.Histogram;
 import java.math.BigDecimal;
@@ -32,7 +32,7 @@ public final class Series {
     }
 
     /** Registers a single labelled constant. */
-    void constant(String name, String help, String labels, double value) {
+    public void constant(String name, String help, String labels, double value) {
         families.add(out -> {
             head(out, name, "gauge", help);
             line(out, name, labels, value);
@@ -45,14 +45,14 @@ public final class Series {
     }
 
     /** Registers a counter. */
-    LongAdder counter(String name, String help) {
+    public LongAdder counter(String name, String help) {
         LongAdder adder = new LongAdder();
         read(name, "counter", help, adder::sum);
         return adder;
     }
 
     /** Registers a single histogram. */
-    void histogram(String name, String help, Histogram histogram) {
+    public void histogram(String name, String help, Histogram histogram) {
         families.add(out -> {
             head(out, name, "histogram", help);
             lines(out, name, "", histogram);
@@ -66,26 +66,28 @@ public final class Series {
         return out.toString();
     }
 
-    static void head(StringBuilder out, String name, String type, String help) {
+    /** Writes the lines that open a family. */
+    public static void head(StringBuilder out, String name, String type, String help) {
         out.append("# HELP ").append(name).append(' ').append(help).append('\n');
         out.append("# TYPE ").append(name).append(' ').append(type).append('\n');
     }
 
-    static void line(StringBuilder out, String name, @Nullable String labels, double value) {
+    /** Writes one sample. */
+    public static void line(StringBuilder out, String name, @Nullable String labels, double value) {
         out.append(name);
         if (labels != null && !labels.isEmpty()) out.append('{').append(labels).append('}');
         out.append(' ').append(number(value)).append('\n');
     }
 
     /** Escapes a label value. */
-    static String escaped(String value) {
+    public static String escaped(String value) {
         return value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
     }
 
     /**
      * Formats a number as Go does: the fewest digits that round-trip, in exponent form below 1e-4 and from 1e6 upward.
      */
-    static String number(double value) {
+    public static String number(double value) {
         if (Double.isInfinite(value)) return value > 0 ? "+Inf" : "-Inf";
         if (Double.isNaN(value)) return "NaN";
         if (value == 0) return "0";
@@ -101,7 +103,7 @@ public final class Series {
     }
 
     /** Writes one histogram; {@code labels} distinguish it from any others in its family. */
-    static void lines(StringBuilder out, String name, String labels, Histogram histogram) {
+    public static void lines(StringBuilder out, String name, String labels, Histogram histogram) {
         long below = 0;
         for (int at = 0; at <= histogram.bounds(); at++) {
             below += histogram.count(at);
