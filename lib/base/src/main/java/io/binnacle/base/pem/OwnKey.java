@@ -61,6 +61,11 @@ public final class OwnKey extends X509ExtendedKeyManager {
     }
 
     @Override
+    public String chooseEngineServerAlias(String kind, Principal[] issuers, SSLEngine engine) {
+        return alias();
+    }
+
+    @Override
     public String chooseServerAlias(String kind, Principal[] issuers, Socket socket) {
         return alias();
     }

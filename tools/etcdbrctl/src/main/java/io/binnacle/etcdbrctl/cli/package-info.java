@@ -1,5 +1,5 @@
 /**
- * What all commands share: the {@link io.binnacle.etcdbrctl.cli.Log}, the output format and the reading of small files.
+ * What all commands share: the {@link io.binnacle.etcdbrctl.cli.Log}, the output format and JSON.
  * Starts no thread and depends on no other package of the program.
  */
 @NullMarked

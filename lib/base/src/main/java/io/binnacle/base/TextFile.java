@@ -1,8 +1,7 @@
-package io.binnacle.etcdbrctl.cli;
+package io.binnacle.base;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.binnacle.base.FileFault;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

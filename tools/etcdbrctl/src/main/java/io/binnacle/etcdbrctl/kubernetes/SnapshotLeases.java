@@ -1,0 +1,50 @@
+package io.binnacle.etcdbrctl.kubernetes;
+
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Flag;
+import io.binnacle.base.command.FlagType;
+import io.binnacle.base.command.Invocation;
+import io.binnacle.etcdbrctl.cli.JsonObject;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Optional;
+
+/** The two Leases that tell how far the backups reach. Thread-safe. */
+public final class SnapshotLeases {
+    private static final String ENABLED = "enable-snapshot-lease-renewal";
+    private static final String FULL = "full-snapshot-lease-name";
+    private static final String DELTA = "delta-snapshot-lease-name";
+
+    private final Lease full;
+    private final Lease delta;
+
+    private SnapshotLeases(Invocation call) throws CommandFailure {
+        full = new Lease(call.console(), ApiServer.SERVICE_ACCOUNT, call.flags().string(FULL));
+        delta = new Lease(
+                call.console(), ApiServer.SERVICE_ACCOUNT, call.flags().string(DELTA));
+    }
+
+    /** The flags that {@link #open} reads. */
+    public static Flag[] flags() {
+        return new Flag[] {
+            Flag.bool(ENABLED, "record the revisions of snapshots in Kubernetes Leases"),
+            Flag.of(FlagType.STRING, FULL, "full-snapshot-revisions", "the Lease for full snapshots"),
+            Flag.of(FlagType.STRING, DELTA, "delta-snapshot-revisions", "the Lease for deltas")
+        };
+    }
+
+    /** The Leases, if their renewal is enabled. Makes no request. */
+    public static Optional<SnapshotLeases> open(Invocation call) throws CommandFailure {
+        return call.flags().bool(ENABLED) ? Optional.of(new SnapshotLeases(call)) : Optional.empty();
+    }
+
+    /** Records a full snapshot, unless a later one is recorded: the sidecar and {@code compact} both write here. */
+    public void renewFull(long revision, Instant takenAt) throws IOException, InterruptedException {
+        full.advance(Long.toString(revision), takenAt);
+    }
+
+    /** Records that all changes up to a revision were in the store at the given time. */
+    public void renewDelta(long revision, Instant at) throws IOException, InterruptedException {
+        delta.renew(Long.toString(revision), at, new JsonObject());
+    }
+}

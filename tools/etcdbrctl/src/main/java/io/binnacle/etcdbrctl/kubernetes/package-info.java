@@ -1,0 +1,9 @@
+/**
+ * The Lease objects through which etcd-druid watches members and backups: {@link
+ * io.binnacle.etcdbrctl.kubernetes.SnapshotLeases} and {@link io.binnacle.etcdbrctl.kubernetes.MemberLease}. Calls
+ * block the caller's thread. Depends only on {@code cli} and {@code http}.
+ */
+@NullMarked
+package io.binnacle.etcdbrctl.kubernetes;
+
+import org.jspecify.annotations.NullMarked;
