@@ -1,0 +1,52 @@
+package io.binnacle.etcdbrctl.cluster;
+
+import com.google.protobuf.MessageLite;
+import io.binnacle.api.etcdserverpb.Member;
+import io.binnacle.api.etcdserverpb.MemberListRequest;
+import io.binnacle.api.etcdserverpb.StatusRequest;
+import io.binnacle.api.etcdserverpb.StatusResponse;
+import io.binnacle.client.etcd.Client;
+import io.binnacle.client.etcd.Method;
+import io.binnacle.client.etcd.Rpc;
+import io.binnacle.client.etcd.RpcFailure;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * Occasional calls to some members. Each has a connection of its own, so none suffers from an earlier outage.
+ *
+ * @param cluster how to log in
+ * @param urls the members, of which any may serve a call
+ * @param nanos the timeout of the login and of the call
+ */
+public record Calls(Cluster cluster, List<String> urls, long nanos) {
+    /** Calls with the cluster's usual timeout. */
+    public Calls(Cluster cluster, List<String> urls) {
+        this(cluster, urls, cluster.callNanos());
+    }
+
+    /** Makes one call. A failure says where, why and what to do, and has the {@link RpcFailure} as its cause. */
+    public <Q extends MessageLite, R extends MessageLite> R call(Method<Q, R> method, Q request)
+            throws IOException, InterruptedException {
+        Cluster those = new Cluster(urls, urls, cluster.identity(), nanos, nanos, nanos);
+        try (Client client = those.connect()) {
+            return client.unary(method, request, nanos);
+        } catch (RpcFailure e) {
+            if (Thread.interrupted()) throw new InterruptedException();
+            throw new IOException(those.explain(e), e);
+        }
+    }
+
+    /** What a member says about itself. */
+    public StatusResponse status() throws IOException, InterruptedException {
+        return call(Rpc.status(), StatusRequest.getDefaultInstance());
+    }
+
+    /** The members, as confirmed by a quorum. */
+    public List<Member> members() throws IOException, InterruptedException {
+        return call(
+                        Rpc.memberList(),
+                        MemberListRequest.newBuilder().setLinearizable(true).build())
+                .getMembersList();
+    }
+}

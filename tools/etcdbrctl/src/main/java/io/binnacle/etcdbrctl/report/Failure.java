@@ -1,0 +1,29 @@
+package io.binnacle.etcdbrctl.report;
+
+import java.util.Locale;
+
+/** The classes of errors, as they appear in metrics and in calls of the webhook. */
+public enum Failure {
+    /** The cluster did not respond, or refused a call. */
+    CLUSTER,
+    /** A snapshot or delta could not be stored. */
+    STORE,
+    /** The history broke off, so a new base was needed. */
+    GAP,
+    /** A trial restore failed. */
+    VERIFICATION,
+    /** Old backups could not be deleted. */
+    COLLECTION,
+    /** The secondary store could not be brought up to date. */
+    COPY,
+    /** A member could not be defragmented. */
+    DEFRAGMENTATION,
+    /** A member's data directory could not be prepared. */
+    INITIALIZATION,
+    /** A Lease could not be renewed. */
+    KUBERNETES;
+
+    String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}
