@@ -4,23 +4,24 @@ import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Console;
 import io.binnacle.base.pem.OwnKey;
 import io.binnacle.base.pem.RotatingKey;
+import io.binnacle.base.pem.Trust;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,7 +69,7 @@ public record TlsSettings(boolean configured, String certificate, String key, St
             KeyManager[] keys = certificate.isEmpty() ? null : keys(console, unreadable);
             TrustManager[] trust = null; // system default
             if (unchecked) {
-                trust = new TrustManager[] {new TrustEverybody()};
+                trust = Trust.everybody();
             } else if (!authority.isEmpty()) {
                 trust = trusted(console.file(authority));
             }
@@ -90,19 +91,15 @@ public record TlsSettings(boolean configured, String certificate, String key, St
 
     /** A file with no certificates is not an error; nothing is then trusted. */
     private static TrustManager[] trusted(Path file) throws IOException, GeneralSecurityException {
-        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-        store.load(null, null);
+        List<Certificate> authorities = new ArrayList<>();
         CertificateFactory certificates = CertificateFactory.getInstance("X.509");
         Matcher pem = Pattern.compile("-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----")
                 .matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
-        int count = 0;
         while (pem.find()) {
             Certificate one = certificate(certificates, pem.group());
-            if (one != null) store.setCertificateEntry("ca" + count++, one);
+            if (one != null) authorities.add(one);
         }
-        TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        factory.init(store);
-        return factory.getTrustManagers();
+        return Trust.only(authorities);
     }
 
     /** Parses one certificate; null if it is malformed, in which case it is not trusted. */

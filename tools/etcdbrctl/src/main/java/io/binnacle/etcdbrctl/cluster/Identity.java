@@ -1,24 +1,19 @@
 package io.binnacle.etcdbrctl.cluster;
 
-import io.binnacle.base.FileFault;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Console;
-import io.binnacle.base.command.GoQuote;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.client.Code;
 import io.binnacle.client.etcd.Credentials;
 import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.client.etcd.TlsSettings;
+import io.binnacle.etcdbrctl.cli.TextFile;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.util.List;
 import javax.net.ssl.SSLContext;
 
 /** The password and certificates, whose files are read anew for each client so that they can rotate. Thread-safe. */
 public final class Identity {
-    private static final int PASSWORD_BYTES_MAX = 4096;
 
     private final Console console;
     private final TlsSettings tls;
@@ -68,20 +63,16 @@ public final class Identity {
 
     Credentials credentials() throws RpcFailure {
         if (passwordFile.isEmpty()) return new Credentials("", user, password);
-        String why = "it must hold one line, the password";
-        try (InputStream in = Files.newInputStream(console.file(passwordFile))) {
-            byte[] bytes = in.readNBytes(PASSWORD_BYTES_MAX + 1);
-            List<String> lines = new String(bytes, StandardCharsets.UTF_8)
-                    .replaceFirst("^\\uFEFF", "")
+        String why = passwordFile + " must hold one line, the password";
+        try {
+            List<String> lines = TextFile.indented(console.file(passwordFile))
                     .lines()
                     .filter(line -> !line.isEmpty())
                     .toList();
-            if (bytes.length <= PASSWORD_BYTES_MAX && lines.size() == 1) {
-                return new Credentials("", user, lines.getFirst());
-            }
+            if (lines.size() == 1) return new Credentials("", user, lines.getFirst());
         } catch (IOException e) {
-            why = FileFault.reason(e);
+            why = String.valueOf(e.getMessage());
         }
-        throw new RpcFailure(Code.UNAUTHENTICATED, "--etcd-password-file " + GoQuote.quote(passwordFile) + ": " + why);
+        throw new RpcFailure(Code.UNAUTHENTICATED, "--etcd-password-file: " + why);
     }
 }

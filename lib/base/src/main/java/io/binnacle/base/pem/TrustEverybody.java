@@ -1,4 +1,4 @@
-package io.binnacle.client.etcd;
+package io.binnacle.base.pem;
 
 import java.net.Socket;
 import java.security.cert.X509Certificate;

@@ -1,0 +1,23 @@
+package io.binnacle.etcdbrctl.backup;
+
+import java.time.Instant;
+
+/**
+ * A base or delta in the store.
+ *
+ * @param name its path below the store's prefix
+ * @param full whether it is a base
+ * @param startRevision its first revision; 0 for a base
+ * @param lastRevision its last revision
+ * @param created when it was stored
+ * @param rawBytes its size before compression
+ * @param storedBytes its size in the store
+ */
+public record Stored(
+        String name,
+        boolean full,
+        long startRevision,
+        long lastRevision,
+        Instant created,
+        long rawBytes,
+        long storedBytes) {}
