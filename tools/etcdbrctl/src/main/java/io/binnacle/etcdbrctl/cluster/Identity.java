@@ -1,5 +1,6 @@
 package io.binnacle.etcdbrctl.cluster;
 
+import io.binnacle.base.TextFile;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Console;
 import io.binnacle.base.command.Invocation;
@@ -7,7 +8,6 @@ import io.binnacle.client.Code;
 import io.binnacle.client.etcd.Credentials;
 import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.client.etcd.TlsSettings;
-import io.binnacle.etcdbrctl.cli.TextFile;
 import java.io.IOException;
 import java.util.List;
 import javax.net.ssl.SSLContext;

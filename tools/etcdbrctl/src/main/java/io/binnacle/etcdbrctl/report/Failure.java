@@ -6,7 +6,9 @@ import java.util.Locale;
 public enum Failure {
     /** The cluster did not respond, or refused a call. */
     CLUSTER,
-    /** A snapshot or delta could not be stored. */
+    /** A full snapshot could not be taken or stored. */
+    SNAPSHOT,
+    /** Changes could not be stored. */
     STORE,
     /** The history broke off, so a new base was needed. */
     GAP,

@@ -69,7 +69,7 @@ public enum Metric {
     private static Stream<String> valuesOf(String label) {
         return switch (label) {
             case "succeeded" -> Stream.of("false", "true");
-            case "kind" -> Stream.of(Metrics.Kind.values()).map(kind -> kind.label);
+            case "kind" -> Stream.of("Chunk", "Full", "Incr");
             case "restore" -> Stream.of("single_member", "single_node");
             case "class" -> Stream.of(Failure.values()).map(Failure::label);
             default -> Stream.of("");

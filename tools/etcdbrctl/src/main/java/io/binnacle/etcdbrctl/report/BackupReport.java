@@ -1,0 +1,123 @@
+package io.binnacle.etcdbrctl.report;
+
+import io.binnacle.etcdbrctl.backup.BackupEvent;
+import io.binnacle.etcdbrctl.backup.BackupListener;
+import io.binnacle.etcdbrctl.backup.Stored;
+import java.time.Instant;
+
+/** Turns the events of a running backup into log lines, metrics and calls of the webhook. Thread-safe. */
+public final class BackupReport implements BackupListener {
+    private static final String FULL = "Full";
+    private static final String DELTA = "Incr";
+
+    private final Monitor monitor;
+    private final Metrics metrics;
+
+    // Guarded by this.
+    private long baseRevision;
+    private long storedRevision;
+    private long clusterRevision;
+
+    /** Marks this process as the writer. */
+    public BackupReport(Monitor monitor) {
+        this.monitor = monitor;
+        this.metrics = monitor.metrics();
+        metrics.writing(true);
+    }
+
+    @Override
+    public synchronized void on(BackupEvent event) {
+        measure(event);
+        metrics.set(Metric.BACKUP_LAG_REVISIONS, Math.max(0, clusterRevision - storedRevision));
+        metrics.set(Metric.SNAPSHOT_REQUIRED, clusterRevision > storedRevision ? 1 : 0, DELTA);
+        metrics.set(Metric.SNAPSHOT_REQUIRED, Math.max(clusterRevision, storedRevision) > baseRevision ? 1 : 0, FULL);
+        metrics.set(Metric.SNAPSTORE_LATEST_DELTAS_REVISIONS_TOTAL, Math.max(0, storedRevision - baseRevision));
+        switch (event) {
+            case BackupEvent.Crashed crashed -> monitor.crashed(crashed.reason(), crashed.cause());
+            case BackupEvent.Failed failed -> monitor.failed(classOf(failed.duty()), event.message());
+            case BackupEvent.BaseNeeded base when base.unexpected() -> monitor.failed(Failure.GAP, event.message());
+            case BackupEvent.Observed _, BackupEvent.Fresh _, BackupEvent.Surveyed _ ->
+                monitor.log().debug(event.message());
+            case BackupEvent _ -> monitor.log().info(event.message());
+        }
+    }
+
+    private void measure(BackupEvent event) {
+        switch (event) {
+            case BackupEvent.Saved saved -> saved(saved.object(), saved.nanos());
+            case BackupEvent.Surveyed survey -> surveyed(survey);
+            case BackupEvent.Observed observed -> {
+                clusterRevision = observed.clusterRevision();
+                storedRevision = observed.storedRevision();
+            }
+            case BackupEvent.Fresh fresh -> metrics.storedUpTo(fresh.asOf());
+            case BackupEvent.Verified _ -> verified(Instant.now());
+            case BackupEvent.Pruned pruned -> {
+                metrics.add(Metric.SNAPSHOT_GC_TOTAL, pruned.fulls(), FULL, "true");
+                metrics.add(Metric.SNAPSHOT_GC_TOTAL, pruned.deltas(), DELTA, "true");
+            }
+            case BackupEvent.Failed failed -> failed(failed);
+            case BackupEvent.Following _, BackupEvent.BaseNeeded _, BackupEvent.Synced _, BackupEvent.Crashed _ -> {}
+        }
+    }
+
+    private void saved(Stored object, long nanos) {
+        newest(object);
+        metrics.took(Metric.SNAPSHOT_DURATION_SECONDS, nanos, true, kindOf(object));
+        metrics.add(Metric.SNAPSHOT_RAW_BYTES_TOTAL, object.rawBytes(), kindOf(object));
+        metrics.add(Metric.SNAPSHOT_STORED_BYTES_TOTAL, object.storedBytes(), kindOf(object));
+        metrics.add(Metric.SNAPSTORE_SIZE_BYTES, object.storedBytes());
+        if (object.full()) {
+            metrics.set(Metric.SNAPSTORE_LATEST_DELTAS_TOTAL, 0);
+        } else if (object.lastRevision() > baseRevision) {
+            metrics.add(Metric.SNAPSTORE_LATEST_DELTAS_TOTAL, 1);
+        }
+    }
+
+    private void surveyed(BackupEvent.Surveyed survey) {
+        storedRevision = 0; // a new timeline may begin below the old one
+        newest(survey.base());
+        if (!survey.deltas().isEmpty()) newest(survey.deltas().getLast());
+        metrics.set(Metric.SNAPSTORE_LATEST_DELTAS_TOTAL, survey.deltas().size());
+        metrics.set(Metric.SNAPSTORE_SIZE_BYTES, survey.storedBytes());
+        if (survey.verified() != null) verified(survey.verified());
+    }
+
+    private void newest(Stored object) {
+        if (object.full()) baseRevision = object.lastRevision();
+        storedRevision = Math.max(storedRevision, object.lastRevision());
+        metrics.set(Metric.SNAPSHOT_LATEST_REVISION, object.lastRevision(), kindOf(object));
+        metrics.set(Metric.SNAPSHOT_LATEST_TIMESTAMP, object.created().getEpochSecond(), kindOf(object));
+        if (object.full()) metrics.storedUpTo(object.created());
+    }
+
+    private void verified(Instant at) {
+        metrics.set(Metric.VERIFICATION_FAILED, 0);
+        metrics.set(Metric.VERIFICATION_LATEST_TIMESTAMP, at.getEpochSecond());
+    }
+
+    private void failed(BackupEvent.Failed failed) {
+        switch (failed.duty()) {
+            case BASE -> metrics.took(Metric.SNAPSHOT_DURATION_SECONDS, failed.nanos(), false, FULL);
+            case DELTA -> metrics.took(Metric.SNAPSHOT_DURATION_SECONDS, failed.nanos(), false, DELTA);
+            case VERIFY -> metrics.set(Metric.VERIFICATION_FAILED, 1);
+            case PRUNE -> metrics.add(Metric.SNAPSHOT_GC_TOTAL, 1, FULL, "false");
+            case WATCH, SYNC -> {}
+        }
+    }
+
+    private static String kindOf(Stored object) {
+        return object.full() ? FULL : DELTA;
+    }
+
+    private static Failure classOf(BackupEvent.Duty duty) {
+        return switch (duty) {
+            case WATCH -> Failure.CLUSTER;
+            case BASE -> Failure.SNAPSHOT;
+            case DELTA -> Failure.STORE;
+            case VERIFY -> Failure.VERIFICATION;
+            case PRUNE -> Failure.COLLECTION;
+            case SYNC -> Failure.COPY;
+        };
+    }
+}
