@@ -41,6 +41,8 @@ final class SimContent {
     private long length;
     private long durableLength;
     private long sequence;
+    /** Whether the last sync failed, so that a truncation may not have reached the durable sectors. */
+    private boolean failed;
 
     SimContent copy() {
         SimContent copy = new SimContent();
@@ -51,6 +53,7 @@ final class SimContent {
         copy.length = length;
         copy.durableLength = durableLength;
         copy.sequence = sequence;
+        copy.failed = failed;
         return copy;
     }
 
@@ -157,6 +160,8 @@ final class SimContent {
             store(durable, entry.getKey(), entry.getValue().getLast().bytes());
         }
         durableLength = length;
+        if (failed) dropPastEnd();
+        failed = false;
         dirty.clear();
         lengths.clear();
     }
@@ -164,22 +169,24 @@ final class SimContent {
     /** Simulates a failed sync: some data is persisted, and the rest is never written although readers still see it. */
     void syncFailed(RandomGenerator random) {
         settle(random);
+        failed = true;
     }
 
     /** Simulates a power loss: the length and each sector end up at their last synced version or any later one. */
     void powerLoss(RandomGenerator random) {
         settle(random);
+        dropPastEnd();
         pages.clear();
         visible.clear();
         visible.putAll(durable);
         length = durableLength;
-        // Data past the chosen end must not reappear when the file grows again.
-        visible.keySet().removeIf(sector -> sector * SECTOR >= length);
-        int kept = (int) (length % SECTOR);
-        byte[] edge = kept == 0 ? null : visible.get(length / SECTOR);
-        if (edge != null) visible.put(length / SECTOR, Arrays.copyOf(Arrays.copyOf(edge, kept), SECTOR));
-        durable.clear();
-        durable.putAll(visible);
+    }
+
+    /** Data past the durable end must not reappear when the file grows again. */
+    private void dropPastEnd() {
+        durable.keySet().removeIf(sector -> sector * SECTOR >= durableLength);
+        int kept = (int) (durableLength % SECTOR);
+        durable.computeIfPresent(durableLength / SECTOR, (_, edge) -> Arrays.copyOf(Arrays.copyOf(edge, kept), SECTOR));
     }
 
     private void settle(RandomGenerator random) {

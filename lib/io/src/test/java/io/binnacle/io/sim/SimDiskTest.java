@@ -121,6 +121,26 @@ class SimDiskTest {
     }
 
     @Test
+    void truncatedDataStaysGoneOnceTheShorterLengthIsDurable() throws IOException {
+        Random random = new Random(1);
+        for (int seed = 0; seed < 200; seed++) {
+            SimDisk disk = disk(random.nextInt());
+            DiskFile file = disk.open(path, Disk.Open.CREATE_NEW);
+            disk.syncDirectory(directory);
+            file.write(1000, ByteBuffer.wrap(new byte[] {1}));
+            file.sync();
+            file.truncate(100);
+            disk.faults(operation -> operation.kind() == DiskOperation.Kind.SYNC ? new DiskFault.IoError() : null);
+            assertThatThrownBy(file::sync).hasMessageContaining("Input/output error");
+            disk.faults(_ -> null);
+            file.sync();
+            file.truncate(2000);
+            disk.powerLoss(random);
+            assertThat(content(disk, path)).containsOnly(0);
+        }
+    }
+
+    @Test
     void faultsAreNamedAndAFailedSyncForgetsItsDirtyPages() throws IOException {
         SimDisk disk = disk(1);
         DiskFile file = disk.open(path, Disk.Open.CREATE_NEW);
