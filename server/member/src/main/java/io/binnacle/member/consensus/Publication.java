@@ -32,6 +32,8 @@ final class Publication implements Agent {
      * proposal.
      */
     private long givenTerm = -1;
+    /** When a proposal that was handed to a leader counts as lost. Raft's ticks wake this agent often enough. */
+    private long overdueNanos;
     /** Whether a proposal is due. */
     private volatile boolean due;
 
@@ -81,14 +83,19 @@ final class Publication implements Agent {
     }
 
     /**
-     * Proposes again after a leader change. The old leader may have lost the proposal, which would otherwise fail only
-     * after the full request timeout.
+     * Proposes again after a leader change, or if another member leads and stays silent. The proposal may be lost, and
+     * would otherwise fail only after the full request timeout. Applying it twice does no harm.
      */
     private void followLeader() {
         Leadership now = member.consensus().leadership();
-        if (givenTerm < 0 || now.leader() == NodeId.NONE || now.term() == givenTerm) return;
-        if (givenTerm != 0) begin();
-        givenTerm = now.term();
+        if (givenTerm < 0 || now.leader() == NodeId.NONE) return;
+        long nowNanos = member.clock().nanoTime();
+        if (givenTerm == 0) {
+            givenTerm = now.term();
+            overdueNanos = nowNanos + 2 * member.setup().timing().electionNanos();
+        } else if (now.term() != givenTerm || (now.leader() != member.id() && nowNanos - overdueNanos >= 0)) {
+            begin();
+        }
     }
 
     /**

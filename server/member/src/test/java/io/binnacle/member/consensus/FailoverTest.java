@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Tests how long a cluster stays leaderless after its leader dies. */
+/** Tests how long a cluster stays leaderless after its leader dies, and how soon a member is back. */
 class FailoverTest {
 
     private static final long SEED = Long.getLong("test.seed", 20_261_220L);
@@ -21,6 +21,25 @@ class FailoverTest {
     @Test
     void norDoTheFourThatAreLeftOfFive() throws Exception {
         kill("m1", "m2", "m3", "m4", "m5");
+    }
+
+    @Test
+    void aStartingMemberSoonRepeatsAPublicationThatNeverReachedTheLeader() throws Exception {
+        SimGroup group = new SimGroup(SEED);
+        group.found("m1", "m2", "m3");
+        group.awaitReady();
+        SimGroup.Node follower = group.node(group.awaitLeader().equals(group.node("m1")) ? "m2" : "m1");
+        long id = follower.member().id();
+        follower.crash(false);
+        group.network.cut((from, _) -> from == id);
+        follower.start();
+        group.pass(500);
+        assertThat(follower.member().isReady()).isFalse();
+
+        group.network.heal();
+        group.pass(2000);
+
+        assertThat(follower.member().isReady()).isTrue();
     }
 
     private static void kill(String... members) throws Exception {
