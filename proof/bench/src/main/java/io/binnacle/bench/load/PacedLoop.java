@@ -1,6 +1,8 @@
 package io.binnacle.bench.load;
 
 import io.grpc.Status;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -69,6 +71,19 @@ public final class PacedLoop implements AutoCloseable {
      */
     public LoadResult phase() throws InterruptedException {
         return swap().settled();
+    }
+
+    /** Runs phases of equal length from now on, none delayed by the open requests of another. */
+    public List<LoadResult> phases(int count, long millis) throws InterruptedException {
+        var _ = swap();
+        List<Phase> ended = new ArrayList<>();
+        while (ended.size() < count) {
+            TimeUnit.MILLISECONDS.sleep(millis);
+            ended.add(swap());
+        }
+        List<LoadResult> results = new ArrayList<>();
+        for (Phase each : ended) results.add(each.settled());
+        return results;
     }
 
     /** The requests that began between two calls of {@link #phase}. */

@@ -57,7 +57,7 @@ public final class ServerProcess implements AutoCloseable {
      * @throws IOException if it does not serve within two minutes
      */
     public static ServerProcess start(List<String> command, Path directory) throws IOException {
-        return start(command, List.of(directory)).getFirst();
+        return start(command, List.of(directory), false).getFirst();
     }
 
     /** The data directory of a server started in this directory. */
@@ -65,17 +65,23 @@ public final class ServerProcess implements AutoCloseable {
         return directory.resolve("data");
     }
 
-    /** Starts a cluster with one member per directory and waits until all are serving. */
-    public static List<ServerProcess> start(List<String> command, List<Path> directories) throws IOException {
+    /**
+     * Starts a cluster with one member per directory and waits until all are serving.
+     *
+     * @param tls whether peers use automatic TLS, and each member also has an encrypted client port
+     */
+    public static List<ServerProcess> start(List<String> command, List<Path> directories, boolean tls)
+            throws IOException {
+        String peerHost = tls ? "https://127.0.0.1:" : "http://127.0.0.1:";
         int[] ports = freePorts(2 * directories.size());
         String cluster = IntStream.range(0, directories.size())
-                .mapToObj(member -> "bench" + member + "=http://127.0.0.1:" + ports[2 * member + 1])
+                .mapToObj(member -> "bench" + member + "=" + peerHost + ports[2 * member + 1])
                 .collect(joining(","));
         List<ServerProcess> members = new ArrayList<>();
         try {
             for (int member = 0; member < directories.size(); member++) {
                 String client = "http://127.0.0.1:" + ports[2 * member];
-                String peer = "http://127.0.0.1:" + ports[2 * member + 1];
+                String peer = peerHost + ports[2 * member + 1];
                 List<String> line = new ArrayList<>(command);
                 line.addAll(List.of(
                         "--name",
@@ -83,7 +89,7 @@ public final class ServerProcess implements AutoCloseable {
                         "--data-dir",
                         dataOf(directories.get(member)).toString(),
                         "--listen-client-urls",
-                        client,
+                        tls ? client + ",https://127.0.0.1:0" : client,
                         "--advertise-client-urls",
                         client,
                         "--listen-peer-urls",
@@ -94,6 +100,7 @@ public final class ServerProcess implements AutoCloseable {
                         cluster,
                         "--quota-backend-bytes",
                         Long.toString(8L << 30)));
+                if (tls) line.addAll(List.of("--auto-tls", "--peer-auto-tls"));
                 members.add(
                         new ServerProcess(new Launch(List.copyOf(line), ports[2 * member], directories.get(member))));
             }
@@ -163,6 +170,16 @@ public final class ServerProcess implements AutoCloseable {
     /** Reads the process's current statistics from Linux. */
     public ProcReading reading() throws IOException {
         return ProcReading.of(process.pid());
+    }
+
+    /** Reads the CPU time of the process's threads. */
+    public ThreadTimes threadTimes() throws IOException {
+        return new ThreadTimes(process.pid());
+    }
+
+    /** Sends SIGKILL. The caller must still close this. */
+    public void kill() {
+        process.destroyForcibly();
     }
 
     /** Starts sampling memory use. */

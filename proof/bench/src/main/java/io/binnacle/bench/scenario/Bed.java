@@ -56,12 +56,18 @@ public record Bed(
 
     /** Starts a cluster of this size, each member on an empty directory. */
     List<ServerProcess> cluster(int size) throws IOException {
+        return cluster(size, false);
+    }
+
+    /** The same, optionally with automatic TLS. */
+    List<ServerProcess> cluster(int size, boolean tls) throws IOException {
         Path run = emptyRun();
         return ServerProcess.start(
                 command,
                 IntStream.range(0, size)
                         .mapToObj(member -> run.resolve("member" + member))
-                        .toList());
+                        .toList(),
+                tls);
     }
 
     /** Deletes the last run's files and returns the path where {@link #again} will look for data. */

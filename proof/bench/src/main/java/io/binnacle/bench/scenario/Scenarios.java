@@ -109,6 +109,10 @@ public final class Scenarios {
                         "get-lone", "h2load, 1 × 1, linearizable gets of one key, server warm", GET, 20_000, false),
                 new DistantPuts(),
                 new EmptyStart(),
+                new YoungMember("young", 500, 0),
+                new YoungMember("young-50", 50, 0),
+                new YoungMember("young-5000", 5000, 0),
+                new YoungMember("young-million", 500, KEY_SPACE),
                 new MillionKeys(),
                 new SlowReaders(),
                 new Logins(),
@@ -132,6 +136,8 @@ public final class Scenarios {
                         GET,
                         false,
                         false),
+                new ClusterStart(),
+                new LeaderKilled(),
                 new CatchUp());
     }
 

@@ -1,0 +1,43 @@
+package io.binnacle.bench.scenario;
+
+import io.binnacle.bench.process.ProcReading;
+import io.binnacle.bench.process.ServerProcess;
+import java.io.IOException;
+import java.util.List;
+
+/** Starts three new members at once, without and with TLS. */
+final class ClusterStart implements Scenario {
+    private static final int MEMBERS = 3;
+
+    @Override
+    public String name() {
+        return "start-three";
+    }
+
+    @Override
+    public String about() {
+        return "three new members start at once, in plaintext and with --auto-tls --peer-auto-tls";
+    }
+
+    @Override
+    public Figures run(Bed bed) throws IOException {
+        Figures figures = new Figures();
+        measure(bed.cluster(MEMBERS, false), "plain", figures);
+        measure(bed.cluster(MEMBERS, true), "TLS", figures);
+        return figures;
+    }
+
+    private static void measure(List<ServerProcess> cluster, String kind, Figures figures) throws IOException {
+        try {
+            long nanos = cluster.stream()
+                    .mapToLong(ServerProcess::servingNanos)
+                    .max()
+                    .orElseThrow();
+            figures.less(kind + ": start to all healthy ms", nanos / 1e6);
+            figures.less(kind + ": CPU of each ms", ProcReading.sum(cluster).cpuNanos() / 1e6 / MEMBERS);
+        } finally {
+            cluster.forEach(ServerProcess::kill);
+            cluster.forEach(ServerProcess::close);
+        }
+    }
+}
