@@ -1,5 +1,10 @@
-package io.binnacle.objects;
+package io.binnacle.objects.sim;
 
+import io.binnacle.objects.BulkInput;
+import io.binnacle.objects.BulkOutput;
+import io.binnacle.objects.ObjectStore;
+import io.binnacle.objects.Pause;
+import io.binnacle.objects.StoredObject;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,6 +43,7 @@ public final class FaultyStore implements ObjectStore {
     private int remaining;
     private int hits;
 
+    /** Takes ownership of the store. */
     public FaultyStore(ObjectStore store) {
         this.store = store;
     }
