@@ -30,6 +30,11 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <groupId>com.github.luben</groupId>
+      <artifactId>zstd-jni</artifactId>
+      <version>1.6.0-2</version>
+    </dependency>
+    <dependency>
       <groupId>io.binnacle</groupId>
       <artifactId>binnacle-base</artifactId>
       <version>${project.version}</version>

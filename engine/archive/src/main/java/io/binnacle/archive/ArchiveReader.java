@@ -1,0 +1,162 @@
+package io.binnacle.archive;
+
+import io.binnacle.archive.format.BaseStream;
+import io.binnacle.archive.format.DamagedObject;
+import io.binnacle.archive.format.DeltaReader;
+import io.binnacle.archive.format.Keyring;
+import io.binnacle.archive.format.Unpacker;
+import io.binnacle.archive.journal.Item;
+import io.binnacle.objects.ObjectStore;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads and checks bases and deltas. One that is missing or damaged is read from the secondary store if that has it,
+ * and is otherwise reported as a {@link DamagedObject}. Thread-safe.
+ */
+public final class ArchiveReader {
+
+    @FunctionalInterface
+    private interface Reading<T> {
+        T from(ArchiveReader reader, Item item) throws IOException;
+    }
+
+    private static final LongConsumer UNCOUNTED = _ -> {};
+
+    private final ObjectStore store;
+    private final Keyring.Source keys;
+    private final @Nullable Secondary secondary;
+
+    ArchiveReader(ObjectStore store, Keyring.Source keys, @Nullable Secondary secondary) {
+        this.store = store;
+        this.keys = keys;
+        this.secondary = secondary;
+    }
+
+    /**
+     * Writes a base's database to a private file, without its trailer and without syncing.
+     *
+     * @param progress told the stored size of each block read
+     */
+    public void readBase(Item base, Path database, boolean skipHashCheck, LongConsumer progress) throws IOException {
+        fromEither(base, (reader, item) -> {
+            try (Unpacker in = new Unpacker(
+                            item.name(), skipHashCheck ? null : item.sha256(), reader.stored(item), progress);
+                    OutputStream out = replace(database)) {
+                BaseStream.unpack(in.decrypt(keys).expand(), skipHashCheck, out);
+            }
+            return item;
+        });
+    }
+
+    /** Downloads a delta as it is stored into a private file, checks it, and returns what the file now holds. */
+    public Item fetch(Item delta, Path file) throws IOException {
+        return fromEither(delta, (reader, item) -> {
+            try (Unpacker in = reader.open(item);
+                    OutputStream out = replace(file)) {
+                in.transferTo(out);
+            }
+            if (item.sha256() == null) drain(openDelta(item, file));
+            return item;
+        });
+    }
+
+    /** Reads the file of an item that {@link #fetch} returned. */
+    public DeltaReader openDelta(Item fetched, Path file) throws IOException {
+        return changes(new Unpacker(fetched.name(), null, Files.newInputStream(file), UNCOUNTED));
+    }
+
+    /** Reads a delta straight from a store. */
+    public DeltaReader openDelta(Item delta) throws IOException {
+        return fromEither(delta, (reader, item) -> {
+            // Once changes have been handed out it is too late to turn to the copy.
+            if (secondary != null) reader.check(item);
+            return changes(reader.open(item));
+        });
+    }
+
+    /** Reads all of an object in the first store and checks every hash. */
+    public void check(Item item) throws IOException {
+        if (!item.name().base()) {
+            drain(changes(open(item)));
+            return;
+        }
+        try (Unpacker in = open(item)) {
+            BaseStream.unpack(in.decrypt(keys).expand(), false, OutputStream.nullOutputStream());
+        }
+    }
+
+    private static void drain(DeltaReader reader) throws IOException {
+        try (reader) {
+            while (reader.next() != null) {
+                // Reading is checking.
+            }
+        }
+    }
+
+    private DeltaReader changes(Unpacker in) throws IOException {
+        try {
+            return new DeltaReader(in.decrypt(keys).expand());
+        } catch (IOException failed) {
+            try (in) {
+                throw failed;
+            }
+        }
+    }
+
+    Unpacker open(Item item) throws IOException {
+        return new Unpacker(item.name(), item.sha256(), stored(item), UNCOUNTED);
+    }
+
+    private InputStream stored(Item item) throws IOException {
+        try {
+            return store.read(item.path(), 0);
+        } catch (NoSuchFileException absent) {
+            throw new DamagedObject(item.path(), absent);
+        }
+    }
+
+    private <T> T fromEither(Item item, Reading<T> reading) throws IOException {
+        try {
+            return reading.from(this, item);
+        } catch (DamagedObject damaged) {
+            if (secondary == null) throw damaged;
+            Item copy = secondary.copyOf(item);
+            if (copy == null) throw damaged;
+            secondary.warnings.accept(damaged.getMessage() + "; reading its copy in " + secondary.archive.location());
+            try {
+                return reading.from(secondary.archive.reader(), copy);
+            } catch (DamagedObject too) {
+                secondary.warnings.accept("in " + secondary.archive.location() + ", " + too.getMessage());
+                throw damaged;
+            }
+        }
+    }
+
+    boolean hasCopy(Item item) {
+        return secondary != null && secondary.copyOf(item) != null;
+    }
+
+    void closeSecondary() throws IOException {
+        if (secondary != null) secondary.archive.close();
+    }
+
+    private static OutputStream replace(Path file) throws IOException {
+        Files.deleteIfExists(file);
+        return Channels.newOutputStream(FileChannel.open(
+                file,
+                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))));
+    }
+}

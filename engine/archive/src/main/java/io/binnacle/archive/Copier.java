@@ -1,0 +1,259 @@
+package io.binnacle.archive;
+
+import io.binnacle.archive.catalog.Catalog;
+import io.binnacle.archive.catalog.Timeline;
+import io.binnacle.archive.format.DamagedObject;
+import io.binnacle.archive.format.HashedOutput;
+import io.binnacle.archive.format.Keyring;
+import io.binnacle.archive.format.ObjectName;
+import io.binnacle.archive.format.Unpacker;
+import io.binnacle.archive.journal.Fact;
+import io.binnacle.archive.journal.Item;
+import io.binnacle.archive.journal.Ledger;
+import io.binnacle.archive.journal.Parallel;
+import io.binnacle.base.Check;
+import io.binnacle.objects.ObjectStore;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * Brings into one archive what it lacks of another, and records it in that archive's own journal. Every object is
+ * checked on the way. If the destination has keys, copies are encrypted with its current one; otherwise they keep their
+ * bytes. Not thread-safe.
+ */
+public final class Copier {
+
+    /** How many objects and bytes were copied, how many objects were there already, and why others were not copied. */
+    public record Result(int copied, long bytes, int present, List<String> damaged) {}
+
+    private static final int BATCH_OBJECTS = 256;
+    private static final int IN_FLIGHT_BYTES_MAX = 24 << 20;
+
+    private final Archive from;
+    private final Archive to;
+    private final int parallel;
+
+    /** Takes the number of small objects to copy at a time. */
+    public Copier(Archive from, Archive to, int parallel) {
+        this.from = from;
+        this.to = to;
+        this.parallel = parallel;
+    }
+
+    /**
+     * Copies bases with the deltas that follow them.
+     *
+     * @param basesMax how many of the newest bases; negative for all
+     * @param notBefore older bases are left out
+     */
+    public Result copy(int basesMax, Instant notBefore) throws IOException {
+        Catalog source = from.catalog();
+        List<Item> wanted = select(source, basesMax, notBefore);
+        if (wanted.isEmpty()) return new Result(0, 0, 0, List.of());
+        if (to.tip() == null) to.adopt();
+        Catalog target = to.catalog();
+        Map<String, Item> there = new HashMap<>();
+        for (Item item : target.facts(Item.class)) there.put(item.name().stem(), item);
+        Map<Long, Long> ids = beginTimelines(source, target, there);
+        there.values().removeIf(target::missing);
+        List<Item> lacking = lacking(wanted, target, there);
+        Map<Item, String> damaged = new ConcurrentHashMap<>();
+        List<Item> copies = new ArrayList<>();
+        for (int at = 0; at < lacking.size(); at += BATCH_OBJECTS) {
+            copies.addAll(copyBatch(lacking.subList(at, Math.min(lacking.size(), at + BATCH_OBJECTS)), ids, damaged));
+        }
+        for (Item copy : copies) there.put(copy.name().stem(), copy);
+        List<Fact> news = news(source, target, ids, there);
+        to.journal().append(_ -> news);
+        // What the source pruned in the meantime is no loss.
+        if (!damaged.isEmpty()) {
+            damaged.keySet().retainAll(new HashSet<>(from.catalog().items()));
+        }
+        return new Result(
+                copies.size(),
+                copies.stream().mapToLong(Item::storedBytes).sum(),
+                wanted.size() - lacking.size(),
+                damaged.values().stream().sorted().toList());
+    }
+
+    private static List<Item> select(Catalog source, int basesMax, Instant notBefore) {
+        boolean all = basesMax < 0 && notBefore.equals(Instant.MIN);
+        long left = basesMax < 0 ? Long.MAX_VALUE : basesMax;
+        List<Item> wanted = new ArrayList<>();
+        for (Timeline timeline : source.timelines().reversed()) {
+            List<Item> bases = timeline.bases().reversed().stream()
+                    .filter(base -> !base.time().isBefore(notBefore))
+                    .limit(left)
+                    .toList();
+            left -= bases.size();
+            wanted.addAll(bases);
+            if (all || !bases.isEmpty()) {
+                wanted.addAll(timeline.deltasAfter(all ? 0 : bases.getLast().last()));
+            }
+        }
+        wanted.sort(Comparator.comparingLong(Item::timeline).thenComparing(Item.BY_REVISION));
+        return wanted;
+    }
+
+    private static List<Item> lacking(List<Item> wanted, Catalog target, Map<String, Item> there) {
+        Set<String> taken = new HashSet<>(there.keySet());
+        for (Fact.Pruned pruned : target.facts(Fact.Pruned.class)) {
+            pruned.names().forEach(name -> taken.add(name.stem()));
+        }
+        List<Item> lacking = new ArrayList<>();
+        for (Item item : wanted) {
+            if (taken.add(item.name().stem())) lacking.add(item);
+        }
+        return lacking;
+    }
+
+    /** Maps every timeline of the source, wanted or not, so that a later copy of older ones keeps their order. */
+    private Map<Long, Long> beginTimelines(Catalog source, Catalog target, Map<String, Item> there) throws IOException {
+        List<Fact.Began> origins = target.facts(Fact.Began.class);
+        long newest = LongStream.concat(
+                        origins.stream().mapToLong(Fact.Began::timeline),
+                        there.values().stream().mapToLong(Item::timeline))
+                .reduce(0, Math::max);
+        long next = newest;
+        Map<Long, Long> ids = new HashMap<>();
+        List<Fact> begun = new ArrayList<>();
+        for (Timeline timeline : source.timelines()) {
+            Fact.Began origin = timeline.origin();
+            Stream<Long> byObject = timeline.items().stream()
+                    .map(item -> there.get(item.name().stem()))
+                    .filter(Objects::nonNull)
+                    .map(Item::timeline);
+            Stream<Long> byOrigin = origins.stream()
+                    .filter(one -> one.time().equals(origin.time()) && one.clusterId() == origin.clusterId())
+                    .map(Fact.Began::timeline);
+            Long id = Stream.concat(byObject, byOrigin)
+                    .filter(one -> !ids.containsValue(one))
+                    .findFirst()
+                    .orElse(null);
+            if (id == null) {
+                next = Math.max(next + 1, timeline.id());
+                id = next;
+                begun.add(new Fact.Began(
+                        id,
+                        origin.clusterId(),
+                        ids.getOrDefault(origin.parent(), 0L),
+                        origin.parentRevision(),
+                        origin.reason(),
+                        origin.time()));
+            }
+            ids.put(timeline.id(), id);
+        }
+        if (!to.journal().append(ledger -> ledger.timeline() == newest ? begun : null)) {
+            throw to.journal().busy();
+        }
+        return ids;
+    }
+
+    private List<Item> copyBatch(List<Item> batch, Map<Long, Long> ids, Map<Item, String> damaged) throws IOException {
+        long generation = to.journal().known(Ledger::generation);
+        List<Item> copies = Collections.synchronizedList(new ArrayList<>());
+        Parallel.Task<Item> copying = item -> {
+            try {
+                copies.add(copyObject(item).in(Check.present(ids.get(item.timeline()))));
+            } catch (DamagedObject flaw) {
+                damaged.put(item, flaw.getMessage());
+            }
+        };
+        // A store may hold whole parts of an upload in memory, so large objects go one at a time.
+        Map<Boolean, List<Item>> large = batch.stream()
+                .collect(Collectors.partitioningBy(item -> item.storedBytes() > IN_FLIGHT_BYTES_MAX / parallel));
+        Parallel.each(Check.present(large.get(true)), 1, copying);
+        Parallel.each(Check.present(large.get(false)), parallel, copying);
+        copies.sort(Item.BY_REVISION);
+        boolean recorded = to.journal().append(ledger -> {
+            for (Item copy : copies) {
+                boolean pruned = ledger.item(copy.name()) == null && ledger.knows(copy.name());
+                if (pruned || (ledger.generation() != generation && !Upload.exists(to.store(), copy))) return null;
+            }
+            return List.copyOf(copies);
+        });
+        if (!recorded) throw to.journal().busy();
+        return copies;
+    }
+
+    private Item copyObject(Item item) throws IOException {
+        // The copy's record will vouch for bytes that no record vouches for yet.
+        if (item.sha256() == null) from.reader().check(item);
+        Keyring keys = to.keys();
+        ObjectName name =
+                keys.isEmpty() ? item.name().copied() : item.name().copied().withEncryption();
+        ObjectStore.Content content = out -> {
+            try (Unpacker in = from.reader().open(item)) {
+                (keys.isEmpty() ? in : in.decrypt(from::keys)).transferTo(out);
+            }
+        };
+        Item copy = new Upload(to.store(), keys).put(item, name, content);
+        return copy != null ? copy : resume(item, name, content, keys);
+    }
+
+    /** Takes over the object of an interrupted copy, if it has the same content. */
+    private Item resume(Item item, ObjectName name, ObjectStore.Content content, Keyring keys) throws IOException {
+        HashedOutput wanted = new HashedOutput(OutputStream.nullOutputStream());
+        content.writeTo(wanted);
+        HashedOutput found = new HashedOutput(OutputStream.nullOutputStream());
+        HashedOutput stored = new HashedOutput(OutputStream.nullOutputStream());
+        Item existing = Item.listed(name, 0);
+        String advice = "another object has its name in " + to.location() + "; delete that one and copy again";
+        try (Unpacker in = to.reader().open(existing)) {
+            (keys.isEmpty() ? in : in.decrypt(keys::current)).transferTo(found);
+        } catch (DamagedObject flaw) {
+            throw new DamagedObject(name.path(), advice, flaw);
+        }
+        if (!found.finish().equals(wanted.finish())) throw new DamagedObject(name.path(), advice, null);
+        try (Unpacker in = to.reader().open(existing)) {
+            in.transferTo(stored);
+        }
+        return item.storedAs(name, stored.bytes(), stored.finish(), keys.isEmpty() ? item.keyId() : keys.currentId());
+    }
+
+    /** What the source knows about the copied objects and the destination does not. */
+    private static List<Fact> news(Catalog source, Catalog target, Map<Long, Long> ids, Map<String, Item> there) {
+        Set<Fact> news = new LinkedHashSet<>();
+        for (Timeline timeline : source.timelines()) {
+            long id = Check.present(ids.get(timeline.id()));
+            Item oldest = timeline.bases().stream()
+                    .filter(base -> there.containsKey(base.name().stem()))
+                    .findFirst()
+                    .orElse(null);
+            for (Fact.Seen seen : timeline.seen()) {
+                if (oldest != null && !seen.precedes(oldest)) news.add(seen.in(id));
+            }
+        }
+        for (Fact.Verified verdict : source.facts(Fact.Verified.class)) {
+            Item copy = there.get(verdict.base().stem());
+            // A verdict on the copy itself counts for more, and an adopted object was never compared with the source.
+            if (copy == null || copy.sha256() == null || target.verdict(copy) != null) continue;
+            news.add(new Fact.Verified(copy.name(), verdict.revision(), verdict.time(), verdict.failure()));
+        }
+        for (Fact.Restored restore : source.restores()) {
+            news.add(new Fact.Restored(
+                    ids.getOrDefault(restore.timeline(), 0L),
+                    restore.revision(),
+                    restore.newRevision(),
+                    restore.clusterId(),
+                    restore.time()));
+        }
+        target.facts(Fact.class).forEach(news::remove);
+        return List.copyOf(news);
+    }
+}

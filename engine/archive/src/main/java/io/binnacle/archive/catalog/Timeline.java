@@ -1,0 +1,80 @@
+package io.binnacle.archive.catalog;
+
+import io.binnacle.archive.journal.Fact;
+import io.binnacle.archive.journal.Item;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * One history of revisions. A restore or a fresh cluster begins another.
+ *
+ * @param id higher for a newer timeline
+ * @param origin how it began
+ * @param bases in revision order
+ * @param deltas in the order of their last revisions
+ * @param seen in revision order, then in journal order
+ */
+public record Timeline(long id, Fact.Began origin, List<Item> bases, List<Item> deltas, List<Fact.Seen> seen) {
+
+    /** Revisions that can all be restored, from a base to the end of the object {@code to}. */
+    public record Span(Item from, Item to) {
+        @Override
+        public String toString() {
+            return from.last() == to.last() ? Long.toString(to.last()) : from.last() + "-" + to.last();
+        }
+    }
+
+    /** The bases and deltas in revision order. */
+    public List<Item> items() {
+        return Stream.concat(deltas.stream(), bases.stream())
+                .sorted(Item.BY_REVISION)
+                .toList();
+    }
+
+    /** The last revision that was stored. */
+    public long last() {
+        return Math.max(
+                bases.isEmpty() ? 0 : bases.getLast().last(),
+                deltas.isEmpty() ? 0 : deltas.getLast().last());
+    }
+
+    /** The last sign of a writer. */
+    public Instant time() {
+        return Stream.concat(items().stream().map(Item::time), seen.stream().map(Fact.Seen::time))
+                .max(Comparator.naturalOrder())
+                .orElse(origin.time());
+    }
+
+    /** The deltas that hold later revisions. */
+    public List<Item> deltasAfter(long revision) {
+        return deltas.stream().filter(delta -> delta.last() > revision).toList();
+    }
+
+    /** What can be restored from the usable objects, in order. */
+    public List<Span> spans(Predicate<Item> usable) {
+        List<Item> byStart = Stream.concat(bases.stream(), deltas.stream())
+                .filter(usable)
+                .sorted(Comparator.comparingLong(Timeline::start))
+                .toList();
+        List<Span> spans = new ArrayList<>();
+        Item furthest = null;
+        for (Item item : byStart) {
+            if (furthest == null || item.last() >= furthest.last()) furthest = item;
+            if (!spans.isEmpty() && start(item) <= spans.getLast().to.last()) {
+                spans.add(new Span(spans.removeLast().from, furthest));
+            } else if (item.name().base()) {
+                spans.add(new Span(item, furthest));
+            }
+        }
+        return spans;
+    }
+
+    /** The revision from which an object carries on. */
+    static long start(Item item) {
+        return item.name().base() ? item.last() : item.first() - 1;
+    }
+}

@@ -1,0 +1,53 @@
+package io.binnacle.archive.format;
+
+import io.binnacle.base.Bytes;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+
+/** A SHA-256 hash as four big-endian words. */
+public record Sha256(long first, long second, long third, long fourth) {
+
+    /** The length of a hash. */
+    public static final int BYTES = 32;
+
+    /** A new digest. */
+    public static MessageDigest digest() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException absent) {
+            throw new IllegalStateException("every JDK has SHA-256", absent);
+        }
+    }
+
+    /** Hashes the content. */
+    public static Sha256 of(Bytes content) {
+        MessageDigest digest = digest();
+        digest.update(content.array(), content.offset(), content.length());
+        return finish(digest);
+    }
+
+    static Sha256 finish(MessageDigest digest) {
+        return decode(Bytes.of(digest.digest()));
+    }
+
+    /** Reads a hash from its 32 bytes. */
+    public static Sha256 decode(Bytes hash) {
+        return new Sha256(hash.longAt(0), hash.longAt(8), hash.longAt(16), hash.longAt(24));
+    }
+
+    /** The 32 bytes. */
+    public Bytes encoded() {
+        return Bytes.of(ByteBuffer.allocate(BYTES)
+                .putLong(first)
+                .putLong(second)
+                .putLong(third)
+                .putLong(fourth)
+                .array());
+    }
+
+    @Override
+    public String toString() {
+        return encoded().toString();
+    }
+}

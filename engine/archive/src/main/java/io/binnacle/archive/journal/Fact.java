@@ -1,0 +1,92 @@
+package io.binnacle.archive.journal;
+
+import io.binnacle.archive.format.ObjectName;
+import io.binnacle.base.Bytes;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** One statement in the journal. None holds a key or value of the cluster. */
+public sealed interface Fact
+        permits Item, Fact.Began, Fact.Seen, Fact.Digest, Fact.Verified, Fact.Restored, Fact.Pinned, Fact.Pruned {
+
+    /** A timeline began. Its cluster id is 0 if it was inferred from names, and its parent 0 if there is none. */
+    record Began(long timeline, long clusterId, long parent, long parentRevision, String reason, Instant time)
+            implements Fact {}
+
+    /** A writer was alive and had stored everything up to a revision. See {@link Observation} for the rest. */
+    record Seen(
+            long timeline,
+            long revision,
+            Instant time,
+            Map<Long, Long> granted,
+            Set<Long> ended,
+            boolean allLeases,
+            long compactRevision,
+            long authRevision,
+            @Nullable LiveHash hash)
+            implements Fact {
+
+        /** This statement about another timeline. */
+        public Seen in(long other) {
+            return new Seen(other, revision, time, granted, ended, allLeases, compactRevision, authRevision, hash);
+        }
+
+        /** Whether the base already holds what this tells. */
+        public boolean precedes(Item base) {
+            return revision <= base.last() && time.isBefore(base.time());
+        }
+
+        /** Whether it tells no more than that time has passed. */
+        boolean repeats(Seen earlier) {
+            return timeline == earlier.timeline
+                    && compactRevision == earlier.compactRevision
+                    && granted.isEmpty()
+                    && ended.isEmpty()
+                    && !allLeases
+                    && authRevision == 0
+                    && hash == null;
+        }
+    }
+
+    /** The blinded digest of the last revision in the newest base or delta. */
+    record Digest(boolean ofBase, long revision, Bytes blinded) implements Fact {}
+
+    /** A base and its deltas up to a revision were restored as a test. The failure is empty if they passed. */
+    record Verified(ObjectName base, long revision, Instant time, String failure) implements Fact {
+
+        /** Whether the test found nothing wrong. */
+        public boolean passed() {
+            return failure.isEmpty();
+        }
+    }
+
+    /** A revision was restored for a cluster that starts at {@code newRevision}. */
+    record Restored(long timeline, long revision, long newRevision, long clusterId, Instant time) implements Fact {}
+
+    /** A base and its deltas up to a revision are being read. Replaces the pin with the same id. */
+    record Pinned(long id, ObjectName base, long revision, Instant expires) implements Fact {
+
+        /** The fact that removes this pin. */
+        public Pinned released() {
+            return new Pinned(id, base, revision, Instant.EPOCH);
+        }
+
+        /** Whether the reader may need this object. */
+        public boolean covers(ObjectName name) {
+            return name.base() ? name.equals(base) : name.last() > base.last() && name.first() <= revision;
+        }
+    }
+
+    /** Objects have left the archive and may be deleted. The same id comes again with those that are left. */
+    record Pruned(long id, List<ObjectName> names) implements Fact {
+
+        /** A new fact about these objects. */
+        public static Pruned of(List<ObjectName> names) {
+            return new Pruned(new SecureRandom().nextLong(), List.copyOf(names));
+        }
+    }
+}

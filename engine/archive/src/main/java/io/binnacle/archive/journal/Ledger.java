@@ -1,0 +1,237 @@
+package io.binnacle.archive.journal;
+
+import io.binnacle.archive.format.ObjectName;
+import io.binnacle.base.Bytes;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The facts that are in force after some record. Guarded by its {@link Journal}. */
+public final class Ledger {
+
+    /** Timelines and restores, in order. */
+    private final Set<Fact> history = new LinkedHashSet<>();
+
+    private final Map<ObjectName, Item> bases = new LinkedHashMap<>();
+    private final Map<ObjectName, Item> deltas = new LinkedHashMap<>();
+    private final Map<Long, Item> lastDeltas = new HashMap<>();
+    private final List<Fact.Seen> seen = new ArrayList<>();
+    private final Map<Boolean, Fact.Digest> digests = new TreeMap<>();
+    private final Map<ObjectName, Fact.Verified> verdicts = new LinkedHashMap<>();
+    private final Map<Long, Fact.Pinned> pins = new HashMap<>();
+    private final Map<Long, Fact.Pruned> pruned = new LinkedHashMap<>();
+    private long timeline;
+    private long clusterId;
+    private Fact.@Nullable Restored restored;
+    private long generation;
+    private boolean shrunk;
+
+    Ledger(long generation) {
+        this.generation = generation;
+    }
+
+    void apply(List<Fact> facts) {
+        for (Fact fact : facts) apply(fact);
+        if (!shrunk) return;
+        shrunk = false;
+        lastDeltas.clear();
+        deltas.values().forEach(this::advance);
+        forgetUnreachable();
+    }
+
+    private void apply(Fact fact) {
+        switch (fact) {
+            case Item item -> add(item);
+            case Fact.Seen next -> see(next);
+            case Fact.Digest digest -> digests.put(digest.ofBase(), digest);
+            case Fact.Began began -> {
+                history.add(began);
+                enter(began.timeline(), began.clusterId());
+            }
+            case Fact.Restored restore -> {
+                if (history.add(restore)) restored = restore;
+            }
+            case Fact.Verified verdict -> {
+                verdicts.remove(verdict.base());
+                verdicts.put(verdict.base(), verdict);
+                generation++;
+            }
+            case Fact.Pinned pin -> {
+                if (pin.equals(pin.released())) {
+                    pins.remove(pin.id());
+                } else {
+                    pins.put(pin.id(), pin);
+                }
+                generation++;
+            }
+            case Fact.Pruned prune -> {
+                if (prune.names().isEmpty()) {
+                    pruned.remove(prune.id());
+                } else {
+                    remove(prune);
+                }
+            }
+        }
+    }
+
+    private void enter(long next, long cluster) {
+        if (next <= timeline) return;
+        timeline = next;
+        clusterId = cluster;
+        digests.clear();
+        if (cluster != 0) restored = null;
+        generation++;
+    }
+
+    private void add(Item item) {
+        enter(item.timeline(), 0);
+        holder(item.name()).put(item.name(), item);
+        if (!item.name().base()) advance(item);
+    }
+
+    private void advance(Item delta) {
+        lastDeltas.merge(delta.timeline(), delta, (old, next) -> next.last() > old.last() ? next : old);
+    }
+
+    /** Of a run of statements without news, only the last is kept. */
+    private void see(Fact.Seen next) {
+        if (seen.size() > 1 && next.repeats(seen.getLast()) && seen.getLast().repeats(seen.get(seen.size() - 2))) {
+            seen.removeLast();
+        }
+        seen.add(next);
+    }
+
+    private void remove(Fact.Pruned prune) {
+        pruned.put(prune.id(), prune);
+        generation++;
+
+        for (ObjectName name : prune.names()) {
+            shrunk |= holder(name).remove(name) != null;
+            verdicts.remove(name);
+        }
+    }
+
+    /** Drops the statements that no restore of the remaining objects would use. */
+    private void forgetUnreachable() {
+        Map<Long, Long> deltasFrom = new HashMap<>();
+        for (Item delta : deltas.values()) deltasFrom.merge(delta.timeline(), delta.first() - 1, Math::min);
+        Map<Long, NavigableMap<Long, Instant>> taken = new HashMap<>();
+        for (Item base : bases.values()) {
+            taken.computeIfAbsent(base.timeline(), _ -> new TreeMap<>()).putIfAbsent(base.last(), base.time());
+        }
+        seen.removeIf(one -> {
+            if (one.revision() >= deltasFrom.getOrDefault(one.timeline(), Long.MAX_VALUE)) return false;
+            Map.Entry<Long, Instant> base = taken.getOrDefault(one.timeline(), Collections.emptyNavigableMap())
+                    .ceilingEntry(one.revision());
+            return base == null || one.time().isBefore(base.getValue());
+        });
+    }
+
+    private Map<ObjectName, Item> holder(ObjectName name) {
+        return name.base() ? bases : deltas;
+    }
+
+    int size() {
+        return bases.size()
+                + deltas.size()
+                + seen.size()
+                + pruned.values().stream()
+                        .mapToInt(prune -> prune.names().size())
+                        .sum();
+    }
+
+    /** The facts, in an order that builds this ledger again. */
+    public List<Fact> facts() {
+        List<Fact> facts = new ArrayList<>(history);
+        facts.addAll(pruned.values());
+        facts.addAll(bases.values());
+        facts.addAll(deltas.values());
+        facts.addAll(seen);
+        facts.addAll(digests.values());
+        facts.addAll(verdicts.values());
+        facts.addAll(pins.values());
+        return facts;
+    }
+
+    /** Changes with each pin, verdict, pruning and timeline: all that can overturn a decision made on a listing. */
+    public long generation() {
+        return generation;
+    }
+
+    /** The newest timeline; 0 if there is none. */
+    public long timeline() {
+        return timeline;
+    }
+
+    /** The recorded object of this name. */
+    public @Nullable Item item(ObjectName name) {
+        return holder(name).get(name);
+    }
+
+    /** Whether the name is recorded, or pruned and about to be deleted. */
+    public boolean knows(ObjectName name) {
+        return item(name) != null
+                || pruned.values().stream().anyMatch(prune -> prune.names().contains(name));
+    }
+
+    /** The objects that await deletion, oldest first. */
+    public List<Fact.Pruned> pruned() {
+        return List.copyOf(pruned.values());
+    }
+
+    /** The last restore since a writer began a timeline. */
+    public Fact.@Nullable Restored restored() {
+        return restored;
+    }
+
+    /** Whether a timeline is the newest and can go on after a revision: its last delta's, or a later base's. */
+    public boolean endsAt(long id, long revision) {
+        if (id != timeline) return false;
+        Item delta = lastDeltas.get(id);
+        if (delta != null && delta.last() >= revision) return delta.last() == revision;
+        return bases.values().stream().anyMatch(base -> base.timeline() == id && base.last() == revision);
+    }
+
+    /** The end of the newest timeline; null if there is none. */
+    public @Nullable Tip tip() {
+        if (timeline == 0) return null;
+        Item base = bases.values().stream()
+                .filter(one -> one.timeline() == timeline)
+                .max(Item.BY_REVISION)
+                .orElse(null);
+        Item delta = lastDeltas.get(timeline);
+        Item last = delta != null ? delta : base;
+        long revision = last == null ? 0 : last.last();
+        Instant time = last == null ? Instant.EPOCH : last.time();
+        long authRevision = 0;
+        for (Fact.Seen one : seen) {
+            if (one.timeline() != timeline) continue;
+            if (one.time().isAfter(time)) time = one.time();
+            if (one.authRevision() != 0) authRevision = one.authRevision();
+        }
+        Fact.Digest digest = digests.values().stream()
+                .max(Comparator.comparingLong(one -> one.revision() == revision ? Long.MAX_VALUE : one.revision()))
+                .orElse(new Fact.Digest(false, 0, Bytes.EMPTY));
+        return new Tip(
+                timeline,
+                clusterId,
+                revision,
+                base,
+                delta,
+                authRevision,
+                digest.revision(),
+                digest.blinded(),
+                time,
+                restored);
+    }
+}

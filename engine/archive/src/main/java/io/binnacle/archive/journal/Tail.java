@@ -1,0 +1,104 @@
+package io.binnacle.archive.journal;
+
+import io.binnacle.archive.format.DamagedObject;
+import io.binnacle.archive.format.Sha256;
+import io.binnacle.objects.ObjectStore;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** One reading of what the journal holds beyond a known record: perhaps a checkpoint, then records. */
+final class Tail {
+    static final int REQUESTS_MAX = 16;
+
+    final Set<String> problems = Collections.synchronizedSet(new TreeSet<>());
+
+    /** The checkpoint to start over from. */
+    @Nullable
+    Page checkpoint;
+
+    /** The number of the newest checkpoint that is not known to be damaged, or 0. */
+    long checkpointed;
+
+    final List<Fact> facts = new ArrayList<>();
+
+    /** The last record. */
+    Head head;
+
+    /** Whether the next record vouches for another one than the known record. */
+    boolean disowned;
+
+    /** A record's number, and its hash and facts if it was readable. */
+    record Head(long number, @Nullable Sha256 hash, List<Fact> facts) {
+        static final Head NONE = new Head(0, null, List.of());
+    }
+
+    /** Reads all after {@code known}, including record {@code taken}, which a listing may not show yet. */
+    Tail(ObjectStore store, Head known, long taken) throws IOException {
+        head = known;
+        Shelf shelf = Shelf.list(store, known.number());
+        shelf.records().add(taken);
+        shelf.records().addAll(shelf.checkpoints());
+        readCheckpoint(store, shelf);
+        Map<Long, Page.Hashed> records = new ConcurrentHashMap<>();
+        Set<Long> numbers = shelf.records().tailSet(head.number(), false);
+        Parallel.each(numbers, REQUESTS_MAX, number -> {
+            try {
+                records.put(number, Page.read(store, Shelf.recordName(number)));
+            } catch (DamagedObject damaged) {
+                problems.add(damaged.getMessage());
+            }
+        });
+        disowned = disowns(records.get(head.number() + 1), head.hash());
+        for (long number : numbers) {
+            if (number > head.number() + 1) {
+                String more = number > head.number() + 2 ? ", as are all up to " + (number - 1) : "";
+                problems.add(Shelf.recordName(head.number() + 1) + " is missing" + more);
+                take(number - 1, records);
+            }
+            take(number, records);
+        }
+    }
+
+    /** Records below a checkpoint may have been deleted and their numbers used again, so the checkpoint comes first. */
+    private void readCheckpoint(ObjectStore store, Shelf shelf) throws IOException {
+        for (long number : shelf.checkpoints().descendingSet()) {
+            try {
+                if (number > head.number()) {
+                    checkpoint = Page.read(store, Shelf.checkpointName(number)).page();
+                    head = new Head(number, checkpoint.link(), checkpoint.echo());
+                }
+                checkpointed = number;
+                return;
+            } catch (DamagedObject damaged) {
+                problems.add(damaged.getMessage());
+            }
+        }
+    }
+
+    private void take(long number, Map<Long, Page.Hashed> records) {
+        Page.Hashed own = records.get(number);
+        Page.Hashed next = records.get(number + 1);
+        head = own == null
+                ? new Head(number, null, List.of())
+                : new Head(number, own.hash(), own.page().facts());
+        if (next != null && disowns(next, head.hash())) {
+            if (own != null) problems.add(Shelf.recordName(number) + " is not the record that the next one follows");
+            head = new Head(number, next.page().link(), next.page().echo());
+        }
+        facts.addAll(head.facts());
+    }
+
+    private static boolean disowns(Page.@Nullable Hashed next, @Nullable Sha256 hash) {
+        return next != null
+                && next.page().link() != null
+                && !Objects.equals(next.page().link(), hash);
+    }
+}

@@ -1,0 +1,31 @@
+package io.binnacle.archive.journal;
+
+import io.binnacle.base.Bytes;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where a writer goes on.
+ *
+ * @param timeline the newest timeline
+ * @param clusterId its cluster, or 0 if unknown
+ * @param revision the end of the last delta, or without deltas the revision of the newest base
+ * @param base the newest base
+ * @param delta the last delta
+ * @param authRevision the revision of users and roles at the newest base that stated one
+ * @param digestRevision the revision that the digest is of; 0 if there is none
+ * @param digest blinded if the archive is encrypted
+ * @param time the last sign of a writer
+ * @param restored the last restore since the timeline began
+ */
+public record Tip(
+        long timeline,
+        long clusterId,
+        long revision,
+        @Nullable Item base,
+        @Nullable Item delta,
+        long authRevision,
+        long digestRevision,
+        Bytes digest,
+        Instant time,
+        Fact.@Nullable Restored restored) {}

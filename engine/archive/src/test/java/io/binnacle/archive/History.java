@@ -1,0 +1,150 @@
+package io.binnacle.archive;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.api.kv.KeyValue;
+import io.binnacle.archive.catalog.Plan;
+import io.binnacle.archive.catalog.Target;
+import io.binnacle.archive.format.Change;
+import io.binnacle.archive.format.Codec;
+import io.binnacle.archive.format.DeltaReader;
+import io.binnacle.archive.format.DeltaWriter;
+import io.binnacle.archive.format.Keyring;
+import io.binnacle.archive.journal.Item;
+import io.binnacle.archive.journal.Journal;
+import io.binnacle.archive.journal.Observation;
+import io.binnacle.archive.journal.Tip;
+import io.binnacle.base.Bytes;
+import io.binnacle.objects.ObjectStore;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Writes made-up backups by a clock that the test moves. Revision N puts the key {@code /secret/N}. */
+public final class History implements InstantSource {
+    /** The id of the made-up cluster. */
+    public static final long CLUSTER = 0xc1;
+
+    /** The time, at first a Monday's start. */
+    public volatile Instant now = Instant.parse("2024-01-01T00:00:00Z");
+
+    /** The keys of all archives opened here. */
+    public Keyring keys = Keyring.NONE;
+
+    Codec codec = Codec.GZIP;
+    int checkpointRecords = Journal.CHECKPOINT_RECORDS;
+
+    private final Path temp;
+
+    /** Takes a directory for temporary files. */
+    public History(Path temp) {
+        this.temp = temp;
+    }
+
+    /** Keys that each repeat one hexadecimal digit. */
+    public static Keyring keys(String... digits) throws IOException {
+        return Keyring.parse(
+                Stream.of(digits).map(digit -> digit.repeat(64)).collect(Collectors.joining("\n")), "test");
+    }
+
+    @Override
+    public Instant instant() {
+        return now;
+    }
+
+    /** Opens an archive as another process would. */
+    public Archive open(ObjectStore store) {
+        return new Archive(
+                store,
+                new Archive.Settings(codec, () -> keys, "test", this),
+                new Journal(store, checkpointRecords),
+                null);
+    }
+
+    Instant pass(long seconds) {
+        Instant later = now.plusSeconds(seconds);
+        now = later;
+        return later;
+    }
+
+    /** A snapshot, a second later, that holds just its timeline and revision. */
+    public BaseFile file(long timeline, long revision, boolean isFinal) throws IOException {
+        Path file = Files.createTempFile(temp, "base", null);
+        Files.write(
+                file,
+                ByteBuffer.allocate(512).putLong(timeline).putLong(revision).array());
+        return new BaseFile(file, false, revision, pass(1), isFinal);
+    }
+
+    /** Begins a timeline. */
+    public Item begin(Archive archive, long revision) throws IOException {
+        long after = timeline(archive);
+        return archive.beginTimeline(after, CLUSTER, "new cluster", file(after + 1, revision, false), Observation.NONE);
+    }
+
+    /** Adds a base to the newest timeline. */
+    public Item base(Archive archive, long revision) throws IOException {
+        return archive.putBase(timeline(archive), file(timeline(archive), revision, false), Observation.NONE);
+    }
+
+    /** Adds a delta to the newest timeline, with a second between changes. */
+    public Item delta(Archive archive, long first, long last) throws IOException {
+        return delta(archive, timeline(archive), first, last, Observation.NONE);
+    }
+
+    Item delta(Archive archive, long timeline, long first, long last, Observation observed) throws IOException {
+        try (DeltaWriter delta = archive.newDelta(temp)) {
+            for (long revision = first; revision <= last; revision++) {
+                KeyValue pair = new KeyValue(
+                        Bytes.utf8("/secret/" + revision), revision, revision, 1, Bytes.utf8("secret " + timeline), 0);
+                delta.add(new Change(false, pair, ChronoUnit.NANOS.between(Instant.EPOCH, pass(1))));
+            }
+            return archive.putDelta(timeline, delta, observed);
+        }
+    }
+
+    private static long timeline(Archive archive) throws IOException {
+        Tip tip = archive.tip();
+        return tip == null ? 0 : tip.timeline();
+    }
+
+    /** The plan for the last revision. */
+    public static Plan latest(Archive archive) throws IOException {
+        return archive.plan(new Target.Latest(), 0, Set.of());
+    }
+
+    /** Reads a plan's objects and asserts that they lead to its revision within one history. */
+    public void replay(Archive archive, Plan plan) throws IOException {
+        Path file = Files.createTempFile(temp, "db", null);
+        archive.reader().readBase(plan.base(), file, false, _ -> {});
+        ByteBuffer base = ByteBuffer.wrap(Files.readAllBytes(file));
+        Files.delete(file);
+        long timeline = base.getLong();
+        long revision = base.getLong();
+        for (Item delta : plan.deltas()) {
+            for (Change change : changes(archive.reader().openDelta(delta))) {
+                assertThat(change.pair().value().toUtf8()).isEqualTo("secret " + timeline);
+                if (change.revision() == revision + 1) revision++;
+            }
+        }
+        assertThat(revision).isGreaterThanOrEqualTo(plan.revision());
+    }
+
+    /** Reads a delta to its end and closes it. */
+    public static List<Change> changes(DeltaReader reader) throws IOException {
+        try (reader) {
+            List<Change> changes = new ArrayList<>();
+            for (Change change; (change = reader.next()) != null; ) changes.add(change);
+            return changes;
+        }
+    }
+}
