@@ -7,6 +7,11 @@ import io.binnacle.base.command.Flag;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.etcdbrctl.cli.Log;
 import io.binnacle.etcdbrctl.cli.OutputFormat;
+import io.binnacle.etcdbrctl.inspect.CopyCommand;
+import io.binnacle.etcdbrctl.inspect.ListCommand;
+import io.binnacle.etcdbrctl.inspect.PruneCommand;
+import io.binnacle.etcdbrctl.inspect.ShowCommand;
+import io.binnacle.etcdbrctl.inspect.StatusCommand;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -31,6 +36,11 @@ final class CommandTable {
         // Restoring
 
         // Looking after a store
+        commands.add(ListCommand.command());
+        commands.add(ShowCommand.command());
+        commands.add(StatusCommand.command());
+        commands.add(PruneCommand.command());
+        commands.add(CopyCommand.command());
 
         // Running beside a member
 

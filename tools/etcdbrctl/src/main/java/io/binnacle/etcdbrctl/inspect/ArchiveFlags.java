@@ -1,0 +1,131 @@
+package io.binnacle.etcdbrctl.inspect;
+
+import io.binnacle.archive.Archive;
+import io.binnacle.archive.format.Codec;
+import io.binnacle.archive.format.Keyring;
+import io.binnacle.base.command.Command;
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Flag;
+import io.binnacle.base.command.FlagType;
+import io.binnacle.base.command.FlagValues;
+import io.binnacle.base.command.Invocation;
+import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.etcdbrctl.cli.Options;
+import io.binnacle.etcdbrctl.store.StoreFlags;
+import io.binnacle.etcdbrctl.store.StoreSettings;
+import io.binnacle.objects.ObjectStore;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The flags that say where an archive is and how its objects are compressed and encrypted. */
+public final class ArchiveFlags {
+
+    /** What a command does with its archive. */
+    @FunctionalInterface
+    interface Action {
+        void run(Invocation call, Archive archive) throws IOException, CommandFailure;
+    }
+
+    private static final Flag IGNORE_JOURNAL =
+            Flag.bool("ignore-journal", "read by object names alone and write nothing; a last resort");
+
+    private static final String COMPRESS = "compress-snapshots";
+    private static final String POLICY = "compression-policy";
+
+    private ArchiveFlags() {}
+
+    /** The flags of the store, the secondary store, compression and encryption. */
+    public static Flag[] flags() {
+        List<Flag> compression = List.of(
+                Flag.of(FlagType.BOOL, COMPRESS, "true", "compress new bases and deltas"),
+                Flag.of(
+                                FlagType.STRING,
+                                POLICY,
+                                "gzip",
+                                "gzip, zlib, lzw, or zstd (which etcd-backup-restore cannot read)")
+                        .offering("gzip", "zlib", "lzw", "zstd"));
+        return Stream.of(
+                        StoreFlags.PRIMARY.flags(),
+                        StoreFlags.SECONDARY.flags(),
+                        KeyFlags.PRIMARY.flags(),
+                        compression,
+                        List.of(IGNORE_JOURNAL))
+                .flatMap(List::stream)
+                .toArray(Flag[]::new);
+    }
+
+    /** Opens the archive. What it lacks or has damaged is read from the secondary store, if there is one. */
+    public static Archive open(Invocation call) throws CommandFailure {
+        Archive.Settings settings = settings(call);
+        StoreSettings second = StoreFlags.SECONDARY.read(call.flags(), call.console());
+        ObjectStore store = store(call, StoreFlags.PRIMARY);
+        Archive archive = call.flags().bool(IGNORE_JOURNAL.name())
+                ? Archive.withoutJournal(store, settings)
+                : new Archive(store, settings);
+        if (!second.isConfigured()) return archive;
+        try {
+            return archive.backedBy(new Archive(second.open(), settings), Log.of(call)::warn);
+        } catch (IOException failed) {
+            Log.of(call).warn("cannot read from the secondary store: " + Log.describe(failed));
+            return archive;
+        }
+    }
+
+    /** Opens the archive in the secondary store; null if none is configured. */
+    public static @Nullable Archive openSecondary(Invocation call) throws CommandFailure {
+        if (!StoreFlags.SECONDARY.read(call.flags(), call.console()).isConfigured()) return null;
+        Archive.Settings settings = settings(call);
+        return new Archive(store(call, StoreFlags.SECONDARY), settings);
+    }
+
+    /** Completes a command that works on one archive. */
+    static Command with(Command command, Action action) {
+        return command.flags(flags()).runs(call -> {
+            try (Archive archive = open(call)) {
+                action.run(call, archive);
+            } catch (IOException failed) {
+                throw CommandFailure.of(1, Log.describe(failed));
+            }
+        });
+    }
+
+    static ObjectStore store(Invocation call, StoreFlags role) throws CommandFailure {
+        try {
+            return role.read(call.flags(), call.console()).open();
+        } catch (IOException failed) {
+            throw CommandFailure.of(
+                    1, "failed to create snapstore from configured storage provider: " + Log.describe(failed));
+        }
+    }
+
+    private static Archive.Settings settings(Invocation call) throws CommandFailure {
+        Map<String, String> environment = call.console().environment();
+        String host = environment.getOrDefault("POD_NAME", environment.getOrDefault("HOSTNAME", "etcdbrctl"));
+        return new Archive.Settings(
+                codec(call.flags()),
+                KeyFlags.PRIMARY.read(call, () -> Keyring.NONE),
+                host + "/" + ProcessHandle.current().pid(),
+                InstantSource.system());
+    }
+
+    private static Codec codec(FlagValues flags) throws CommandFailure {
+        if (!flags.bool(COMPRESS)) return Codec.NONE;
+        Codec codec = switch (flags.string(POLICY)) {
+            case "gzip" -> Codec.GZIP;
+            case "zlib" -> Codec.ZLIB;
+            case "lzw" -> Codec.LZW;
+            case "zstd" -> Codec.ZSTD;
+            default -> throw Options.invalid(flags.string(POLICY) + ": Compression Policy is not supported");
+        };
+        try {
+            codec.load();
+        } catch (IOException failed) {
+            throw CommandFailure.of(1, Log.describe(failed));
+        }
+        return codec;
+    }
+}

@@ -1,0 +1,133 @@
+package io.binnacle.etcdbrctl.inspect;
+
+import io.binnacle.archive.Archive;
+import io.binnacle.archive.catalog.Catalog;
+import io.binnacle.archive.catalog.Timeline;
+import io.binnacle.archive.journal.Fact;
+import io.binnacle.archive.journal.Item;
+import io.binnacle.base.command.Command;
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Flag;
+import io.binnacle.base.command.FlagType;
+import io.binnacle.base.command.HumanBytes;
+import io.binnacle.base.command.Invocation;
+import io.binnacle.base.command.Output;
+import io.binnacle.etcdbrctl.cli.JsonObject;
+import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.etcdbrctl.cli.OutputFormat;
+import java.io.IOException;
+import java.util.List;
+
+/** {@code list}: the timelines, what can be restored of each, and their objects. */
+public final class ListCommand {
+    private ListCommand() {}
+
+    /** The command. */
+    public static Command command() {
+        return ArchiveFlags.with(
+                new Command("list", "List the backups and the revisions that can be restored")
+                        .exactly(0)
+                        .flags(
+                                Flag.bool("deltas", "list each delta too"),
+                                Flag.of(FlagType.UINT32, "timeline", "0", "list only this timeline")),
+                ListCommand::run);
+    }
+
+    private static void run(Invocation call, Archive archive) throws IOException, CommandFailure {
+        OutputFormat format = OutputFormat.of(call.flags());
+        long only = call.flags().number("timeline");
+        boolean deltas = call.flags().bool("deltas");
+        Catalog catalog = archive.catalog();
+        List<Timeline> timelines = catalog.timelines().stream()
+                .filter(one -> only == 0 || one.id() == only)
+                .toList();
+        if (only != 0 && timelines.isEmpty()) {
+            throw CommandFailure.of(1, "there is no timeline " + only + " in " + archive.location());
+        }
+        List<Item> items = catalog.items().stream()
+                .filter(item -> (only == 0 || item.timeline() == only)
+                        && (deltas || item.name().base()))
+                .toList();
+        catalog.problems().forEach(Log.of(call)::warn);
+        if (format == OutputFormat.JSON) {
+            printJson(call.out(), catalog, timelines, items);
+        } else if (timelines.isEmpty()) {
+            call.out().line("There is no backup in " + Shown.text(archive.location()) + ".");
+        } else {
+            for (Timeline timeline : timelines) print(call.out(), catalog, timeline);
+            printTable(call.out(), catalog, items);
+        }
+    }
+
+    private static void print(Output out, Catalog catalog, Timeline timeline) {
+        Fact.Began origin = timeline.origin();
+        String cluster = origin.clusterId() == 0 ? "" : ", cluster " + Long.toHexString(origin.clusterId());
+        String parent = origin.parent() == 0
+                ? ""
+                : ", from revision " + origin.parentRevision() + " of timeline " + origin.parent();
+        out.line("Timeline " + timeline.id() + cluster + parent + ": " + Shown.text(origin.reason()));
+        long bytes = timeline.items().stream().mapToLong(Item::storedBytes).sum();
+        out.line("  bases: " + timeline.bases().size() + ", deltas: "
+                + timeline.deltas().size() + ", size: " + HumanBytes.format(bytes));
+        for (Timeline.Span span : timeline.spans(item -> !catalog.missing(item))) {
+            String until = span.from().equals(span.to())
+                    ? ""
+                    : " to " + Shown.time(span.to().time());
+            out.line("  restorable: " + span + " (" + Shown.time(span.from().time()) + until + ")");
+        }
+        out.line("");
+    }
+
+    /** Prints row by row, since there may be hundreds of thousands. */
+    private static void printTable(Output out, Catalog catalog, List<Item> items) {
+        printRow(out, "TIMELINE", "REVISION", "TIME", "SIZE", "STATE", "OBJECT");
+        for (Item item : items) {
+            printRow(
+                    out,
+                    item.timeline(),
+                    item.last(),
+                    Shown.time(item.time()),
+                    HumanBytes.format(item.storedBytes()),
+                    Shown.state(catalog, item),
+                    item.path());
+        }
+    }
+
+    private static void printRow(Output out, Object... cells) {
+        out.line("%8s  %12s  %-20s  %7s  %-8s  %s".formatted(cells));
+    }
+
+    private static void printJson(Output out, Catalog catalog, List<Timeline> timelines, List<Item> items) {
+        String head = new JsonObject()
+                .objects(
+                        "timelines",
+                        timelines.stream().map(one -> json(catalog, one)).toList())
+                .texts("problems", catalog.problems())
+                .toString();
+        out.print(head.substring(0, head.length() - 1)).print(",\"objects\":[");
+        for (int i = 0; i < items.size(); i++) out.print((i == 0 ? "" : ",") + Shown.json(catalog, items.get(i)));
+        out.line("]}");
+    }
+
+    private static JsonObject json(Catalog catalog, Timeline timeline) {
+        Fact.Began origin = timeline.origin();
+        List<JsonObject> spans = timeline.spans(item -> !catalog.missing(item)).stream()
+                .map(span -> new JsonObject()
+                        .put("firstRevision", span.from().last())
+                        .put("lastRevision", span.to().last())
+                        .put("firstTime", span.from().time().toString())
+                        .put("lastTime", span.to().time().toString()))
+                .toList();
+        return new JsonObject()
+                .put("id", timeline.id())
+                .put("clusterId", Long.toHexString(origin.clusterId()))
+                .put("parent", origin.parent())
+                .put("parentRevision", origin.parentRevision())
+                .put("reason", origin.reason())
+                .put("began", origin.time().toString())
+                .put("lastSeen", timeline.time().toString())
+                .put("bases", timeline.bases().size())
+                .put("deltas", timeline.deltas().size())
+                .objects("restorable", spans);
+    }
+}

@@ -1,0 +1,10 @@
+/**
+ * Opens archives from flags, and holds the commands that need nothing but a store.
+ *
+ * <p>Entry point: {@link io.binnacle.etcdbrctl.inspect.ArchiveFlags}. Runs on the command's thread and never talks to a
+ * cluster.
+ */
+@NullMarked
+package io.binnacle.etcdbrctl.inspect;
+
+import org.jspecify.annotations.NullMarked;
