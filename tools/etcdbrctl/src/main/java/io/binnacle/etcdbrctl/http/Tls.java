@@ -5,18 +5,16 @@ import io.binnacle.base.TextFile;
 import io.binnacle.base.pem.CertifiedKey;
 import io.binnacle.base.pem.OwnKey;
 import io.binnacle.base.pem.PemFile;
+import io.binnacle.base.pem.Trust;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.function.Supplier;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,20 +48,11 @@ public record Tls(@Nullable Supplier<CertifiedKey> own, List<X509Certificate> au
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(
                     own == null ? null : new KeyManager[] {new OwnKey(own)},
-                    authorities.isEmpty() ? null : trust(),
+                    authorities.isEmpty() ? null : Trust.only(authorities),
                     null);
             return context;
         } catch (GeneralSecurityException e) {
             throw new IOException("cannot set up TLS: " + e.getMessage(), e);
         }
-    }
-
-    private TrustManager[] trust() throws GeneralSecurityException, IOException {
-        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-        store.load(null, null);
-        for (X509Certificate authority : authorities) store.setCertificateEntry("ca" + store.size(), authority);
-        TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        factory.init(store);
-        return factory.getTrustManagers();
     }
 }

@@ -1,0 +1,47 @@
+# Alerts for backups: `rule_files: [etcdbrctl.rules.yaml]`, with one cluster's `etcdbrctl server` or
+# `etcdbrctl snapshot --metrics-address` scraped as job "etcdbrctl". The thresholds suit the default periods.
+groups:
+  - name: etcdbrctl
+    rules:
+      - alert: EtcdBackupNoWriter
+        expr: absent(etcdbr_backup_writer{job="etcdbrctl"} == 1)
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "no process is taking backups"
+      - alert: EtcdBackupStale
+        # An idle cluster's backup does not age, because idle periods are recorded too.
+        expr: etcdbr_backup_age_seconds{job="etcdbrctl"} > 600
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "a restore would lose the last {{ $value | humanizeDuration }}"
+      - alert: EtcdBackupFullSnapshotOld
+        expr: time() - max by (job) (etcdbr_snapshot_latest_timestamp{job="etcdbrctl", kind="Full"}) > 26 * 3600
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "no full snapshot for more than a day, so a restore takes longer"
+      - alert: EtcdBackupVerificationFailed
+        expr: etcdbr_verification_failed{job="etcdbrctl"} == 1 and etcdbr_backup_writer{job="etcdbrctl"} == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "the last trial restore failed; run etcdbrctl verify"
+      - alert: EtcdBackupUnverified
+        expr: time() - max by (job) (etcdbr_verification_latest_timestamp{job="etcdbrctl"}) > 50 * 3600
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "no trial restore has passed for two days, so old backups are piling up"
+      - alert: EtcdBackupGap
+        expr: increase(etcdbr_errors_total{job="etcdbrctl", class="gap"}[1h]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "the backed-up history broke off; see etcdbrctl list for what can be restored"
+      - alert: EtcdBackupErrors
+        expr: increase(etcdbr_errors_total{job="etcdbrctl"}[15m]) > 3
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} keeps failing: {{ $labels.class }}"

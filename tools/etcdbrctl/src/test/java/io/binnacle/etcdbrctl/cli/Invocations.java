@@ -1,0 +1,37 @@
+package io.binnacle.etcdbrctl.cli;
+
+import io.binnacle.base.command.Command;
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Console;
+import io.binnacle.base.command.Flag;
+import io.binnacle.base.command.Invocation;
+import io.binnacle.base.command.Output;
+import io.binnacle.base.command.Program;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/** Command lines and logs for tests of single classes. */
+public final class Invocations {
+    /** A log that nobody reads. */
+    public static final Log NO_LOG = new Log(new Output(OutputStream.nullOutputStream()), 0);
+
+    /** Any free port on the loopback interface. */
+    public static final InetSocketAddress LOOPBACK = new InetSocketAddress("127.0.0.1", 0);
+
+    private Invocations() {}
+
+    /** A console without input and output. */
+    public static Console console(Map<String, String> environment) {
+        Output nowhere = new Output(OutputStream.nullOutputStream());
+        return new Console(environment, Path.of(""), InputStream.nullInputStream(), nowhere, nowhere, false);
+    }
+
+    /** Parses words for a command with these flags. */
+    public static Invocation of(Flag[] flags, Map<String, String> environment, String... words) throws CommandFailure {
+        return Program.parse(new Command("test", "").flags(flags), List.of(words), console(environment));
+    }
+}

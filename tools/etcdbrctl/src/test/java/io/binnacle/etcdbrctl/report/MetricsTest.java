@@ -1,0 +1,113 @@
+package io.binnacle.etcdbrctl.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.binnacle.base.SharedFolder;
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.etcdbrctl.backup.BackupEvent;
+import io.binnacle.etcdbrctl.backup.Stored;
+import io.binnacle.etcdbrctl.cli.Invocations;
+import io.binnacle.yaml.YamlValue;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+class MetricsTest {
+    private final AtomicReference<Instant> now = new AtomicReference<>(Instant.ofEpochSecond(1000));
+    private final Metrics metrics = new Metrics(now::get);
+
+    private static List<String> lines(Metrics metrics) {
+        return metrics.page().body().toUtf8().lines().toList();
+    }
+
+    private static List<String> typesAndSeries(List<String> page) {
+        return page.stream()
+                .filter(line -> line.startsWith("etcdbr_") || line.matches("# TYPE (etcdbr|process)_.*"))
+                .map(line -> line.startsWith("#") ? line : line.substring(0, line.lastIndexOf(' ')))
+                .toList();
+    }
+
+    @Test
+    void everyRecordedSeriesIsServedWithItsTypeLabelsAndBuckets() throws IOException {
+        List<String> recorded = typesAndSeries(Files.readAllLines(SharedFolder.file("golden/backup/http/metrics.txt")));
+
+        assertThat(recorded).isNotEmpty().isSubsetOf(typesAndSeries(lines(metrics)));
+    }
+
+    @Test
+    void everySeriesThatAnAlertSelectsIsServed() throws IOException {
+        String rules = Files.readString(SharedFolder.repository().resolve("packages/prometheus/etcdbrctl.rules.yaml"));
+        List<YamlValue> alerts = YamlValue.parse(rules)
+                .get("groups")
+                .elements()
+                .getFirst()
+                .get("rules")
+                .elements();
+        Pattern selector = Pattern.compile("(\\w+)\\{job=\"etcdbrctl\"(?:, ([^}]+))?}");
+
+        assertThat(alerts)
+                .isNotEmpty()
+                .allSatisfy(alert -> assertThat(selector.matcher(
+                                        alert.get("expr").text())
+                                .results()
+                                .map(found -> found.group(1)
+                                        + (found.group(2) == null ? "[ {].*" : "\\{" + found.group(2) + "} .*")))
+                        .isNotEmpty()
+                        .allSatisfy(series -> assertThat(lines(metrics)).anyMatch(line -> line.matches(series))));
+    }
+
+    @Test
+    void theBackupAgesWhileTheWriterIsSilentButNotOnAFollower() {
+        metrics.writing(true);
+        now.set(Instant.ofEpochSecond(1100));
+        assertThat(lines(metrics)).contains("etcdbr_backup_age_seconds 100");
+        metrics.storedUpTo(Instant.ofEpochSecond(1090));
+        metrics.storedUpTo(Instant.ofEpochSecond(5));
+        assertThat(lines(metrics)).contains("etcdbr_backup_age_seconds 10");
+        metrics.writing(false);
+        assertThat(lines(metrics)).contains("etcdbr_backup_age_seconds 0", "etcdbr_backup_writer 0");
+    }
+
+    @Test
+    void theEventsOfABackupShowAsLagSizeAndErrors() throws CommandFailure {
+        try (Monitor monitor = Monitor.open(Invocations.of(Monitor.flags(), Map.of()))) {
+            BackupReport report = new BackupReport(monitor);
+            report.on(new BackupEvent.Surveyed(
+                    new Stored("base", true, 0, 10, Instant.EPOCH, 900, 300),
+                    List.of(),
+                    500,
+                    Instant.ofEpochSecond(7)));
+            report.on(new BackupEvent.Saved(new Stored("delta", false, 11, 14, Instant.EPOCH, 90, 30), 1));
+            report.on(new BackupEvent.Observed(20, 14));
+            report.on(new BackupEvent.Failed(BackupEvent.Duty.VERIFY, "the hashes differ", 1));
+
+            assertThat(lines(monitor.metrics()))
+                    .contains(
+                            "etcdbr_backup_lag_revisions 6",
+                            "etcdbr_snapstore_size_bytes 530",
+                            "etcdbr_snapstore_latest_deltas_total 1",
+                            "etcdbr_snapstore_latest_deltas_revisions_total 4",
+                            "etcdbr_snapshot_latest_revision{kind=\"Full\"} 10",
+                            "etcdbr_snapshot_required{kind=\"Incr\"} 1",
+                            "etcdbr_verification_latest_timestamp 7",
+                            "etcdbr_verification_failed 1",
+                            "etcdbr_errors_total{class=\"verification\"} 1");
+        }
+    }
+
+    @Test
+    void aBugInAWorkerEndsTheCommand() throws CommandFailure {
+        try (Monitor monitor = Monitor.open(Invocations.of(Monitor.flags(), Map.of()));
+                var _ = new Worker("doomed", monitor, () -> {
+                    throw new IllegalStateException();
+                })) {
+            assertThatThrownBy(monitor::awaitStop).hasMessage("thread doomed failed");
+        }
+    }
+}
