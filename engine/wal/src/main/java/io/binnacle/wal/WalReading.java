@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The rules for turning records into log contents, and the two ways to read a log without opening it for writing. */
@@ -31,6 +32,7 @@ public final class WalReading {
 
     private final WalSnapshot at;
     private final EntryPositions positions;
+    private final UnaryOperator<Entry> kept;
     private final List<Entry> entries = new ArrayList<>();
     private @Nullable Bytes metadata;
     private @Nullable SegmentName withMetadata;
@@ -41,7 +43,12 @@ public final class WalReading {
     private long termAtSnapshot;
 
     WalReading(WalSnapshot at, EntryPositions positions) {
+        this(at, positions, UnaryOperator.identity());
+    }
+
+    private WalReading(WalSnapshot at, EntryPositions positions, UnaryOperator<Entry> kept) {
         this.at = at;
+        this.kept = kept;
         this.positions = positions;
     }
 
@@ -51,8 +58,18 @@ public final class WalReading {
      * @throws WalException if the log is corrupt or has no record of the snapshot
      */
     public static WalContents readOnly(Disk disk, Path directory, WalSnapshot at) throws IOException {
+        return readOnly(disk, directory, at, UnaryOperator.identity());
+    }
+
+    /**
+     * Reads an offline log that may be larger than the heap.
+     *
+     * @param kept gives what to keep of an entry, which must have the entry's term and index
+     */
+    public static WalContents readOnly(Disk disk, Path directory, WalSnapshot at, UnaryOperator<Entry> kept)
+            throws IOException {
         List<SegmentName> names = select(SegmentName.among(disk.list(directory)), at.index(), directory);
-        WalReading reading = new WalReading(at, new EntryPositions());
+        WalReading reading = new WalReading(at, new EntryPositions(), kept);
         boolean complete = scan(disk, directory, names, true, reading::take);
         if (!reading.snapshotFound) {
             throw new WalException(
@@ -241,7 +258,7 @@ public final class WalReading {
             }
             // a new leader's entries replace the uncommitted tail
             entries.subList((int) position, entries.size()).clear();
-            entries.add(entry);
+            entries.add(kept.apply(entry));
         }
         positions.put(index, segment, offset, crcBefore);
         lastIndex = index;

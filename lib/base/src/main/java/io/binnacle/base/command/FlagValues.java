@@ -16,12 +16,18 @@ public final class FlagValues {
     FlagValues(List<Flag> known) {
         for (Flag flag : known) {
             flags.put(flag.name(), flag);
-            try {
-                values.put(
-                        flag.name(), flag.type().parse(flag.initial().isEmpty() ? empty(flag.type()) : flag.initial()));
-            } catch (GoNumbers.Malformed e) {
-                throw new IllegalArgumentException("initial value of --" + flag.name(), e);
-            }
+            reset(flag.name());
+        }
+    }
+
+    /** Gives a flag its default value, as if it had not been given. */
+    public void reset(String name) {
+        Flag flag = known(name);
+        given.remove(name);
+        try {
+            values.put(flag.name(), flag.type().parse(flag.initial().isEmpty() ? empty(flag.type()) : flag.initial()));
+        } catch (GoNumbers.Malformed e) {
+            throw new IllegalArgumentException("initial value of --" + flag.name(), e);
         }
     }
 
