@@ -2,6 +2,7 @@ package io.binnacle.restore;
 
 import io.binnacle.api.wire.ProtoFormatException;
 import io.binnacle.backend.Bucket;
+import io.binnacle.backend.MetaKeys;
 import io.binnacle.backend.RevisionKey;
 import io.binnacle.base.Bytes;
 import io.binnacle.bolt.BoltBucket;
@@ -39,8 +40,15 @@ final class BoltAccess {
     static <T> T get(Path path, Query<T> query) throws IOException {
         try {
             return query.get();
-        } catch (BoltException | ProtoFormatException e) {
-            throw new IOException("database " + path + ": " + e.getMessage(), e);
+        } catch (BoltException e) {
+            String message = "database " + path + ": " + e.getMessage();
+            throw switch (e.kind()) {
+                case LOCKED, DISK_FAILED, CLOSED -> new IOException(message, e);
+                case INVALID_DATABASE, VERSION_MISMATCH, CHECKSUM_ERROR, CORRUPT_PAGE, TRUNCATED ->
+                    new MalformedDatabase(message, e);
+            };
+        } catch (ProtoFormatException e) {
+            throw new MalformedDatabase("database " + path + " holds a malformed record: " + e.getMessage(), e);
         }
     }
 
@@ -55,13 +63,20 @@ final class BoltAccess {
     static BoltBucket bucket(BoltSnapshot state, Bucket bucket) throws IOException {
         BoltBucket found = state.bucket(bucket.bucketName());
         if (found != null) return found;
-        throw new IOException(
+        throw new MalformedDatabase(
                 "not an etcd database: it has no bucket " + bucket.bucketName().toUtf8());
+    }
+
+    /** A counter, or 0 if it is absent. */
+    static long number(BoltBucket bucket, Bytes key) throws IOException {
+        Bytes value = bucket.get(key);
+        if (value == null || value.length() == Long.BYTES) return MetaKeys.number(value);
+        throw new MalformedDatabase("the database holds a malformed " + key.toUtf8() + ": " + value);
     }
 
     /** The main revision of a record's key. */
     static long revision(Bytes key) throws IOException {
-        if (!RevisionKey.is(key)) throw new IOException("the database holds a malformed revision: " + key);
+        if (!RevisionKey.is(key)) throw new MalformedDatabase("the database holds a malformed revision: " + key);
         return RevisionKey.main(key);
     }
 }

@@ -14,6 +14,7 @@ import io.binnacle.bolt.BoltOptions;
 import io.binnacle.bolt.BoltSnapshot;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -70,9 +71,20 @@ public final class Database implements Closeable {
         return BoltAccess.get(path, () -> DatabaseFacts.of(state));
     }
 
+    /** The index of the last log entry that the database covers, or 0. */
+    public long appliedIndex() throws IOException {
+        return BoltAccess.get(
+                path, () -> BoltAccess.number(BoltAccess.bucket(state, Bucket.META), MetaKeys.CONSISTENT_INDEX));
+    }
+
     /** Checks every page as {@code bbolt check} does, and lists what is wrong. */
     public List<String> check() throws IOException {
         return BoltAccess.get(path, () -> file.check(state));
+    }
+
+    /** Throws {@link MalformedDatabase} unless every record can be decoded. */
+    public void checkRecords() throws IOException {
+        records(Long.MAX_VALUE, (_, _, record) -> KeyValue.decode(record));
     }
 
     /** Visits all leases. */
@@ -232,6 +244,7 @@ public final class Database implements Closeable {
             for (boolean more = cursor.first(); more; more = cursor.next()) {
                 Bytes key = cursor.key();
                 if (BoltAccess.revision(key) > revision) return;
+                if (Thread.currentThread().isInterrupted()) throw new InterruptedIOException("interrupted");
                 visitor.record(ordinal, key, cursor.value());
                 ordinal = Math.incrementExact(ordinal);
             }

@@ -1,7 +1,6 @@
 package io.binnacle.restore;
 
 import io.binnacle.backend.Bucket;
-import io.binnacle.backend.MetaKeys;
 import io.binnacle.base.Bytes;
 import io.binnacle.bolt.BoltBucket;
 import io.binnacle.bolt.BoltCursor;
@@ -35,11 +34,8 @@ public record DatabaseFacts(long revision, long compactRevision, long authRevisi
         long compacted = Math.max(revision(meta.get(StoredKeys.SCHEDULED)), revision(meta.get(StoredKeys.FINISHED)));
         long last = records.last() ? revision(records.key()) : 1;
         BoltBucket auth = state.bucket(Bucket.AUTH.bucketName());
-        Bytes counter = auth == null ? null : auth.get(AUTH_REVISION);
-        if (counter != null && counter.length() != Long.BYTES) {
-            throw new IOException("the database holds a malformed auth revision: " + counter);
-        }
-        return new DatabaseFacts(Math.max(last, compacted), compacted, MetaKeys.number(counter), state.lengthBytes());
+        long authRevision = auth == null ? 0 : BoltAccess.number(auth, AUTH_REVISION);
+        return new DatabaseFacts(Math.max(last, compacted), compacted, authRevision, state.lengthBytes());
     }
 
     private static long revision(@Nullable Bytes key) throws IOException {

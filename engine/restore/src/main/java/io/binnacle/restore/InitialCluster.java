@@ -55,6 +55,12 @@ public record InitialCluster(List<Founder> members, long clusterId) {
                     1, "couldn't find local name " + GoQuote.quote(name) + " in the initial cluster configuration");
         }
         checkSame(name, listed, own);
+        return of(text, token);
+    }
+
+    /** Parses {@code name=url,name=url} without regard to a local member. */
+    public static InitialCluster of(String text, String token) throws CommandFailure {
+        Map<String, List<String>> byName = parsed(text);
         Set<String> seen = new HashSet<>();
         for (List<String> urls : byName.values()) {
             for (String url : urls) {

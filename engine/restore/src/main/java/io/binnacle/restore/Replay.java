@@ -79,6 +79,11 @@ public final class Replay implements Closeable {
         discard();
     }
 
+    /** The snapshot's compact revision, or -1. */
+    public long compactRevision() {
+        return compactRevision;
+    }
+
     /** The last confirmed revision. */
     public long revision() {
         return confirmed;
@@ -123,7 +128,7 @@ public final class Replay implements Closeable {
     }
 
     /** Removes the changes of an unconfirmed batch, and commits the rest. */
-    public void discard() throws IOException {
+    private void discard() throws IOException {
         main = 0;
         BoltAccess.run(path, () -> {
             batches.commit();

@@ -12,6 +12,11 @@ import io.binnacle.etcdbrctl.inspect.ListCommand;
 import io.binnacle.etcdbrctl.inspect.PruneCommand;
 import io.binnacle.etcdbrctl.inspect.ShowCommand;
 import io.binnacle.etcdbrctl.inspect.StatusCommand;
+import io.binnacle.etcdbrctl.restore.CompactCommand;
+import io.binnacle.etcdbrctl.restore.DiffCommand;
+import io.binnacle.etcdbrctl.restore.PutBackCommand;
+import io.binnacle.etcdbrctl.restore.RestoreCommand;
+import io.binnacle.etcdbrctl.restore.VerifyCommand;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -34,6 +39,11 @@ final class CommandTable {
         // Backing up
 
         // Restoring
+        commands.add(RestoreCommand.command());
+        commands.add(PutBackCommand.command());
+        commands.add(DiffCommand.command());
+        commands.add(VerifyCommand.command());
+        commands.add(CompactCommand.command());
 
         // Looking after a store
         commands.add(ListCommand.command());

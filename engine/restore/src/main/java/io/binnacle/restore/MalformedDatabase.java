@@ -1,0 +1,16 @@
+package io.binnacle.restore;
+
+import java.io.IOException;
+
+/** Thrown when a file's contents are at fault, as opposed to the disk or a lock. */
+public final class MalformedDatabase extends IOException {
+    private static final long serialVersionUID = 1;
+
+    MalformedDatabase(String message) {
+        super(message);
+    }
+
+    MalformedDatabase(String message, Throwable cause) {
+        super(message, cause);
+    }
+}

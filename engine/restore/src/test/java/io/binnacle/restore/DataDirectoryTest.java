@@ -1,0 +1,107 @@
+package io.binnacle.restore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.io.Disk;
+import io.binnacle.io.DiskFile;
+import io.binnacle.io.ForwardingDisk;
+import io.binnacle.io.SystemDisk;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class DataDirectoryTest {
+    private static final String DATABASE = "member/snap/db";
+
+    /** Fails every change to a directory from a given one on, as if the process had died there. */
+    private static final class DyingDisk extends ForwardingDisk {
+        private int stepsLeft;
+
+        DyingDisk(int steps) {
+            super(SystemDisk.unsynced());
+            stepsLeft = steps;
+        }
+
+        private void step() throws IOException {
+            if (stepsLeft-- <= 0) throw new IOException("killed");
+        }
+
+        @Override
+        public void createDirectories(Path directory) throws IOException {
+            step();
+            super.createDirectories(directory);
+        }
+
+        @Override
+        public void rename(Path from, Path to) throws IOException {
+            step();
+            super.rename(from, to);
+        }
+
+        @Override
+        public void deleteTree(Path directory) throws IOException {
+            step();
+            super.deleteTree(directory);
+        }
+    }
+
+    @Test
+    void aKillAtAnyStepLosesNoOldDataAndShowsNoHalfMember(@TempDir Path temp) throws Exception {
+        for (int steps = 0; ; steps++) {
+            Path root = withOldData(temp.resolve("after" + steps));
+            try {
+                restore(new DataDirectory(new DyingDisk(steps), root));
+                assertThat(steps).isGreaterThan(6);
+                return;
+            } catch (IOException e) {
+                assertThat(e).hasStackTraceContaining("killed");
+            }
+            DataDirectory directory = new DataDirectory(SystemDisk.unsynced(), root);
+            if (!directory.isRestoreUnfinished()
+                    && !Files.readString(root.resolve(DATABASE)).equals("old")) {
+                assertThat(root.resolve("member/wal")).isNotEmptyDirectory();
+            }
+            restore(directory);
+            assertThat(root.resolve(DATABASE)).hasContent("new");
+            assertThat(directory.work()).doesNotExist();
+            try (Stream<Path> entries = Files.list(root)) {
+                assertThat(entries)
+                        .anySatisfy(entry -> assertThat(entry.resolve(DATABASE)).hasContent("old"));
+            }
+            SystemDisk.unsynced().deleteTree(root);
+        }
+    }
+
+    @Test
+    void aRunningMemberOrAnotherRestoreKeepsARestoreOut(@TempDir Path temp) throws IOException {
+        DataDirectory directory = new DataDirectory(withOldData(temp));
+        try (DiskFile database = new SystemDisk().open(temp.resolve(DATABASE), Disk.Open.WRITE)) {
+            assertThat(database.tryLock(DiskFile.Lock.FLOCK_EXCLUSIVE)).isTrue();
+            assertThatThrownBy(directory::claim).hasMessageContaining("a member is running");
+            assertThatThrownBy(() -> directory.setAside(Instant.EPOCH)).hasMessageContaining("a member is running");
+        }
+        try (var _ = directory.claim()) {
+            assertThatThrownBy(directory::claim).hasMessageContaining("another restore");
+        }
+    }
+
+    private static Path withOldData(Path root) throws IOException {
+        Files.createDirectories(root.resolve("member/snap"));
+        Files.writeString(root.resolve(DATABASE), "old");
+        return root;
+    }
+
+    private static void restore(DataDirectory directory) throws IOException, CommandFailure {
+        try (var _ = directory.claim()) {
+            Files.writeString(directory.stageDatabase(), "new");
+            directory.stageLog(InitialCluster.of("a=http://127.0.0.1:2380", "token"), "a");
+            directory.install(Instant.EPOCH);
+        }
+    }
+}

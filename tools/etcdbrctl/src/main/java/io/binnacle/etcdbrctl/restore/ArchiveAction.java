@@ -1,0 +1,37 @@
+package io.binnacle.etcdbrctl.restore;
+
+import io.binnacle.archive.Archive;
+import io.binnacle.archive.catalog.Unrestorable;
+import io.binnacle.base.command.Command;
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Flag;
+import io.binnacle.base.command.Invocation;
+import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.etcdbrctl.inspect.ArchiveFlags;
+import java.io.IOException;
+
+/** A command's work with the archive that its flags name. */
+@FunctionalInterface
+interface ArchiveAction {
+    /** For commands that can be told to take an empty store for success. */
+    Flag ALLOW_EMPTY = Flag.bool("allow-empty-store", "exit with 0 and do nothing if the store holds no backup");
+
+    void run(Invocation call, Archive archive) throws IOException, CommandFailure, InterruptedException;
+
+    /** Opens the archive around an action, and words its failures. */
+    static Command.Action of(ArchiveAction action) {
+        return call -> {
+            try (Archive archive = ArchiveFlags.open(call)) {
+                action.run(call, archive);
+            } catch (IOException e) {
+                if (Thread.interrupted()) throw new InterruptedException();
+                boolean allowed =
+                        call.flags().has(ALLOW_EMPTY.name()) && call.flags().bool(ALLOW_EMPTY.name());
+                if (!(allowed && e instanceof Unrestorable why && why.empty())) {
+                    throw CommandFailure.of(1, Log.describe(e));
+                }
+                Log.of(call).info("No base snapshot found. Will do nothing.");
+            }
+        };
+    }
+}

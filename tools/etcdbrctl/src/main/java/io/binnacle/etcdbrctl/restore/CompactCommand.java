@@ -1,0 +1,159 @@
+package io.binnacle.etcdbrctl.restore;
+
+import io.binnacle.archive.Archive;
+import io.binnacle.archive.BaseFile;
+import io.binnacle.archive.catalog.Plan;
+import io.binnacle.archive.journal.Item;
+import io.binnacle.archive.journal.Observation;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
+import io.binnacle.base.command.Command;
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Flag;
+import io.binnacle.base.command.FlagType;
+import io.binnacle.base.command.Invocation;
+import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.etcdbrctl.cli.Options;
+import io.binnacle.etcdbrctl.inspect.ArchiveFlags;
+import io.binnacle.etcdbrctl.kubernetes.SnapshotLeases;
+import io.binnacle.io.SystemDisk;
+import io.binnacle.restore.Database;
+import io.binnacle.restore.DatabaseFacts;
+import io.binnacle.restore.Rewrite;
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** {@code compact}: folds a base and its deltas into one snapshot, for the store or for a file. */
+public final class CompactCommand {
+    private static final String FILE = "snapshot-file";
+    private static final String WAIT = "metrics-scrape-wait-duration";
+
+    private final Invocation call;
+    private final Archive archive;
+    private final Log log;
+    private final RestoreSettings settings;
+    private final Moment moment;
+    private final Summary summary;
+
+    private CompactCommand(Invocation call, Archive archive) throws CommandFailure {
+        this.call = call;
+        this.archive = archive;
+        log = Log.of(call);
+        settings = RestoreFlags.read(call.flags(), call.console());
+        moment = Moment.read(call.flags());
+        summary = new Summary(call);
+    }
+
+    /** The command. */
+    public static Command command() {
+        return new Command("compact", "Fold a full snapshot and its deltas into a new full snapshot")
+                .describes("""
+                    Stores the newest state as a full snapshot without history, which shortens restores. With
+                    --snapshot-file, writes any moment to a file that etcdutl restores instead.\
+                    """)
+                .flags(ArchiveFlags.flags())
+                .flags(RestoreFlags.withoutBump())
+                .flags(Moment.flags())
+                .flags(SnapshotLeases.flags())
+                .flags(
+                        ArchiveAction.ALLOW_EMPTY,
+                        Flag.of(FlagType.STRING, FILE, "", "write the snapshot to this new file, not to the store"),
+                        Flag.of(FlagType.BOOL, "defragment", "true", "has no effect, as the result is always dense"),
+                        Flag.of(FlagType.DURATION, "etcd-defrag-timeout", "8m0s", RestoreFlags.UNUSED),
+                        Flag.of(FlagType.DURATION, "etcd-snapshot-timeout", "30m0s", RestoreFlags.UNUSED),
+                        Flag.of(FlagType.DURATION, WAIT, "0s", "stay alive this long afterwards, for a last scrape"))
+                .exactly(0)
+                .runs(ArchiveAction.of((call, archive) -> new CompactCommand(call, archive).run()));
+    }
+
+    private void run() throws IOException, CommandFailure, InterruptedException {
+        if (call.flags().given(FILE)) {
+            toFile(call.console().file(call.flags().string(FILE)).toAbsolutePath());
+        } else {
+            toStore();
+        }
+        summary.print(call.out());
+        TimeUnit.NANOSECONDS.sleep(call.flags().nanos(WAIT));
+    }
+
+    private void toStore() throws IOException, CommandFailure, InterruptedException {
+        if (!moment.equals(Moment.LATEST) || settings.leases().drop()) {
+            throw Options.invalid("an earlier moment, --timeline and --leases=drop need --" + FILE);
+        }
+        Optional<SnapshotLeases> leases = SnapshotLeases.open(call);
+        log.info("Finding latest set of snapshot to recover from...");
+        archive.adopt();
+        Plan plan = moment.planTarget(archive);
+        Item base = plan.deltas().isEmpty() ? plan.base() : store(plan);
+        log.info(
+                plan.deltas().isEmpty()
+                        ? "No deltas follow the newest full snapshot. Will do nothing."
+                        : "Compacted snapshot name : " + base.name().file());
+        summary.put("revision", base.last()).put("snapshot", base.path()).size("stored", base.storedBytes());
+        if (leases.isPresent()) leases.get().renewFull(base.last(), base.time());
+    }
+
+    private Item store(Plan plan) throws IOException, CommandFailure {
+        try (Scratch scratch = scratch()) {
+            Path database = scratch.path().resolve("db");
+            DatabaseFacts facts = fold(plan, scratch, database);
+            // The cluster itself was not compacted, so the record must not say so.
+            Observation seen = new Observation(Map.of(), Set.of(), false, 0, facts.authRevision(), null, Bytes.EMPTY);
+            Item base = archive.putBase(
+                    plan.timeline(), new BaseFile(database, false, facts.revision(), plan.time(), false), seen);
+            if (base == null) throw new IOException("another writer got ahead in the meantime: run compact again");
+            return base;
+        }
+    }
+
+    private void toFile(Path file) throws IOException, CommandFailure {
+        if (Files.exists(file)) throw CommandFailure.of(1, file + " exists: give --" + FILE + " a new name");
+        Plan plan = moment.planTarget(archive);
+        Path directory = Check.present(file.getParent());
+        try (Scratch beside = Scratch.in(directory);
+                Scratch scratch = scratch()) {
+            Path database = scratch.path().resolve("db");
+            DatabaseFacts facts = fold(plan, scratch, database);
+            Path part = Files.createTempFile(beside.path(), "snapshot-", "");
+            try (Database folded = Database.open(database);
+                    FileChannel out = FileChannel.open(part, StandardOpenOption.WRITE)) {
+                folded.writeSnapshot(Channels.newOutputStream(out));
+                out.force(true);
+            }
+            Files.move(part, file);
+            new SystemDisk().syncDirectory(directory);
+            summary.put("revision", facts.revision())
+                    .put("snapshot", file.toString())
+                    .size("stored", Files.size(file));
+        }
+    }
+
+    /** Existing jobs have their large volume where these flags point. */
+    private Scratch scratch() throws IOException, CommandFailure {
+        Path usual = call.flags().given("data-dir") ? settings.dataDir() : Scratch.parent(call);
+        return Scratch.in(Objects.requireNonNullElse(settings.replayDir(), usual));
+    }
+
+    private DatabaseFacts fold(Plan plan, Scratch scratch, Path database) throws IOException {
+        Replayer.Mode mode = new Replayer.Mode(settings.fetchers(), settings.skipHashCheck(), false, true);
+        try (Replayed past =
+                new Replayer(archive, scratch.path(), mode, new RestoreProgress(), log::warn).reach(moment, plan)) {
+            // Afterwards the history that the cluster hashed is gone, and a wrong base could never be found out.
+            Verdict verdict = Verification.judge(past.plan(), past.database(), scratch.path());
+            if (!verdict.sound()) throw new IOException(verdict.failure());
+            LeasePolicy leases = settings.leases();
+            Rewrite.Goal goal =
+                    new Rewrite.Goal(past.revision(), past.revision(), 0, past.leases(leases), leases.drop());
+            return Rewrite.write(past.database(), goal, null, database, _ -> {}).facts();
+        }
+    }
+}

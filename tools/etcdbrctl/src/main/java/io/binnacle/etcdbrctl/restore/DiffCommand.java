@@ -1,0 +1,115 @@
+package io.binnacle.etcdbrctl.restore;
+
+import io.binnacle.archive.Archive;
+import io.binnacle.archive.catalog.Plan;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.command.Command;
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Flag;
+import io.binnacle.base.command.Invocation;
+import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.etcdbrctl.cli.Options;
+import io.binnacle.etcdbrctl.cli.OutputFormat;
+import io.binnacle.etcdbrctl.cluster.ClusterFlags;
+import io.binnacle.etcdbrctl.inspect.ArchiveFlags;
+import io.binnacle.restore.OrderedPairs;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** {@code diff}: lists the keys that differ between two moments. */
+public final class DiffCommand {
+    static final Flag VALUES = Flag.bool("show-values", "print values, which may be secrets, and not only their sizes");
+
+    private static final String LIVE = "live";
+
+    private final Invocation call;
+    private final Archive archive;
+    private final KeySelection keys;
+    private final OutputFormat format;
+
+    private DiffCommand(Invocation call, Archive archive) throws CommandFailure {
+        this.call = call;
+        this.archive = archive;
+        keys = KeySelection.read(call.flags());
+        format = OutputFormat.of(call.flags());
+    }
+
+    /** The command. */
+    public static Command command() {
+        return new Command("diff A B", "List the keys that differ between two moments")
+                .describes("""
+                    Lists the keys that were added, changed or removed from A to B. Each is a revision, a time such
+                    as 2026-05-04T03:00:00Z, "latest" for the newest backup, or "live" for the running cluster.\
+                    """)
+                .flags(ArchiveFlags.flags())
+                .flags(ClusterFlags.flags())
+                .flags(KeySelection.flags())
+                .flags(Moment.TIMELINE, VALUES)
+                .exactly(2)
+                .runs(ArchiveAction.of((call, archive) -> new DiffCommand(call, archive).run()));
+    }
+
+    private void run() throws IOException, CommandFailure {
+        String first = call.arguments().getFirst();
+        String second = call.arguments().getLast();
+        if (first.equals(LIVE) && second.equals(LIVE)) throw Options.invalid("only one of the moments can be live");
+        try (Scratch scratch = Scratch.in(Scratch.parent(call))) {
+            if (first.equals(LIVE) || second.equals(LIVE)) {
+                withLive(moment(first.equals(LIVE) ? second : first), first.equals(LIVE), scratch.path());
+            } else {
+                between(moment(first), moment(second), scratch.path());
+            }
+        }
+    }
+
+    private Moment moment(String word) throws CommandFailure {
+        return new Moment(Moment.parse(word), call.flags().number(Moment.TIMELINE.name()), Bytes.EMPTY);
+    }
+
+    private void withLive(Moment moment, boolean liveFirst, Path scratch) throws IOException, CommandFailure {
+        try (LiveCluster cluster = new LiveCluster(ClusterFlags.read(call));
+                Replayed past = replayer(scratch).reach(moment, moment.planTarget(archive));
+                OrderedPairs stored = past.pairs(keys, scratch);
+                OrderedPairs live = new LivePairs(cluster, keys)) {
+            print(liveFirst ? live : stored, liveFirst ? stored : live);
+        }
+    }
+
+    private void between(Moment first, Moment second, Path scratch) throws IOException, CommandFailure {
+        Plan plan = first.planTarget(archive);
+        try (Replayed later = replayer(scratch.resolve("b")).reach(second, second.planTarget(archive));
+                Replayed own = !first.isLatest() && holds(later, plan)
+                        ? null
+                        : replayer(scratch.resolve("a")).reach(first, plan);
+                OrderedPairs from = own == null
+                        ? later.database().pairs(plan.revision(), keys::contains, scratch)
+                        : own.pairs(keys, scratch);
+                OrderedPairs to = later.pairs(keys, scratch)) {
+            print(from, to);
+        }
+    }
+
+    /** Whether the plan's revision is part of a history that is already here. */
+    private static boolean holds(Replayed replayed, Plan plan) throws IOException {
+        return plan.timeline() == replayed.plan().timeline()
+                && plan.revision() <= replayed.revision()
+                && plan.revision() >= replayed.database().facts().compactRevision();
+    }
+
+    private Replayer replayer(Path directory) {
+        return new Replayer(archive, directory, Replayer.Mode.LOOK, new RestoreProgress(), Log.of(call)::warn);
+    }
+
+    private void print(OrderedPairs from, OrderedPairs to) throws IOException, CommandFailure {
+        boolean values = call.flags().bool(VALUES.name());
+        Tally tally = new Tally();
+        Difference.each(from, to, difference -> {
+            Difference.Kind kind = difference.kind();
+            tally.count(kind);
+            if (kind != Difference.Kind.UNCHANGED) call.out().line(difference.line(format, values));
+        });
+        Summary summary = new Summary(call);
+        tally.addTo(summary);
+        summary.print(call.out());
+    }
+}

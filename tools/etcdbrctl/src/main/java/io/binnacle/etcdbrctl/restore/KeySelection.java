@@ -1,0 +1,73 @@
+package io.binnacle.etcdbrctl.restore;
+
+import io.binnacle.api.kv.Range;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Flag;
+import io.binnacle.base.command.FlagType;
+import io.binnacle.base.command.FlagValues;
+import io.binnacle.base.command.RawText;
+import io.binnacle.etcdbrctl.cli.Options;
+import io.binnacle.mvcc.index.KeyRange;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * The keys that a command works on.
+ *
+ * @param range encloses them
+ * @param filter picks them from the range
+ */
+record KeySelection(KeyRange range, Predicate<Bytes> filter) {
+    static final KeySelection ALL = new KeySelection(KeyRange.ALL, _ -> true);
+
+    private static final List<String> WAYS = List.of("key", "prefix", "namespace");
+
+    static Flag[] flags() {
+        return new Flag[] {
+            Flag.of(FlagType.STRING, "key", "", "only this key, or the keys from it to --range-end"),
+            Flag.of(FlagType.STRING, "range-end", "", "the first key after the range that begins at --key"),
+            Flag.of(FlagType.STRING, "prefix", "", "only the keys with this prefix"),
+            Flag.of(FlagType.STRING, "namespace", "", "only this Kubernetes namespace and the objects in it"),
+            KubernetesKey.PREFIX
+        };
+    }
+
+    static boolean isGiven(FlagValues flags) {
+        return WAYS.stream().anyMatch(flags::given);
+    }
+
+    static KeySelection read(FlagValues flags) throws CommandFailure {
+        List<String> given = WAYS.stream().filter(flags::given).toList();
+        if (given.size() > 1) throw Options.invalid("give only one of --key, --prefix and --namespace");
+        if (flags.given("range-end") && !flags.given("key")) throw Options.invalid("--range-end needs --key");
+        if (given.isEmpty()) return ALL;
+        String value = flags.string(given.getFirst());
+        // An unset shell variable must not select everything.
+        if (value.isEmpty()) throw Options.invalid("--" + given.getFirst() + " is empty");
+        if (flags.given("prefix")) return prefix(value);
+        if (flags.given("namespace")) return namespace(value, KubernetesKey.prefix(flags));
+        KeyRange range = KeyRange.of(bytes(value), bytes(flags.string("range-end")));
+        if (range.isEmpty()) throw Options.invalid("--range-end must come after --key");
+        return new KeySelection(range, _ -> true);
+    }
+
+    static KeySelection prefix(String prefix) {
+        return new KeySelection(KeyRange.of(bytes(prefix), Range.prefixEnd(bytes(prefix))), _ -> true);
+    }
+
+    private static KeySelection namespace(String name, String prefix) {
+        return new KeySelection(prefix(prefix).range(), key -> {
+            KubernetesKey parsed = KubernetesKey.parse(key, prefix);
+            return parsed != null && parsed.namespace().equals(name);
+        });
+    }
+
+    private static Bytes bytes(String text) {
+        return Bytes.of(RawText.bytes(text));
+    }
+
+    boolean contains(Bytes key) {
+        return range.contains(key) && filter.test(key);
+    }
+}

@@ -1,0 +1,59 @@
+package io.binnacle.etcdbrctl.restore;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageLite;
+import io.binnacle.base.Bytes;
+import io.binnacle.client.etcd.Client;
+import io.binnacle.client.etcd.Method;
+import io.binnacle.client.etcd.RpcFailure;
+import io.binnacle.etcdbrctl.cluster.Cluster;
+import java.io.IOException;
+
+/** A connection to the running cluster, whose failures say where they happened and what to do. */
+final class LiveCluster implements AutoCloseable {
+    /** A call failed. */
+    static final class Failed extends IOException {
+        private static final long serialVersionUID = 1;
+
+        private final String description;
+
+        private Failed(Cluster cluster, RpcFailure cause) {
+            super(cluster.explain(cause), cause);
+            description = cause.description();
+        }
+
+        /** The server's own words. */
+        String description() {
+            return description;
+        }
+    }
+
+    private final Cluster cluster;
+    private final Client client;
+
+    LiveCluster(Cluster cluster) throws Failed {
+        this.cluster = cluster;
+        try {
+            client = cluster.connect();
+        } catch (RpcFailure e) {
+            throw new Failed(cluster, e);
+        }
+    }
+
+    <Q extends MessageLite, R extends MessageLite> R call(Method<Q, R> method, Q request) throws Failed {
+        try {
+            return client.unary(method, request, cluster.callNanos());
+        } catch (RpcFailure e) {
+            throw new Failed(cluster, e);
+        }
+    }
+
+    static ByteString wire(Bytes bytes) {
+        return ByteString.copyFrom(bytes.array(), bytes.offset(), bytes.length());
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+}

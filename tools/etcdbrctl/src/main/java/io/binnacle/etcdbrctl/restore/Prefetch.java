@@ -1,0 +1,66 @@
+package io.binnacle.etcdbrctl.restore;
+
+import io.binnacle.archive.ArchiveReader;
+import io.binnacle.archive.format.DeltaReader;
+import io.binnacle.archive.journal.Item;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
+/** Downloads deltas into files, a bounded number ahead of the one thread that reads them in order. */
+final class Prefetch implements AutoCloseable {
+    private record Download(Path file, Future<Item> fetched) {}
+
+    private final ArchiveReader reader;
+    private final List<Item> deltas;
+    private final Path directory;
+    private final int fetchers;
+    private final ExecutorService threads;
+    private final Deque<Download> downloads = new ArrayDeque<>();
+    private int started;
+
+    Prefetch(ArchiveReader reader, List<Item> deltas, Path directory, int fetchers) {
+        this.reader = reader;
+        this.deltas = deltas;
+        this.directory = directory;
+        this.fetchers = fetchers;
+        // Failures reach the reading thread through the futures.
+        this.threads = Executors.newFixedThreadPool(
+                fetchers, Thread.ofPlatform().name("fetch-", 1).daemon().factory());
+    }
+
+    /** Waits for the next delta and opens it. */
+    DeltaReader next() throws IOException {
+        while (downloads.size() <= fetchers && started < deltas.size()) {
+            Item delta = deltas.get(started);
+            Path file = directory.resolve("delta-" + started++);
+            downloads.add(new Download(file, threads.submit(() -> reader.fetch(delta, file))));
+        }
+        Download download = downloads.remove();
+        try {
+            return reader.openDelta(download.fetched().get(), download.file());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted");
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof IOException failed) throw failed;
+            throw new IllegalStateException(e.getCause());
+        } finally {
+            Files.deleteIfExists(download.file()); // its space is freed when the reader closes it
+        }
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+        threads.close();
+    }
+}

@@ -1,0 +1,36 @@
+package io.binnacle.etcdbrctl.restore;
+
+import io.binnacle.archive.catalog.Leases;
+import io.binnacle.archive.catalog.Plan;
+import io.binnacle.restore.Database;
+import io.binnacle.restore.LeaseChanges;
+import io.binnacle.restore.OrderedPairs;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+
+/**
+ * A local database that holds a moment. It may also hold later revisions.
+ *
+ * @param plan the objects it came from
+ * @param revision the moment's revision
+ * @param time when the backup saw that revision, at the latest
+ * @param database owned by this record
+ */
+record Replayed(Plan plan, long revision, Instant time, Database database) implements Closeable {
+    LeaseChanges leases(LeasePolicy policy) {
+        Leases known = plan.leases();
+        return new LeaseChanges(
+                known.granted(), known.ended(), known.complete(), known.ttls(), policy.defaultTtlSeconds());
+    }
+
+    OrderedPairs pairs(KeySelection keys, Path scratch) throws IOException {
+        return database.pairs(revision, keys::contains, scratch);
+    }
+
+    @Override
+    public void close() throws IOException {
+        database.close();
+    }
+}

@@ -1,0 +1,206 @@
+package io.binnacle.etcdbrctl.restore;
+
+import io.binnacle.archive.Archive;
+import io.binnacle.archive.catalog.Plan;
+import io.binnacle.archive.catalog.Unrestorable;
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.GoQuote;
+import io.binnacle.base.command.HumanBytes;
+import io.binnacle.base.command.RawText;
+import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.io.SystemDisk;
+import io.binnacle.restore.DataDirectory;
+import io.binnacle.restore.DatabaseFacts;
+import io.binnacle.restore.InitialCluster;
+import io.binnacle.restore.Rewrite;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/** Restores a moment into data directories. Old data stays where it is until the new data is complete and durable. */
+public final class Restore {
+    private static final long ETCD_QUOTA_BYTES = 2L << 30;
+    private static final double QUOTA_SHARE_MAX = 0.8;
+
+    private final Archive archive;
+    private final RestoreSettings settings;
+    private final boolean allMembers;
+    private final RestoreProgress progress;
+    private final Consumer<String> warnings;
+
+    /** Prepares the restore of the member that the settings name. */
+    public Restore(Archive archive, RestoreSettings settings, RestoreProgress progress, Consumer<String> warnings) {
+        this(archive, settings, false, progress, warnings);
+    }
+
+    /** With {@code allMembers}, each member gets the directory {@code NAME.etcd} in the settings' directory. */
+    Restore(
+            Archive archive,
+            RestoreSettings settings,
+            boolean allMembers,
+            RestoreProgress progress,
+            Consumer<String> warnings) {
+        this.archive = archive;
+        this.settings = settings;
+        this.allMembers = allMembers;
+        this.progress = progress;
+        this.warnings = warnings;
+    }
+
+    /** Restores the newest state. Returns nothing, and changes nothing, if the store holds no backup at all. */
+    public Optional<Restored> latest() throws IOException {
+        try {
+            return Optional.of(to(Moment.LATEST));
+        } catch (Unrestorable e) {
+            if (e.empty()) return Optional.empty();
+            throw e;
+        }
+    }
+
+    Restored to(Moment moment) throws IOException {
+        Plan target = moment.planTarget(archive);
+        InitialCluster cluster = cluster();
+        List<Closeable> claims = new ArrayList<>();
+        try {
+            SortedMap<String, DataDirectory> members = directories(cluster);
+            for (DataDirectory directory : members.values()) claims.add(directory.claim());
+            DataDirectory first = members.firstEntry().getValue();
+            Path database = first.stageDatabase();
+            Replayer replayer = replayer(replayDirectory(first), true);
+            Restored staged;
+            try (Replayed past = replayer.reach(moment, target)) {
+                staged = write(past, cluster, database);
+            }
+            Restored restored =
+                    install(staged, new InitialCluster(cluster.members(), staged.clusterId()), members, database);
+            new SystemDisk().deleteTree(replayDirectory(first));
+            progress.begin(RestoreProgress.Phase.DONE, 0, restored.revision());
+            return restored;
+        } catch (IOException e) {
+            progress.begin(RestoreProgress.Phase.FAILED, 0, target.revision());
+            throw e;
+        } finally {
+            for (Closeable claim : claims) claim.close();
+        }
+    }
+
+    /** Several members may be given the same place to replay in, so each has its own directory there. */
+    private Path replayDirectory(DataDirectory member) {
+        Path given = settings.replayDir();
+        if (given == null) return member.work().resolve("replay");
+        return given.resolve(
+                "replay-" + UUID.nameUUIDFromBytes(RawText.bytes(member.work().toString())));
+    }
+
+    /** A replayer with these settings. One that is not {@code real} leaves the store untouched. */
+    Replayer replayer(Path directory, boolean real) {
+        Replayer.Mode mode = new Replayer.Mode(settings.fetchers(), settings.skipHashCheck(), real, real);
+        return new Replayer(archive, directory, mode, progress, warnings);
+    }
+
+    InitialCluster cluster() throws IOException {
+        try {
+            if (allMembers) return InitialCluster.of(settings.initialCluster(), settings.token());
+            return InitialCluster.of(settings.initialCluster(), settings.token(), settings.name(), settings.peerUrls());
+        } catch (CommandFailure e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    private SortedMap<String, DataDirectory> directories(InitialCluster cluster) throws IOException {
+        if (!allMembers) return new TreeMap<>(Map.of(settings.name(), new DataDirectory(settings.dataDir())));
+        SortedMap<String, DataDirectory> members = new TreeMap<>();
+        for (InitialCluster.Founder member : cluster.members()) {
+            if (member.name().contains("/")) {
+                throw new IOException(
+                        "member " + GoQuote.quote(member.name()) + " cannot name a directory: restore it with --name");
+            }
+            members.put(member.name(), new DataDirectory(settings.dataDir().resolve(member.name() + ".etcd")));
+        }
+        return members;
+    }
+
+    /** Writes the database that every member of the cluster starts with. */
+    Restored write(Replayed past, InitialCluster cluster, Path database) throws IOException {
+        boolean several = cluster.members().size() > 1;
+        long bump = new RevisionBump(archive, warnings)
+                .amount(settings.bump(), past, several && !allMembers, Instant.now());
+        Rewrite.Result written = rewrite(past, past.plan().compactRevision(), bump, cluster, database);
+        if (written.facts().compactRevision() < past.revision() && crowdsQuota(past.plan(), written.facts())) {
+            warnings.accept("with its history the database takes "
+                    + HumanBytes.format(written.facts().sizeBytes())
+                    + ", which is close to the quota or above it: compacting at revision " + past.revision());
+            written = rewrite(past, past.revision(), bump, cluster, database);
+        }
+        if (settings.quotaBytes() > 0 && written.facts().sizeBytes() > settings.quotaBytes()) {
+            warnings.accept("the keys alone exceed the quota: start the members with a larger --quota-backend-bytes");
+        }
+        if (written.guessedLeases() > 0) {
+            warnings.accept("leases that get --default-lease-ttl, as the backup has no TTL for them: "
+                    + written.guessedLeases());
+        }
+        // Members with different data would diverge in silence. With different cluster ids they refuse each other.
+        long clusterId = cluster.clusterId() ^ (several ? Integer.toUnsignedLong(written.fingerprint()) : 0);
+        return new Restored(past.plan(), past.revision(), past.time(), bump, written, clusterId, List.of());
+    }
+
+    private Rewrite.Result rewrite(
+            Replayed past, long compactRevision, long bump, InitialCluster cluster, Path database) throws IOException {
+        long bytes = past.database().facts().sizeBytes();
+        progress.begin(RestoreProgress.Phase.WRITING, bytes, past.revision());
+        LeasePolicy leases = settings.leases();
+        Rewrite.Goal goal = new Rewrite.Goal(
+                past.revision(), compactRevision > 0 ? compactRevision : -1, bump, past.leases(leases), leases.drop());
+        Rewrite.Result written = Rewrite.write(past.database(), goal, cluster, database, progress::add);
+        progress.add(bytes - progress.doneBytes());
+        return written;
+    }
+
+    /** Deltas of etcd-backup-restore say nothing of compactions, so their history may never have fitted the quota. */
+    private boolean crowdsQuota(Plan plan, DatabaseFacts facts) {
+        if (settings.quotaBytes() > 0) return facts.sizeBytes() > QUOTA_SHARE_MAX * settings.quotaBytes();
+        boolean compactionsUnknown = plan.deltas().stream().anyMatch(delta -> delta.sha256() == null);
+        return compactionsUnknown && facts.sizeBytes() > QUOTA_SHARE_MAX * ETCD_QUOTA_BYTES;
+    }
+
+    private Restored install(
+            Restored staged, InitialCluster cluster, SortedMap<String, DataDirectory> members, Path database)
+            throws IOException {
+        progress.begin(RestoreProgress.Phase.INSTALLING, 0, staged.revision());
+        for (Map.Entry<String, DataDirectory> member : members.entrySet()) {
+            if (!member.getKey().equals(members.firstKey())) {
+                Files.copy(database, member.getValue().stageDatabase());
+            }
+            member.getValue().stageLog(cluster, member.getKey());
+        }
+        try { // first, so that no member can hand out revisions that the next bump does not know of
+            archive.restored(staged.plan(), staged.startRevision(), staged.clusterId());
+        } catch (IOException e) {
+            warnings.accept("the restore is not recorded in the store, so the next timeline will not name its origin: "
+                    + Log.describe(e));
+        }
+        List<Path> quarantines = new ArrayList<>();
+        for (DataDirectory directory : members.reversed().values()) { // the first one holds the replay
+            Path old = directory.install(Instant.now());
+            if (old != null) quarantines.addFirst(old);
+        }
+        return new Restored(
+                staged.plan(),
+                staged.revision(),
+                staged.time(),
+                staged.bump(),
+                staged.written(),
+                staged.clusterId(),
+                quarantines);
+    }
+}

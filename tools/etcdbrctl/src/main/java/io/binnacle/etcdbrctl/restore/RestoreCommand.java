@@ -1,0 +1,161 @@
+package io.binnacle.etcdbrctl.restore;
+
+import io.binnacle.archive.Archive;
+import io.binnacle.archive.catalog.Plan;
+import io.binnacle.archive.catalog.Target;
+import io.binnacle.archive.journal.Item;
+import io.binnacle.base.command.Command;
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Flag;
+import io.binnacle.base.command.FlagType;
+import io.binnacle.base.command.Invocation;
+import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.etcdbrctl.cluster.Cluster;
+import io.binnacle.etcdbrctl.cluster.ClusterFlags;
+import io.binnacle.etcdbrctl.http.Response;
+import io.binnacle.etcdbrctl.http.WebServer;
+import io.binnacle.etcdbrctl.inspect.ArchiveFlags;
+import io.binnacle.restore.InitialCluster;
+import io.binnacle.restore.OrderedPairs;
+import io.binnacle.restore.Rewrite;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** {@code restore}: builds data directories from a backup, or rehearses that. */
+public final class RestoreCommand {
+    private final Invocation call;
+    private final Archive archive;
+    private final Log log;
+    private final RestoreSettings settings;
+    private final Moment moment;
+    private final Summary summary;
+    private final RestoreProgress progress;
+    private final Restore restore;
+
+    private RestoreCommand(Invocation call, Archive archive) throws CommandFailure {
+        this.call = call;
+        this.archive = archive;
+        log = Log.of(call);
+        settings = RestoreFlags.read(call.flags(), call.console());
+        moment = Moment.read(call.flags());
+        summary = new Summary(call);
+        progress = new RestoreProgress(new ProgressDisplay(call));
+        restore = new Restore(archive, settings, call.flags().bool("all-members"), progress, log::warn);
+    }
+
+    /** The command. */
+    public static Command command() {
+        return new Command("restore", "Restore any moment of a backup into a data directory")
+                .describes("""
+                    Restores a data directory, by default to the newest state in the store. Data that is already
+                    there moves to quarantine-TIME in that directory. Run an interrupted restore again to go on.\
+                    """)
+                .flags(ArchiveFlags.flags())
+                .flags(RestoreFlags.flags())
+                .flags(Moment.flags())
+                .flags(ClusterFlags.flags())
+                .flags(
+                        ArchiveAction.ALLOW_EMPTY,
+                        ProgressDisplay.FLAG,
+                        KubernetesKey.PREFIX,
+                        Flag.bool("all-members", "restore each member of --initial-cluster, to DATA-DIR/NAME.etcd"),
+                        Flag.bool("dry-run", "only say what would come back; with --endpoints, also what differs"),
+                        Flag.of(FlagType.STRING, "progress-address", "", "serve /restore/progress at this host:port"))
+                .exactly(0)
+                .runs(ArchiveAction.of((call, archive) -> new RestoreCommand(call, archive).run()));
+    }
+
+    private void run() throws IOException, CommandFailure {
+        try (var _ = serveProgress()) {
+            if (moment.isLatest()) log.info("Finding latest set of snapshot to recover from...");
+            if (call.flags().bool("dry-run")) {
+                rehearse();
+            } else {
+                describe(restore.to(moment));
+                log.info("Successfully restored the etcd data directory.");
+            }
+        }
+        summary.print(call.out());
+    }
+
+    private @Nullable WebServer serveProgress() throws IOException, CommandFailure {
+        String address = call.flags().string("progress-address");
+        if (address.isEmpty()) return null;
+        WebServer server = WebServer.start(
+                WebServer.address("progress-address", address),
+                Map.of("/restore/progress", _ -> Response.json(progress.json())),
+                log);
+        log.info("Serving /restore/progress on port " + server.port());
+        return server;
+    }
+
+    /** Does the work in a scratch directory, so that every figure is exact and the time is measured. */
+    private void rehearse() throws IOException, CommandFailure {
+        Cluster live = call.flags().given("endpoints") ? ClusterFlags.read(call) : null;
+        InitialCluster cluster = restore.cluster();
+        long beganNanos = System.nanoTime();
+        try (Scratch scratch = Scratch.in(Objects.requireNonNullElse(settings.replayDir(), Scratch.parent(call)));
+                Replayed past = restore.replayer(scratch.path(), false).reach(moment, moment.planTarget(archive))) {
+            describe(restore.write(past, cluster, scratch.path().resolve("db")));
+            progress.begin(RestoreProgress.Phase.DONE, 0, past.revision());
+            summary.put("dryRun", true)
+                    .put("expectedSeconds", Math.ceilDiv(System.nanoTime() - beganNanos, TimeUnit.SECONDS.toNanos(1)));
+            summary.texts(
+                    "deltaObjects",
+                    past.plan().deltas().stream().map(Item::path).toList());
+            census(past, live, scratch.path()).addTo(summary);
+        }
+    }
+
+    private Census census(Replayed past, @Nullable Cluster cluster, Path scratch) throws IOException {
+        String prefix = KubernetesKey.prefix(call.flags());
+        if (cluster != null) {
+            try (LiveCluster live = new LiveCluster(cluster);
+                    OrderedPairs restored = past.pairs(KeySelection.ALL, scratch)) {
+                return Census.against(new LivePairs(live, KeySelection.ALL), restored, prefix);
+            } catch (LiveCluster.Failed e) {
+                log.warn("cannot compare with the live cluster: " + e.getMessage());
+            }
+        }
+        try (OrderedPairs restored = past.pairs(KeySelection.ALL, scratch)) {
+            return Census.of(restored, prefix);
+        }
+    }
+
+    private void describe(Restored restored) {
+        Plan plan = restored.plan();
+        Rewrite.Result written = restored.written();
+        summary.put("timeline", plan.timeline())
+                .put("revision", restored.revision())
+                .put("time", restored.time().toString())
+                .put("base", plan.base().path())
+                .put("deltas", plan.deltas().size())
+                .size("download", plan.storedBytes())
+                .size("database", written.facts().sizeBytes())
+                .put("keys", written.keys())
+                .put("leases", written.leases())
+                .put("leasePolicy", call.flags().string("leases"))
+                .put("startRevision", restored.startRevision())
+                .put("compactRevision", written.facts().compactRevision())
+                .put("clusterId", Long.toHexString(restored.clusterId()))
+                .put("planFlags", planFlags(restored))
+                .texts(
+                        "oldData",
+                        restored.quarantines().stream().map(Path::toString).toList());
+    }
+
+    /** The flags that give another member the same data, even after the restored cluster has begun its backups. */
+    private String planFlags(Restored restored) {
+        String target =
+                restored.revision() > restored.plan().revision() ? "--latest" : "--to-revision " + restored.revision();
+        if (moment.beforeChangeOf().isEmpty() && moment.target() instanceof Target.Time(Instant time)) {
+            target = "--to-time " + time; // leases and users can change while the revision does not
+        }
+        return "--timeline " + restored.plan().timeline() + " " + target + " --bump-revision " + restored.bump();
+    }
+}

@@ -1,0 +1,125 @@
+package io.binnacle.etcdbrctl.restore;
+
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Console;
+import io.binnacle.base.command.Flag;
+import io.binnacle.base.command.FlagType;
+import io.binnacle.base.command.FlagValues;
+import io.binnacle.base.url.UrlCheck;
+import io.binnacle.etcdbrctl.cli.Options;
+import io.binnacle.restore.InitialCluster;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The flags of every command that may restore a data directory. */
+public final class RestoreFlags {
+    static final int FETCHERS = 6;
+    static final String UNUSED = "has no effect, as changes are replayed without a server";
+
+    private static final int FETCHERS_MAX = 32;
+    /** Leaves room for any real revision below the largest number. */
+    private static final long BUMP_MAX = 1L << 62;
+
+    private static final String REPLAY_DIR = "restoration-temp-snapshots-dir";
+    private static final String QUOTA = "embedded-etcd-quota-bytes";
+    private static final String PEER_URLS = "initial-advertise-peer-urls";
+
+    private RestoreFlags() {}
+
+    /** Lists the flags. */
+    public static Flag[] flags() {
+        Stream<Flag> bump = Stream.of(
+                Flag.of(
+                        FlagType.UINT,
+                        "bump-revision",
+                        "0",
+                        "raise the revision by this much; by default, a Kubernetes store's passes all it ever had"),
+                Flag.bool("mark-compacted", "raise the revision and compact there; on for a Kubernetes store"));
+        return Stream.concat(Stream.of(withoutBump()), bump).toArray(Flag[]::new);
+    }
+
+    static Flag[] withoutBump() {
+        Stream<Flag> own = Stream.of(
+                Flag.of(FlagType.STRING, "data-dir", "default.etcd", "the member's data directory")
+                        .letter('d')
+                        .offeringDirectories(),
+                Flag.of(FlagType.STRING, "name", "default", "the member's name"),
+                Flag.of(
+                        FlagType.STRING,
+                        "initial-cluster",
+                        "default=http://localhost:2380",
+                        "the members of the restored cluster, as name=url,name=url"),
+                Flag.of(FlagType.STRING, "initial-cluster-token", "etcd-cluster", "the restored cluster's token"),
+                Flag.of(FlagType.STRINGS, PEER_URLS, "http://localhost:2380", "the member's peer URLs"),
+                Flag.of(
+                                FlagType.STRING,
+                                REPLAY_DIR,
+                                "default.restoration.tmp",
+                                "if given, replay here instead of inside the data directory")
+                        .offeringDirectories(),
+                Flag.of(FlagType.UINT, "max-fetchers", Integer.toString(FETCHERS), "deltas to download at once"),
+                Flag.bool("skip-hash-check", "accept a full snapshot whose checksum is missing or wrong"),
+                Flag.of(
+                        FlagType.INT,
+                        QUOTA,
+                        "8589934592",
+                        "the restored cluster's quota; history that comes near it is compacted"),
+                Flag.of(FlagType.STRING, "auto-compaction-mode", "periodic", UNUSED),
+                Flag.of(FlagType.STRING, "auto-compaction-retention", "30m", UNUSED),
+                Flag.of(FlagType.INT, "max-call-send-message-size", "10485760", UNUSED),
+                Flag.of(FlagType.UINT, "max-request-bytes", "10485760", UNUSED),
+                Flag.of(FlagType.UINT, "max-txn-ops", "10240", UNUSED));
+        return Stream.concat(own, Stream.of(LeasePolicy.flags())).toArray(Flag[]::new);
+    }
+
+    /** Validates the values. Whether the member is part of the cluster is checked when a restore begins. */
+    public static RestoreSettings read(FlagValues flags, Console console) throws CommandFailure {
+        String peerUrls = String.join(",", flags.strings(PEER_URLS));
+        checkUrls(flags.string("initial-cluster"), peerUrls);
+        if (flags.number("max-fetchers") <= 0) throw Options.invalid("max fetchers should be greater than zero");
+        if (flags.number(QUOTA) <= 0) throw Options.invalid("etcd quota size for etcd must be greater than 0");
+        if (!Set.of("periodic", "revision").contains(flags.string("auto-compaction-mode"))) {
+            throw Options.invalid("UnSupported auto-compaction-mode");
+        }
+        if (flags.string("data-dir").isEmpty()) throw Options.invalid("--data-dir is empty");
+        return new RestoreSettings(
+                console.file(flags.string("data-dir")),
+                flags.string("name"),
+                flags.string("initial-cluster"),
+                flags.string("initial-cluster-token"),
+                peerUrls,
+                flags.given(REPLAY_DIR) ? console.file(flags.string(REPLAY_DIR)) : null,
+                (int) Math.min(FETCHERS_MAX, flags.number("max-fetchers")),
+                flags.bool("skip-hash-check"),
+                flags.given(QUOTA) ? flags.number(QUOTA) : 0,
+                flags.has("bump-revision") ? bump(flags) : new RestoreSettings.Bump.By(0),
+                LeasePolicy.read(flags));
+    }
+
+    private static void checkUrls(String cluster, String peerUrls) throws CommandFailure {
+        try {
+            InitialCluster.of(cluster, "");
+        } catch (CommandFailure e) {
+            throw Options.invalid("failed creating url map for restore cluster: " + e.getMessage());
+        }
+        try {
+            UrlCheck.list(peerUrls);
+        } catch (CommandFailure e) {
+            throw Options.invalid("failed parsing peers urls for restore cluster: " + e.getMessage());
+        }
+    }
+
+    private static RestoreSettings.Bump bump(FlagValues flags) throws CommandFailure {
+        boolean marked = flags.bool("mark-compacted");
+        if (!flags.given("bump-revision")) {
+            boolean refused = flags.given("mark-compacted") && !marked;
+            return refused ? new RestoreSettings.Bump.By(0) : new RestoreSettings.Bump.PastAll(marked);
+        }
+        long revisions = flags.number("bump-revision");
+        if (revisions < 0 || revisions > BUMP_MAX) throw Options.invalid("--bump-revision exceeds " + BUMP_MAX);
+        if (flags.given("mark-compacted") && marked != (revisions > 0)) {
+            throw Options.invalid("--bump-revision and --mark-compacted work only together: leave out one of them");
+        }
+        return new RestoreSettings.Bump.By(revisions);
+    }
+}

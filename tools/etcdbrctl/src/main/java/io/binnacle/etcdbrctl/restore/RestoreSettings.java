@@ -1,0 +1,42 @@
+package io.binnacle.etcdbrctl.restore;
+
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where and how to restore.
+ *
+ * @param dataDir the member's data directory
+ * @param name the member's name
+ * @param initialCluster the new cluster, as {@code name=url,name=url}
+ * @param token the new cluster's token
+ * @param peerUrls the member's peer URLs, separated by commas
+ * @param replayDir where to replay; null for inside the data directory
+ * @param fetchers the number of parallel downloads
+ * @param skipHashCheck whether to accept a base with a wrong checksum or none
+ * @param quotaBytes the new cluster's quota, or 0 if it was not given
+ * @param bump how to raise the revision
+ * @param leases what becomes of leases
+ */
+public record RestoreSettings(
+        Path dataDir,
+        String name,
+        String initialCluster,
+        String token,
+        String peerUrls,
+        @Nullable Path replayDir,
+        int fetchers,
+        boolean skipHashCheck,
+        long quotaBytes,
+        Bump bump,
+        LeasePolicy leases) {
+
+    /** How to raise the revision. A raised revision is always marked compacted. */
+    public sealed interface Bump {
+        /** Past every revision that the archive knows of: always, or only for a store of Kubernetes. */
+        record PastAll(boolean always) implements Bump {}
+
+        /** By this many revisions, which may be none. */
+        record By(long revisions) implements Bump {}
+    }
+}

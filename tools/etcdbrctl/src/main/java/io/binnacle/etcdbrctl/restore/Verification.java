@@ -1,0 +1,72 @@
+package io.binnacle.etcdbrctl.restore;
+
+import io.binnacle.archive.Archive;
+import io.binnacle.archive.catalog.Plan;
+import io.binnacle.archive.format.DamagedObject;
+import io.binnacle.archive.journal.LiveHash;
+import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.restore.Database;
+import io.binnacle.restore.DatabaseFacts;
+import io.binnacle.restore.MalformedDatabase;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Proves a backup: replays it in a scratch directory, checks the file, and compares its hash with the cluster's. */
+public final class Verification {
+    private final Archive archive;
+    private final Path scratchParent;
+
+    /** The scratch directory is made in {@code scratchParent}, which needs room for the database. */
+    public Verification(Archive archive, Path scratchParent) {
+        this.archive = archive;
+        this.scratchParent = scratchParent;
+    }
+
+    /**
+     * Verifies exactly the plan's objects. Writes nothing to the store.
+     *
+     * @throws IOException if there is no telling, as when the store is away or the disk is full
+     */
+    public Verdict replay(Plan plan) throws IOException {
+        try (Scratch scratch = Scratch.in(scratchParent);
+                Replayed past = new Replayer(
+                                archive, scratch.path(), Replayer.Mode.LOOK, new RestoreProgress(), _ -> {})
+                        .exactly(plan)) {
+            return judge(plan, past.database(), scratch.path());
+        } catch (DamagedObject e) {
+            return failed(plan, Log.describe(e));
+        } catch (MalformedDatabase e) {
+            return failed(plan, plan.base().path() + ": " + e.getMessage());
+        }
+    }
+
+    static Verdict judge(Plan plan, Database database, Path scratch) throws IOException {
+        int findings = database.check().size(); // their texts may quote keys
+        if (findings > 0) return failed(plan, plan.base().path() + ": inconsistent pages: " + findings);
+        LiveHash live = newestComparable(plan, database.facts());
+        if (live == null) {
+            database.checkRecords();
+            return new Verdict(plan.revision(), 0, List.of());
+        }
+        long hash = Integer.toUnsignedLong(database.hash(live.revision(), live.compactRevision(), scratch));
+        String fault = "HashKV at revision " + live.revision() + " is " + hash + " when restored from "
+                + plan.base().path() + ", but the cluster reported " + live.hash();
+        return new Verdict(plan.revision(), live.revision(), hash == live.hash() ? List.of() : List.of(fault));
+    }
+
+    /** A base that is compacted further than the cluster was lacks records that the cluster hashed. */
+    private static @Nullable LiveHash newestComparable(Plan plan, DatabaseFacts facts) {
+        return plan.hashes().stream()
+                .filter(hash -> hash.revision() <= facts.revision())
+                .filter(hash -> Math.max(hash.compactRevision(), 0) >= facts.compactRevision())
+                .max(Comparator.comparingLong(LiveHash::revision))
+                .orElse(null);
+    }
+
+    private static Verdict failed(Plan plan, String fault) {
+        return new Verdict(plan.revision(), 0, List.of(fault));
+    }
+}

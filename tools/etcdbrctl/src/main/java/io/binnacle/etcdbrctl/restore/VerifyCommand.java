@@ -1,0 +1,113 @@
+package io.binnacle.etcdbrctl.restore;
+
+import io.binnacle.archive.Archive;
+import io.binnacle.archive.catalog.Catalog;
+import io.binnacle.archive.catalog.Plan;
+import io.binnacle.archive.catalog.Unrestorable;
+import io.binnacle.archive.format.DamagedObject;
+import io.binnacle.archive.journal.Item;
+import io.binnacle.base.command.Command;
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Flag;
+import io.binnacle.base.command.FlagType;
+import io.binnacle.base.command.Invocation;
+import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.etcdbrctl.cli.Options;
+import io.binnacle.etcdbrctl.inspect.ArchiveFlags;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** {@code verify}: checks a store's backups, to one of three depths. */
+public final class VerifyCommand {
+    private final Invocation call;
+    private final Archive archive;
+    private final Log log;
+    private final Summary summary;
+    private final Set<String> faults = new LinkedHashSet<>();
+
+    private VerifyCommand(Invocation call, Archive archive) throws CommandFailure {
+        this.call = call;
+        this.archive = archive;
+        log = Log.of(call);
+        summary = new Summary(call);
+    }
+
+    /** The command. */
+    public static Command command() {
+        return new Command("verify", "Check that the backups can be restored")
+                .describes("""
+                    Checks the backups, and exits with 1 if anything is wrong. The levels:
+
+                      records   the journal is whole, its objects exist, and the moment can be reached
+                      hashes    that, and every object in the store is read and has the right checksum
+                      full      records, and the moment is restored in a scratch directory, where the file's
+                                pages are checked and its HashKV is compared with the one the cluster reported\
+                    """)
+                .flags(ArchiveFlags.flags())
+                .flags(Moment.flags())
+                .flags(Flag.of(FlagType.STRING, "level", "full", "what to check: records, hashes or full")
+                        .offering("records", "hashes", "full"))
+                .exactly(0)
+                .runs(ArchiveAction.of((call, archive) -> new VerifyCommand(call, archive).run()));
+    }
+
+    private void run() throws IOException, CommandFailure {
+        String level = call.flags().string("level");
+        if (!Set.of("records", "hashes", "full").contains(level)) {
+            throw Options.invalid("--level must be records, hashes or full");
+        }
+        Moment moment = Moment.read(call.flags());
+        Catalog catalog = archive.catalog();
+        summary.put("level", level).put("objects", catalog.items().size());
+        faults.addAll(catalog.problems());
+        if (level.equals("hashes")) checkObjects(catalog);
+        try (Scratch scratch = Scratch.in(Scratch.parent(call))) {
+            Replayer replayer =
+                    new Replayer(archive, scratch.path(), Replayer.Mode.LOOK, new RestoreProgress(), log::warn);
+            Plan plan = replayer.locate(moment, moment.planTarget(archive));
+            plan.warnings().forEach(log::warn);
+            summary.put("timeline", plan.timeline())
+                    .put("revision", plan.revision())
+                    .put("base", plan.base().path());
+            if (level.equals("full")) replay(plan, scratch.path());
+        } catch (Unrestorable | DamagedObject e) {
+            faults.add(Log.describe(e));
+        }
+        summary.put("sound", faults.isEmpty())
+                .texts("faults", List.copyOf(faults))
+                .print(call.out());
+        if (!faults.isEmpty()) {
+            throw CommandFailure.of(
+                    1, "verification failed: " + faults.iterator().next());
+        }
+    }
+
+    private void checkObjects(Catalog catalog) throws IOException {
+        for (Item item : catalog.items()) {
+            try {
+                if (!catalog.missing(item)) archive.reader().check(item);
+            } catch (DamagedObject e) {
+                faults.add(Log.describe(e));
+            }
+        }
+    }
+
+    private void replay(Plan plan, Path scratch) throws IOException {
+        Verdict verdict;
+        try (Protection protection = new Protection(log::warn)) {
+            protection.begin(archive, plan);
+            verdict = new Verification(archive, scratch).replay(plan);
+        }
+        faults.addAll(verdict.faults());
+        summary.put("hashCompared", verdict.hashCompared());
+        if (verdict.hashCompared()) summary.put("hashRevision", verdict.hashRevision());
+        try {
+            archive.verified(plan, verdict.failure());
+        } catch (IOException e) {
+            log.warn("the result is not recorded in the store: " + Log.describe(e));
+        }
+    }
+}
