@@ -15,27 +15,27 @@ import org.opentest4j.TestAbortedException;
 /**
  * Test prerequisites. If one is missing, the test is skipped with a one-line message, or fails when {@code CI=true}.
  */
-final class Needs {
+public final class Needs {
     private Needs() {}
 
-    static Path shared() {
+    public static Path shared() {
         return present(Repository.shared(), "the folder of recorded data (-Dshared.dir, BINNACLE_SHARED or ../shared)");
     }
 
-    static RealEtcd etcd37() {
+    public static RealEtcd etcd37() {
         return present(RealEtcd.v37(), "etcd 3.7 (run proof/interop/build, or set BINNACLE_ETCD37)");
     }
 
-    static RealEtcd etcd36() {
+    public static RealEtcd etcd36() {
         return present(RealEtcd.v36(), "etcd 3.6 (run proof/interop/build, or set BINNACLE_ETCD36)");
     }
 
-    static RealEtcd etcd35() {
+    public static RealEtcd etcd35() {
         return present(RealEtcd.v35(), "etcd 3.5 (run proof/interop/build, or set BINNACLE_ETCD35)");
     }
 
     /** The path of h2spec. */
-    static String h2spec() {
+    public static String h2spec() {
         String named = System.getenv().getOrDefault("BINNACLE_H2SPEC", "");
         Path tool = named.isEmpty() ? Repository.root().resolve("proof/interop/target/h2spec/h2spec") : Path.of(named);
         return present(
@@ -45,12 +45,12 @@ final class Needs {
     }
 
     /** This repository's server. Its absence never fails these tests. */
-    static ServerCommand ourServer() {
+    public static ServerCommand ourServer() {
         return OurServer.find().orElseThrow(() -> skip("skipped: there is no bin/etcd yet"));
     }
 
     /** Creates network namespaces. Skips the test, even in CI, if the machine does not allow them. */
-    static Namespaces namespaces(int size) {
+    public static Namespaces namespaces(int size) {
         return Namespaces.create(size)
                 .orElseThrow(() -> skip("skipped: no network namespaces here (root and ip are needed)"));
     }
@@ -59,7 +59,7 @@ final class Needs {
      * Requires a private network and mounts for a process. Skips the test, even in CI, if the machine does not allow
      * them.
      */
-    static void ownNetwork() {
+    public static void ownNetwork() {
         if (ToolRun.of(List.of("sh", "-c", "unshare -rnm ip link set lo up")).exit() != 0) {
             throw skip("skipped: no network of a process's own here (unshare and ip are needed)");
         }
@@ -69,17 +69,17 @@ final class Needs {
      * Gates slow tests that add little coverage, such as checking that real etcd passes a proof, which shows that the
      * proof demands nothing extra. They run only if {@code BINNACLE_PROVE_PROOFS=1}.
      */
-    static void proofOfTheProof() {
+    public static void proofOfTheProof() {
         if (!"1".equals(System.getenv("BINNACLE_PROVE_PROOFS"))) throw skip("skipped: BINNACLE_PROVE_PROOFS is not 1");
     }
 
     /** Gates comparisons that take too long for the per-commit check. They run only if {@code BINNACLE_FULL=1}. */
-    static void fullRun() {
+    public static void fullRun() {
         if (!"1".equals(System.getenv("BINNACLE_FULL"))) throw skip("skipped: BINNACLE_FULL is not 1");
     }
 
     /** Long tests run only if {@code BINNACLE_INTEROP=1}. */
-    static void longRun() {
+    public static void longRun() {
         if (!"1".equals(System.getenv("BINNACLE_INTEROP"))) throw skip("skipped: BINNACLE_INTEROP is not 1");
     }
 

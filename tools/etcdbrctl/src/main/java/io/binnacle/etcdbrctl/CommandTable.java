@@ -17,6 +17,7 @@ import io.binnacle.etcdbrctl.restore.DiffCommand;
 import io.binnacle.etcdbrctl.restore.PutBackCommand;
 import io.binnacle.etcdbrctl.restore.RestoreCommand;
 import io.binnacle.etcdbrctl.restore.VerifyCommand;
+import io.binnacle.etcdbrctl.snapshot.SnapshotCommand;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -37,6 +38,7 @@ final class CommandTable {
     private static List<Command> commands() {
         List<Command> commands = new ArrayList<>();
         // Backing up
+        commands.add(SnapshotCommand.command());
 
         // Restoring
         commands.add(RestoreCommand.command());

@@ -67,7 +67,7 @@ public sealed interface BackupEvent {
     }
 
     /**
-     * What the store holds; sent at the start and after each base.
+     * What the store holds; sent at the start, after each base and after deletions.
      *
      * @param base the newest base
      * @param deltas the deltas after it

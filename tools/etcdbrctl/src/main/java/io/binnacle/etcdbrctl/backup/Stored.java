@@ -1,5 +1,6 @@
 package io.binnacle.etcdbrctl.backup;
 
+import io.binnacle.archive.journal.Item;
 import java.time.Instant;
 
 /**
@@ -20,4 +21,15 @@ public record Stored(
         long lastRevision,
         Instant created,
         long rawBytes,
-        long storedBytes) {}
+        long storedBytes) {
+    static Stored of(Item item) {
+        return new Stored(
+                item.path(),
+                item.name().base(),
+                item.first(),
+                item.last(),
+                item.name().created(),
+                item.rawBytes(),
+                item.storedBytes());
+    }
+}

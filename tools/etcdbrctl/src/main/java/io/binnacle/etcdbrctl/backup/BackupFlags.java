@@ -1,0 +1,105 @@
+package io.binnacle.etcdbrctl.backup;
+
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Flag;
+import io.binnacle.base.command.FlagType;
+import io.binnacle.base.command.FlagValues;
+import io.binnacle.base.command.Invocation;
+import io.binnacle.etcdbrctl.cli.Options;
+import io.binnacle.etcdbrctl.cluster.ClusterFlags;
+import io.binnacle.etcdbrctl.inspect.ArchiveFlags;
+import io.binnacle.etcdbrctl.inspect.RetentionFlags;
+import io.binnacle.etcdbrctl.schedule.Backoff;
+import io.binnacle.etcdbrctl.schedule.Schedule;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** The flags of the commands that take backups. */
+public final class BackupFlags {
+    static final String SYNC = "secondary-backup-sync-enabled";
+
+    private static final long DELTA_BYTES_DEFAULT = 10 << 20;
+    private static final Duration SECOND = Duration.ofSeconds(1);
+    /** Keeps deadlines from overflowing. */
+    private static final long PERIOD_NANOS_MAX = TimeUnit.DAYS.toNanos(3650);
+
+    private BackupFlags() {}
+
+    /** Every flag that {@link Backups#open} needs, including those of the cluster and the stores. */
+    public static Flag[] flags() {
+        return Stream.of(own(), ClusterFlags.flags(), ArchiveFlags.flags(), RetentionFlags.flags(), Backoff.flags())
+                .flatMap(Arrays::stream)
+                .toArray(Flag[]::new);
+    }
+
+    private static Flag[] own() {
+        return new Flag[] {
+            Flag.of(FlagType.STRING, "schedule", "0 */1 * * *", "when to take full snapshots, in cron syntax")
+                    .letter('s'),
+            Flag.of(
+                    FlagType.STRING,
+                    "verification-schedule",
+                    "55 2 * * *",
+                    "when to test a restore of the newest state; each full snapshot is tested anyway"),
+            Flag.of(
+                    FlagType.DURATION,
+                    "delta-snapshot-period",
+                    "20s",
+                    "how often to store changes; below 1s, only full snapshots are taken"),
+            Flag.of(
+                    FlagType.UINT,
+                    "delta-snapshot-memory-limit",
+                    Long.toString(DELTA_BYTES_DEFAULT),
+                    "uncompressed bytes of changes that are stored without waiting for the period"),
+            Flag.of(
+                    FlagType.UINT,
+                    "delta-snapshot-spool-limit",
+                    Long.toString(1L << 30),
+                    "uncompressed bytes of changes that may wait on disk for the store"),
+            Flag.of(
+                    FlagType.DURATION,
+                    "extra-snapshot-interval",
+                    "5m0s",
+                    "least time between full snapshots caused by changed users or failed verifications"),
+            Flag.of(
+                    FlagType.DURATION,
+                    "garbage-collection-period",
+                    "1m0s",
+                    "how often to delete old backups; 1s or less keeps everything"),
+            Flag.bool(SYNC, "keep a copy of the backups in the secondary store"),
+            Flag.of(FlagType.DURATION, "secondary-backup-sync-period", "1h0m0s", "how often to update that copy")
+        };
+    }
+
+    static BackupSettings read(Invocation call) throws CommandFailure {
+        FlagValues flags = call.flags();
+        Duration delta = period(flags, "delta-snapshot-period");
+        Duration prune = period(flags, "garbage-collection-period");
+        Duration sync = period(flags, "secondary-backup-sync-period");
+        if (flags.bool(SYNC) && sync.compareTo(SECOND) < 0) {
+            throw Options.invalid("--secondary-backup-sync-period should be at least 1s");
+        }
+        long deltaBytes = bytes(flags, "delta-snapshot-memory-limit");
+        return new BackupSettings(
+                Schedule.read(call, "schedule"),
+                Schedule.read(call, "verification-schedule"),
+                delta.compareTo(SECOND) < 0 ? Duration.ZERO : delta,
+                deltaBytes == 0 ? DELTA_BYTES_DEFAULT : deltaBytes,
+                bytes(flags, "delta-snapshot-spool-limit"),
+                period(flags, "extra-snapshot-interval"),
+                prune.compareTo(SECOND) <= 0 ? Duration.ZERO : prune,
+                sync,
+                RetentionFlags.read(flags),
+                Backoff.read(flags));
+    }
+
+    private static Duration period(FlagValues flags, String name) {
+        return Duration.ofNanos(Math.clamp(flags.nanos(name), 0, PERIOD_NANOS_MAX));
+    }
+
+    private static long bytes(FlagValues flags, String name) {
+        return flags.number(name) < 0 ? Long.MAX_VALUE : flags.number(name);
+    }
+}

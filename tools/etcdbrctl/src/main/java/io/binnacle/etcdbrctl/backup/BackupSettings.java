@@ -1,0 +1,36 @@
+package io.binnacle.etcdbrctl.backup;
+
+import io.binnacle.archive.catalog.Retention;
+import io.binnacle.etcdbrctl.schedule.Backoff;
+import io.binnacle.etcdbrctl.schedule.Schedule;
+import java.time.Duration;
+
+/**
+ * What the flags say about taking backups.
+ *
+ * @param bases when bases are due
+ * @param verifications when the newest chain is verified
+ * @param deltaPeriod how long a change may wait for its delta; zero if there are no deltas
+ * @param deltaBytesMax the uncompressed size at which a delta ends early
+ * @param spoolBytesMax the uncompressed size of waiting deltas at which the watch pauses
+ * @param extraBaseInterval the least time between bases for changed users or failed verifications
+ * @param prunePeriod zero if nothing is deleted
+ * @param syncPeriod the time between copies to the secondary store
+ * @param retention what is kept
+ * @param backoff the pauses after failures
+ */
+record BackupSettings(
+        Schedule bases,
+        Schedule verifications,
+        Duration deltaPeriod,
+        long deltaBytesMax,
+        long spoolBytesMax,
+        Duration extraBaseInterval,
+        Duration prunePeriod,
+        Duration syncPeriod,
+        Retention retention,
+        Backoff backoff) {
+    boolean takesDeltas() {
+        return deltaPeriod.isPositive();
+    }
+}

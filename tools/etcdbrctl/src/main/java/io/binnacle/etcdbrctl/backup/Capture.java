@@ -1,0 +1,151 @@
+package io.binnacle.etcdbrctl.backup;
+
+import io.binnacle.archive.format.Change;
+import io.binnacle.archive.format.DeltaWriter;
+import io.binnacle.archive.journal.Observation;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Cuts a watch's changes into batches of whole revisions. One thread runs {@link #read}; another sets the marks. */
+final class Capture implements Closeable {
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /** The watch skipped revisions without reporting a compaction. */
+    static final class Jump extends IOException {
+        private static final long serialVersionUID = 1;
+
+        private Jump(long from, long to) {
+            super("the cluster's revisions jump from " + from + " to " + to);
+        }
+    }
+
+    private final Context context;
+    private final Spool spool;
+    private final LeaseLedger leases;
+    private final long storedRevision;
+    // Guarded by this.
+    private final EventTimes times = new EventTimes();
+    private Digest digest = new Digest();
+    private @Nullable DeltaWriter delta;
+    private long openedNanos;
+    private long revision;
+    private long revisionNanos;
+    /** Whether {@link #revision} is known to have no more changes. */
+    private boolean whole = true;
+
+    private @Nullable Mark mark;
+    private boolean closed;
+
+    /** Captures what comes after {@code storedRevision}. */
+    Capture(Context context, Spool spool, LeaseLedger leases, long storedRevision) {
+        this.context = context;
+        this.spool = spool;
+        this.leases = leases;
+        this.storedRevision = storedRevision;
+        this.revision = storedRevision;
+    }
+
+    /** Reads until the watch fails, is closed, or withholds revisions that the cluster has. */
+    void read(Changes changes) throws IOException, InterruptedException {
+        for (long silentNanos = 0; silentNanos <= context.cluster().callNanos(); ) {
+            spool.awaitRoom();
+            Changes.Response response = changes.next(POLL_NANOS);
+            if (response != null) accept(response);
+            sealIfDue();
+            silentNanos = response == null && behind() ? silentNanos + POLL_NANOS : 0;
+        }
+        throw new IOException("the member's watch is silent, although the cluster has newer revisions");
+    }
+
+    synchronized void accept(Changes.Response response) throws IOException {
+        if (closed) return;
+        // If the connection ends among fragments, the open delta is lost, so nothing older may be in it.
+        if (response.fragment() && whole && delta != null) seal(LeaseLedger.News.NONE, null);
+        for (Change change : response.changes()) {
+            if (change.revision() <= storedRevision) continue;
+            if (change.revision() != revision || whole) begin(change);
+            if (delta == null) {
+                delta = context.archive().newDelta(context.scratch());
+                openedNanos = System.nanoTime();
+            }
+            delta.add(new Change(change.delete(), change.pair(), revisionNanos));
+            digest.add(change.pair());
+            if (change.pair().lease() != 0) leases.saw(change.pair().lease());
+        }
+        if (!response.fragment()) whole = true;
+    }
+
+    private void begin(Change first) throws IOException {
+        whole = true;
+        if (first.revision() != revision + 1) throw new Jump(revision, first.revision());
+        sealIfDue();
+        whole = false;
+        revision++;
+        revisionNanos = times.date(revision, first.timeNanos());
+        digest = new Digest();
+    }
+
+    /** Notes that the cluster has reached this revision by now. */
+    void sighted(long clusterRevision) {
+        long nowNanos = EventTimes.nowNanos();
+        synchronized (this) {
+            times.sighted(clusterRevision, nowNanos);
+        }
+    }
+
+    /** Whether the watch has yet to reach the last mark. */
+    synchronized boolean behind() {
+        return mark != null;
+    }
+
+    /** Ends a batch as soon as the watch has reached the mark. */
+    synchronized void mark(Mark next) throws IOException {
+        Check.that(mark == null, "the last mark has not been reached");
+        mark = next;
+        sealIfDue();
+    }
+
+    private synchronized void sealIfDue() throws IOException {
+        if (closed || !whole) return;
+        if (mark != null && revision >= mark.revision()) {
+            seal(mark.leases(), mark);
+            mark = null;
+        } else if (delta != null) {
+            // No mark comes while the member is silent or without a quorum.
+            boolean overdue = System.nanoTime() - openedNanos
+                    > context.settings().deltaPeriod().toNanos() + POLL_NANOS;
+            boolean full = delta.rawBytes() >= context.settings().deltaBytesMax();
+            if ((full && spool.hasRoom()) || (overdue && !spool.backlogged())) seal(LeaseLedger.News.NONE, null);
+        }
+    }
+
+    private void seal(LeaseLedger.News news, @Nullable Mark reached) throws IOException {
+        if (delta != null) delta.finish();
+        Observation seen = new Observation(
+                news.granted(),
+                news.ended(),
+                news.all(),
+                reached == null ? 0 : reached.compactRevision(),
+                0,
+                reached == null ? null : reached.hash(),
+                delta == null ? Bytes.EMPTY : digest.value());
+        spool.add(new Batch(delta, revision, seen, reached));
+        delta = null;
+    }
+
+    /** Passes on what has arrived whole, which may be the last that anyone sees of the cluster, and ends the spool. */
+    @Override
+    public synchronized void close() throws IOException {
+        try {
+            if (whole && delta != null) seal(leases.grants(), null);
+        } finally {
+            closed = true;
+            spool.end();
+            if (delta != null) delta.close();
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package io.binnacle.etcdbrctl.backup;
+
+import io.binnacle.archive.journal.Tip;
+import io.binnacle.etcdbrctl.cli.Log;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps a {@link Session} running, and starts it with a base if the store's history does not lead to the cluster's. */
+final class Follower {
+    /** Two writers take turns. One that never gets its turn cannot claim that the backup is fresh. */
+    private static final int LOST_RACES_MAX = 20;
+
+    private final Context context;
+    private final Signals signals;
+    private final Members members;
+    private volatile @Nullable Session session;
+    private volatile boolean stopping;
+    // Owned by the thread that runs it.
+    private BackupEvent.Duty duty = BackupEvent.Duty.WATCH;
+    private int failures;
+    private int lostRaces;
+    private boolean adopted;
+    private String jump = "";
+
+    Follower(Context context, Signals signals) {
+        this.context = context;
+        this.signals = signals;
+        this.members = new Members(context.cluster());
+    }
+
+    void run() throws InterruptedException {
+        while (!stopping && !Thread.interrupted()) {
+            long began = System.nanoTime();
+            try {
+                attach();
+                if (++lostRaces > LOST_RACES_MAX) throw new IOException("another writer is always ahead of this one");
+            } catch (IOException e) {
+                if (e instanceof Capture.Jump) jump = Log.describe(e);
+                boolean needsBase = e instanceof Changes.Compacted || e instanceof Capture.Jump;
+                if (++failures == 1 && needsBase) continue; // the next attempt says so
+                context.failed(duty, e, began);
+                signals.flushes().refuse(signals.flushes().open(), Log.describe(e));
+                members.failed();
+                adopted = false;
+                if (!stopping) {
+                    signals.retry().await(context.settings().backoff().nanos(failures));
+                }
+            }
+        }
+    }
+
+    /** Whether a session runs; for any thread. */
+    boolean attached() {
+        return session != null;
+    }
+
+    /** Makes {@link #run} return once what has arrived is stored; for any thread. Returns whether a session ran. */
+    boolean stop() {
+        stopping = true;
+        Session running = session;
+        if (running != null) running.end(null);
+        return running != null;
+    }
+
+    private void attach() throws IOException, InterruptedException {
+        duty = BackupEvent.Duty.WATCH;
+        try (Member member = members.open()) {
+            duty = BackupEvent.Duty.DELTA;
+            if (!adopted) context.archive().adopt();
+            adopted = true;
+            Tip tip = context.archive().tip();
+            duty = BackupEvent.Duty.WATCH;
+            Standing standing = new Continuity(context, member).check(tip);
+            if (!jump.isEmpty() && standing instanceof Standing.Continues) {
+                standing = new Standing.Diverged(standing.timeline(), jump, true);
+            }
+            jump = "";
+            switch (standing) {
+                case Standing.Continues from -> follow(member, from, from.revision(), null);
+                case Standing.Gap gap -> rebase(member, gap, gap.reason(), true);
+                case Standing.Diverged other -> rebase(member, other, other.reason(), other.unexpected());
+            }
+        }
+    }
+
+    private void rebase(Member member, Standing standing, String reason, boolean unexpected)
+            throws IOException, InterruptedException {
+        duty = BackupEvent.Duty.BASE;
+        context.report(new BackupEvent.BaseNeeded(reason, unexpected));
+        try (Base base = new Base(context, member, standing, false)) {
+            follow(member, standing, base.revision(), base);
+        }
+    }
+
+    private void follow(Member member, Standing standing, long revision, @Nullable Base base)
+            throws IOException, InterruptedException {
+        duty = BackupEvent.Duty.WATCH;
+        Upload upload = new Upload(context, signals, standing);
+        Session next = new Session(context, signals, member, upload, revision);
+        session = next;
+        try {
+            next.run(base);
+        } finally {
+            session = null;
+            if (upload.caughtUp()) {
+                failures = 0;
+                lostRaces = 0;
+            }
+        }
+    }
+}

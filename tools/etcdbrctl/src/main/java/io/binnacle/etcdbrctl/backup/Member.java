@@ -1,0 +1,190 @@
+package io.binnacle.etcdbrctl.backup;
+
+import com.google.protobuf.MessageLite;
+import io.binnacle.api.etcdserverpb.AuthStatusRequest;
+import io.binnacle.api.etcdserverpb.AuthStatusResponse;
+import io.binnacle.api.etcdserverpb.HashKVRequest;
+import io.binnacle.api.etcdserverpb.HashKVResponse;
+import io.binnacle.api.etcdserverpb.LeaseLeasesRequest;
+import io.binnacle.api.etcdserverpb.LeaseStatus;
+import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
+import io.binnacle.api.etcdserverpb.RangeRequest;
+import io.binnacle.api.etcdserverpb.ResponseHeader;
+import io.binnacle.api.etcdserverpb.SnapshotRequest;
+import io.binnacle.api.etcdserverpb.SnapshotResponse;
+import io.binnacle.api.etcdserverpb.WatchRequest;
+import io.binnacle.api.etcdserverpb.WatchResponse;
+import io.binnacle.archive.journal.LiveHash;
+import io.binnacle.client.Code;
+import io.binnacle.client.etcd.Client;
+import io.binnacle.client.etcd.KeyRanges;
+import io.binnacle.client.etcd.Method;
+import io.binnacle.client.etcd.Rpc;
+import io.binnacle.client.etcd.RpcFailure;
+import io.binnacle.etcdbrctl.cluster.Cluster;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One run of one member. A member that restarts may come back with another history, so {@link #head} fails once the
+ * first connection has ended, and thereby vouches for all responses before it. Thread-safe.
+ */
+final class Member implements AutoCloseable {
+    private static final RangeRequest PROBE =
+            RangeRequest.newBuilder().setKey(KeyRanges.ZERO).setCountOnly(true).build();
+
+    private final Cluster cluster;
+    private final Client client;
+    /** A stream without watchers, which has news only when the connection ends. */
+    private final Client.Stream<WatchRequest, WatchResponse> tether;
+
+    private long compactRevision;
+
+    private Member(Cluster cluster, Client client) throws RpcFailure, InterruptedException {
+        this.cluster = cluster;
+        this.client = client;
+        try {
+            this.tether = client.stream(Rpc.watch(), false, cluster.callNanos(), Client.FOREVER);
+        } catch (RpcFailure | InterruptedException e) {
+            client.close();
+            throw e;
+        }
+    }
+
+    /** Connects to the cluster's only endpoint. */
+    static Member open(Cluster cluster) throws IOException, InterruptedException {
+        try {
+            return new Member(cluster, cluster.connect());
+        } catch (RpcFailure e) {
+            throw new IOException(cluster.explain(e), e);
+        }
+    }
+
+    String url() {
+        return cluster.endpoints().getFirst();
+    }
+
+    /** The cluster's id and revision, confirmed by a quorum. The member has applied everything up to it. */
+    ResponseHeader head() throws IOException, InterruptedException {
+        ResponseHeader head = ask(Rpc.range(), PROBE).getHeader();
+        requireSameRun();
+        return head;
+    }
+
+    private void requireSameRun() throws IOException, InterruptedException {
+        if (tether.await(0)) throw new IOException("etcd at " + url() + ": the connection was lost");
+    }
+
+    /** Watches all keys from a revision on. */
+    Changes watch(long revision) throws IOException, InterruptedException {
+        Changes changes = Changes.open(cluster, revision);
+        try {
+            head();
+            return changes;
+        } catch (IOException | InterruptedException e) {
+            changes.close();
+            throw e;
+        }
+    }
+
+    /** The compact revision, or 0. Costs one read of a single key unless it has moved. */
+    synchronized long compactRevision() throws IOException, InterruptedException {
+        long oldest = Math.max(1, compactRevision);
+        try {
+            client.unary(
+                    Rpc.range(),
+                    PROBE.toBuilder().setSerializable(true).setRevision(oldest).build(),
+                    cluster.callNanos());
+            return compactRevision;
+        } catch (RpcFailure e) {
+            if (e.code() != Code.OUT_OF_RANGE) throw explained(e);
+        }
+        try (Changes changes = watch(oldest)) {
+            changes.next(cluster.callNanos());
+            throw new IOException("etcd at " + url() + " did not tell its compact revision");
+        } catch (Changes.Compacted told) {
+            compactRevision = told.revision();
+            return compactRevision;
+        }
+    }
+
+    /** A number that changes with users and roles, and when logins are turned on, which no revision reflects. */
+    long authState() throws IOException {
+        AuthStatusResponse status = ask(Rpc.authStatus(), AuthStatusRequest.getDefaultInstance());
+        return 2 * status.getAuthRevision() + (status.getEnabled() ? 1 : 0);
+    }
+
+    /** The ids of all leases, sorted. */
+    long[] leases() throws IOException {
+        return ask(Rpc.leaseLeases(), LeaseLeasesRequest.getDefaultInstance()).getLeasesList().stream()
+                .mapToLong(LeaseStatus::getID)
+                .sorted()
+                .toArray();
+    }
+
+    /** The time to live that a lease was granted; 0 if it has ended. */
+    long grantedSeconds(long lease) throws IOException {
+        return ask(
+                        Rpc.leaseTimeToLive(),
+                        LeaseTimeToLiveRequest.newBuilder().setID(lease).build())
+                .getGrantedTTL();
+    }
+
+    /** HashKV at a revision; null once a compaction has reached it, as the member may then repeat an older answer. */
+    @Nullable
+    LiveHash hash(long revision) throws IOException, InterruptedException {
+        try {
+            HashKVResponse hash = client.unary(
+                    Rpc.hashKv(),
+                    HashKVRequest.newBuilder().setRevision(revision).build(),
+                    cluster.snapshotNanos());
+            requireSameRun();
+            if (compactRevision() >= revision) return null;
+            return new LiveHash(revision, hash.getCompactRevision(), Integer.toUnsignedLong(hash.getHash()));
+        } catch (RpcFailure e) {
+            if (e.code() == Code.OUT_OF_RANGE) return null;
+            throw explained(e);
+        }
+    }
+
+    /** Copies a snapshot, and returns a time by which the state in it existed. */
+    Instant snapshot(FileChannel file) throws IOException, InterruptedException {
+        try (Client.Stream<SnapshotRequest, SnapshotResponse> stream =
+                client.stream(Rpc.snapshot(), false, cluster.callNanos(), cluster.snapshotNanos())) {
+            stream.send(SnapshotRequest.getDefaultInstance());
+            stream.halfClose();
+            SnapshotResponse part = stream.next();
+            Instant taken = Instant.now();
+            requireSameRun();
+            for (; part != null; part = stream.next()) {
+                ByteBuffer bytes = part.getBlob().asReadOnlyByteBuffer();
+                while (bytes.hasRemaining()) file.write(bytes);
+            }
+            return taken;
+        } catch (RpcFailure e) {
+            if (e.code() != Code.DEADLINE_EXCEEDED) throw explained(e);
+            throw new IOException(cluster.explain(e) + "; a large database needs a longer --etcd-snapshot-timeout", e);
+        }
+    }
+
+    private <Q extends MessageLite, R extends MessageLite> R ask(Method<Q, R> method, Q request) throws IOException {
+        try {
+            return client.unary(method, request, cluster.callNanos());
+        } catch (RpcFailure e) {
+            throw explained(e);
+        }
+    }
+
+    private IOException explained(RpcFailure failure) {
+        return new IOException(cluster.explain(failure), failure);
+    }
+
+    /** Also ends the calls of other threads. */
+    @Override
+    public void close() {
+        client.close();
+    }
+}

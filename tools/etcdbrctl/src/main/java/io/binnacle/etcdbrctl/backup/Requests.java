@@ -1,0 +1,64 @@
+package io.binnacle.etcdbrctl.backup;
+
+import io.binnacle.base.command.GoDuration;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Callers who wait for something to be stored. Each draws a ticket, and work serves all tickets that were drawn before
+ * it began. Thread-safe.
+ */
+final class Requests {
+    private final Runnable wake;
+    private long drawn;
+    private long served;
+    private long refused;
+    private String refusal = "";
+    private @Nullable Stored newest;
+    private long objects;
+
+    Requests(Runnable wake) {
+        this.wake = wake;
+    }
+
+    /** Draws a ticket and waits. Returns the newest object that was stored meanwhile, or null. */
+    synchronized @Nullable Stored await(Duration most) throws IOException, InterruptedException {
+        long ticket = ++drawn;
+        long objectsBefore = objects;
+        long deadline = System.nanoTime() + most.toNanos();
+        wake.run();
+        while (served < ticket) {
+            if (refused >= ticket) throw new IOException(refusal);
+            long left = deadline - System.nanoTime();
+            if (left <= 0) throw new IOException("not stored within " + GoDuration.format(most.toNanos()));
+            TimeUnit.NANOSECONDS.timedWait(this, left);
+        }
+        return objects == objectsBefore ? null : newest;
+    }
+
+    /** The newest ticket if it is still open, or else 0. */
+    synchronized long open() {
+        return drawn > Math.max(served, refused) ? drawn : 0;
+    }
+
+    synchronized void stored(Stored object) {
+        newest = object;
+        objects++;
+    }
+
+    /** Serves this ticket and all earlier ones. */
+    synchronized void serve(long ticket) {
+        served = Math.max(served, ticket);
+        notifyAll();
+    }
+
+    /** Refuses this ticket and all earlier ones; {@link Long#MAX_VALUE} also refuses those to come. */
+    synchronized void refuse(long ticket, String why) {
+        if (ticket <= refused) return;
+        refused = ticket;
+        refusal = why;
+        notifyAll();
+    }
+}

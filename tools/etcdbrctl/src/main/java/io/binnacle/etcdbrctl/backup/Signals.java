@@ -1,0 +1,33 @@
+package io.binnacle.etcdbrctl.backup;
+
+import io.binnacle.archive.journal.LiveHash;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How the threads of a backup wake each other.
+ *
+ * @param session there is a request, a new lease, room in the spool, or the session is over
+ * @param retry a request cuts the pause after a failure short
+ * @param bases a base may be due
+ * @param verifier there is a new base
+ * @param flushes those who wait for the current changes to be stored
+ * @param hash a hash of the cluster for the next mark to record
+ */
+record Signals(
+        Bell session,
+        Bell retry,
+        Bell bases,
+        Bell verifier,
+        Requests flushes,
+        AtomicReference<@Nullable LiveHash> hash) {
+    static Signals create() {
+        Bell session = new Bell();
+        Bell retry = new Bell();
+        Requests flushes = new Requests(() -> {
+            session.ring();
+            retry.ring();
+        });
+        return new Signals(session, retry, new Bell(), new Bell(), flushes, new AtomicReference<>());
+    }
+}

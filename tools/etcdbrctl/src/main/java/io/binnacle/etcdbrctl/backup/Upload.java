@@ -1,0 +1,125 @@
+package io.binnacle.etcdbrctl.backup;
+
+import io.binnacle.archive.format.DeltaWriter;
+import io.binnacle.archive.journal.Item;
+import io.binnacle.archive.journal.Tip;
+import io.binnacle.base.Check;
+import io.binnacle.etcdbrctl.cli.Log;
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Stores a session's batches in order, retrying each for as long as the store fails. Run by one thread. */
+final class Upload {
+    /** With a short period, an idle cluster would otherwise fill the journal. */
+    private static final long IDLE_RECORD_NANOS_MIN = TimeUnit.SECONDS.toNanos(15);
+
+    @FunctionalInterface
+    private interface Attempt {
+        /** Returns false if another writer got ahead. */
+        boolean run(boolean repeated) throws IOException;
+    }
+
+    private final Context context;
+    private final Signals signals;
+    private long timeline;
+    private long recordedNanos = System.nanoTime() - IDLE_RECORD_NANOS_MIN;
+    private long compactRevision;
+    private volatile long revision;
+    private volatile boolean caughtUp;
+
+    Upload(Context context, Signals signals, Standing standing) {
+        this.context = context;
+        this.signals = signals;
+        this.timeline = standing.timeline();
+        this.revision = standing instanceof Standing.Continues from ? from.revision() : 0;
+    }
+
+    /** The last stored revision; for any thread. */
+    long revision() {
+        return revision;
+    }
+
+    /** Whether the backup has been complete at some point of this session; for any thread. */
+    boolean caughtUp() {
+        return caughtUp;
+    }
+
+    /** Stores the base that the batches build on; false if another writer got ahead. */
+    boolean begin(Base base) throws InterruptedException {
+        return persist(BackupEvent.Duty.BASE, _ -> {
+            Item item = base.store();
+            if (item == null) return false;
+            timeline = item.timeline();
+            revision = item.last();
+            signals.verifier().ring();
+            signals.bases().ring();
+            return true;
+        });
+    }
+
+    /** Returns after the last batch, or when another writer got ahead. */
+    void drain(Spool spool) throws IOException, InterruptedException {
+        while (true) {
+            try (Batch batch = spool.take()) {
+                signals.session().ring();
+                if (batch == null || !persist(BackupEvent.Duty.DELTA, repeated -> store(batch, repeated))) return;
+                revision = batch.revision();
+                Mark mark = batch.mark();
+                if (mark != null) {
+                    caughtUp = true;
+                    compactRevision = mark.compactRevision();
+                    context.report(new BackupEvent.Fresh(revision, mark.asOf()));
+                    signals.flushes().serve(mark.ticket());
+                }
+            }
+        }
+    }
+
+    private boolean store(Batch batch, boolean repeated) throws IOException {
+        long began = System.nanoTime();
+        DeltaWriter delta = batch.delta();
+        if (delta == null && !repeated && !worthRecording(batch)) return true;
+        recordedNanos = began;
+        if (delta == null) return context.archive().idle(timeline, batch.revision(), batch.seen());
+        Item item = repeated ? arrived(delta) : null;
+        if (item == null) {
+            item = context.archive().putDelta(timeline, delta, batch.seen());
+        } else if (!context.archive().idle(timeline, batch.revision(), batch.seen())) {
+            return false;
+        }
+        if (item != null) signals.flushes().stored(context.saved(item, began));
+        return item != null;
+    }
+
+    private boolean worthRecording(Batch idle) {
+        Mark mark = Check.present(idle.mark());
+        return mark.ticket() != 0
+                || mark.hash() != null
+                || !mark.leases().equals(LeaseLedger.News.NONE)
+                || mark.compactRevision() != compactRevision
+                || System.nanoTime() - recordedNanos >= IDLE_RECORD_NANOS_MIN;
+    }
+
+    /** The delta, if an attempt that seemed to fail did store it, though perhaps without what was seen beside it. */
+    private @Nullable Item arrived(DeltaWriter delta) throws IOException {
+        context.archive().adopt();
+        Tip tip = context.archive().tip();
+        Item last = tip == null || tip.timeline() != timeline ? null : tip.delta();
+        return last != null && last.last() == delta.last() ? last : null;
+    }
+
+    private boolean persist(BackupEvent.Duty duty, Attempt attempt) throws InterruptedException {
+        for (int failures = 0; ; ) {
+            long began = System.nanoTime();
+            long ticket = signals.flushes().open();
+            try {
+                return attempt.run(failures > 0);
+            } catch (IOException e) {
+                context.failed(duty, e, began);
+                signals.flushes().refuse(ticket, Log.describe(e));
+            }
+            signals.retry().await(context.settings().backoff().nanos(++failures));
+        }
+    }
+}

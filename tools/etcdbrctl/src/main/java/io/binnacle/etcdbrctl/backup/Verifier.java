@@ -1,0 +1,116 @@
+package io.binnacle.etcdbrctl.backup;
+
+import io.binnacle.archive.catalog.Catalog;
+import io.binnacle.archive.catalog.Plan;
+import io.binnacle.archive.catalog.Target;
+import io.binnacle.archive.catalog.Timeline;
+import io.binnacle.archive.catalog.Unrestorable;
+import io.binnacle.archive.journal.Fact;
+import io.binnacle.archive.journal.Item;
+import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.etcdbrctl.restore.Verdict;
+import io.binnacle.etcdbrctl.restore.Verification;
+import io.binnacle.etcdbrctl.schedule.Schedule;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Restores each new base, and on a schedule the newest state, in a scratch folder. One thread runs the step. */
+final class Verifier implements Routine.Step {
+    /** When bases come faster than they can be verified, or a store is taken over, only the newest are. */
+    private static final int BACKLOG_MAX = 3;
+
+    private final Context context;
+    private final Signals signals;
+    private final Bases bases;
+    private final Members members;
+    private @Nullable Instant chainDue;
+
+    Verifier(Context context, Signals signals, Bases bases) {
+        this.context = context;
+        this.signals = signals;
+        this.bases = bases;
+        this.members = new Members(context.cluster());
+    }
+
+    @Override
+    public Instant run() throws IOException, InterruptedException {
+        Schedule schedule = context.settings().verifications();
+        Catalog catalog = context.survey();
+        Timeline timeline = catalog.current();
+        if (timeline == null || timeline.bases().isEmpty()) return schedule.next(Instant.now());
+        Instant due = chainDue == null ? schedule.next(chainVerified(catalog, timeline)) : chainDue;
+        chainDue = due;
+        Item newest = timeline.bases().getLast();
+        Fact.Verified verdict = catalog.verdict(newest);
+        if (verdict != null && !verdict.passed()) bases.distrust(newest);
+        List<Item> unverified = timeline.bases().reversed().stream()
+                .limit(BACKLOG_MAX)
+                .takeWhile(base -> catalog.verdict(base) == null)
+                .toList();
+        for (Item base : unverified.reversed()) {
+            if (!catalog.missing(base)) requireSound(verify(new Target.Base(base.path()), base));
+        }
+        if (catalog.missing(newest)) bases.distrust(newest);
+        if (Instant.now().isBefore(due)) return due;
+        if (context.settings().takesDeltas()) recordHash();
+        String failure = verify(new Target.Latest(), newest);
+        Instant next = schedule.next(Instant.now());
+        chainDue = next;
+        requireSound(failure);
+        return next;
+    }
+
+    /** When deltas were last verified, as far as the journal tells. */
+    private static Instant chainVerified(Catalog catalog, Timeline timeline) {
+        for (Item base : timeline.bases().reversed()) {
+            Fact.Verified verdict = catalog.verdict(base);
+            if (verdict != null && verdict.revision() > base.last()) return verdict.time();
+        }
+        return timeline.origin().time();
+    }
+
+    /** Records the cluster's hash, and stores the changes up to it. */
+    private void recordHash() throws IOException, InterruptedException {
+        try (Member member = members.open()) {
+            signals.hash().set(member.hash(member.head().getRevision()));
+        }
+        signals.flushes().await(Duration.ofNanos(context.cluster().snapshotNanos()));
+    }
+
+    /** Returns what is wrong, or nothing. Throws if it cannot tell. */
+    private String verify(Target target, Item base) throws IOException, InterruptedException {
+        long began = System.nanoTime();
+        String failure;
+        try {
+            Plan plan = context.archive().plan(target, base.timeline(), Set.of());
+            Verdict verdict = new Verification(context.archive(), context.scratch()).replay(plan);
+            if (Thread.interrupted()) throw new InterruptedException(); // a closed file may have looked like damage
+            if (!verdict.sound() && replaced(base)) return "";
+            context.archive().verified(plan, verdict.failure());
+            if (verdict.sound()) {
+                context.report(new BackupEvent.Verified(verdict.revision(), System.nanoTime() - began));
+            }
+            failure = verdict.failure();
+        } catch (Unrestorable e) {
+            failure = replaced(base) ? "" : Log.describe(e);
+        }
+        if (!failure.isEmpty()) bases.distrust(base);
+        return failure;
+    }
+
+    /** Whether someone else has verified a newer base meanwhile, and so may have pruned what was being read. */
+    private boolean replaced(Item base) throws IOException {
+        Fact.Verified last = context.archive().catalog().lastVerdict();
+        return last != null
+                && last.passed()
+                && last.base().created().isAfter(base.name().created());
+    }
+
+    private static void requireSound(String failure) throws IOException {
+        if (!failure.isEmpty()) throw new IOException(failure);
+    }
+}

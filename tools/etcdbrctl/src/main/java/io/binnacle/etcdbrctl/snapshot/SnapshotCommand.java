@@ -1,0 +1,96 @@
+package io.binnacle.etcdbrctl.snapshot;
+
+import io.binnacle.base.command.Command;
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Flag;
+import io.binnacle.base.command.Invocation;
+import io.binnacle.etcdbrctl.backup.Backup;
+import io.binnacle.etcdbrctl.backup.BackupEvent;
+import io.binnacle.etcdbrctl.backup.BackupFlags;
+import io.binnacle.etcdbrctl.backup.BackupListener;
+import io.binnacle.etcdbrctl.backup.Backups;
+import io.binnacle.etcdbrctl.backup.Stored;
+import io.binnacle.etcdbrctl.cli.JsonObject;
+import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.etcdbrctl.cli.OutputFormat;
+import io.binnacle.etcdbrctl.defrag.Defragmenter;
+import io.binnacle.etcdbrctl.report.BackupReport;
+import io.binnacle.etcdbrctl.report.Failure;
+import io.binnacle.etcdbrctl.report.Monitor;
+import io.binnacle.etcdbrctl.report.Worker;
+import java.io.IOException;
+
+/** {@code snapshot}: backs up a cluster until it is stopped, or once. */
+public final class SnapshotCommand {
+    private SnapshotCommand() {}
+
+    /** The command with its flags. */
+    public static Command command() {
+        return new Command("snapshot", "Back up a cluster continuously, or once")
+                .describes("""
+                    Stores every change of the cluster within the delta period, and a full snapshot on a schedule.
+                    Tests that the backups can be restored, and deletes those that a tested one replaces.
+                    Goes on from what the store already holds.\
+                    """)
+                .example("  etcdbrctl snapshot --endpoints http://127.0.0.1:2379 --store-folder /var/backups/etcd")
+                .flags(Flag.bool("once", "catch up, do what is due except defragmenting, and exit; for timers"))
+                .flags(BackupFlags.flags())
+                .flags(Monitor.flags())
+                .flags(Defragmenter.flags())
+                .exactly(0)
+                .runs(SnapshotCommand::run);
+    }
+
+    private static void run(Invocation call) throws CommandFailure, InterruptedException {
+        OutputFormat format = OutputFormat.of(call.flags());
+        try (Backups backups = Backups.open(call);
+                Monitor monitor = Monitor.open(call)) {
+            Defragmenter defragmenter = new Defragmenter(call, backups.cluster(), monitor);
+            BackupListener report = new BackupReport(monitor);
+            BackupListener listener = event -> {
+                report.on(event);
+                if (format == OutputFormat.JSON && event instanceof BackupEvent.Saved saved) {
+                    print(call, saved.object());
+                }
+            };
+            if (call.flags().bool("once")) {
+                if (!backups.once(listener)) throw CommandFailure.of(1, "a part of the backup failed; see above");
+                return;
+            }
+            requireCluster(backups, monitor);
+            try (Backup backup = backups.start(listener);
+                    Worker _ = defragmenter.start(() -> true, () -> afterDefragmentation(backup, monitor))) {
+                monitor.awaitStop();
+            }
+        } catch (IOException e) {
+            throw CommandFailure.of(1, "Snapshotter failed with error: " + Log.describe(e));
+        }
+    }
+
+    /** Wrong settings must fail the start. Later outages are waited out. */
+    private static void requireCluster(Backups backups, Monitor monitor) throws IOException, InterruptedException {
+        try {
+            backups.requireCluster();
+        } catch (IOException e) {
+            monitor.failed(Failure.CLUSTER, Log.describe(e));
+            throw new IOException("failed to get etcd latest revision: " + Log.describe(e), e);
+        }
+    }
+
+    private static void afterDefragmentation(Backup backup, Monitor monitor) throws InterruptedException {
+        try {
+            backup.full(false);
+        } catch (IOException e) {
+            monitor.log().warn("no full snapshot after the defragmentation: " + Log.describe(e));
+        }
+    }
+
+    private static void print(Invocation call, Stored object) {
+        JsonObject line = new JsonObject()
+                .put("name", object.name())
+                .put("startRevision", object.startRevision())
+                .put("lastRevision", object.lastRevision())
+                .put("storedBytes", object.storedBytes());
+        call.out().line(line.toString()).flush();
+    }
+}

@@ -1,0 +1,149 @@
+package io.binnacle.etcdbrctl.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.binnacle.api.kv.KeyValue;
+import io.binnacle.archive.Archive;
+import io.binnacle.archive.format.Change;
+import io.binnacle.archive.format.DeltaWriter;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.command.Command;
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Console;
+import io.binnacle.base.command.Invocation;
+import io.binnacle.base.command.Output;
+import io.binnacle.base.command.Program;
+import io.binnacle.etcdbrctl.cluster.ClusterFlags;
+import io.binnacle.objects.FolderStore;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CaptureTest {
+    private static final long STORED = 10;
+
+    private final Path temp;
+    private final Spool spool = new Spool(Long.MAX_VALUE);
+    private final LeaseLedger leases = new LeaseLedger(() -> {});
+
+    CaptureTest(@TempDir Path temp) {
+        this.temp = temp;
+    }
+
+    private Capture capture(long deltaBytesMax) throws CommandFailure {
+        Output nowhere = new Output(OutputStream.nullOutputStream());
+        Invocation call = Program.parse(
+                new Command("test", "").flags(BackupFlags.flags()),
+                List.of("--delta-snapshot-period=24h", "--delta-snapshot-memory-limit=" + deltaBytesMax),
+                new Console(Map.of(), temp, InputStream.nullInputStream(), nowhere, nowhere, false));
+        Archive archive = new Archive(new FolderStore(temp), Archive.Settings.plain());
+        return new Capture(
+                new Context(ClusterFlags.read(call), archive, BackupFlags.read(call), temp, _ -> {}),
+                spool,
+                leases,
+                STORED);
+    }
+
+    private static Changes.Response response(boolean fragment, long... revisions) {
+        return new Changes.Response(
+                Arrays.stream(revisions)
+                        .mapToObj(at -> new Change(false, new KeyValue(Bytes.utf8("k"), at, at, 1, Bytes.EMPTY, 0), 1))
+                        .toList(),
+                fragment);
+    }
+
+    /** Each batch as "first-last:changes". */
+    private List<String> batches() throws Exception {
+        List<String> all = new ArrayList<>();
+        for (Batch batch; (batch = spool.take()) != null; batch.close()) {
+            DeltaWriter delta = batch.delta();
+            all.add(delta == null ? "idle" : delta.first() + "-" + delta.last() + ":" + delta.events());
+        }
+        return all;
+    }
+
+    private static Mark mark(long revision) {
+        return new Mark(revision, Instant.EPOCH, LeaseLedger.News.NONE, 0, null, 0);
+    }
+
+    @Test
+    void neitherTheSizeLimitNorAMarkSplitsARevision() throws Exception {
+        try (Capture capture = capture(1)) {
+            capture.accept(response(true, 10, 11, 12));
+            capture.mark(mark(12));
+            capture.accept(response(true, 12));
+            capture.accept(response(false, 12, 13));
+        }
+        assertThat(batches()).containsExactly("11-11:1", "12-12:3", "13-13:1");
+    }
+
+    @Test
+    void aConnectionThatEndsAmongFragmentsLosesOnlyThose() throws Exception {
+        try (Capture capture = capture(1 << 20)) {
+            capture.accept(response(false, 11, 12));
+            capture.accept(response(true, 13));
+        }
+        assertThat(batches()).containsExactly("11-12:2");
+    }
+
+    @Test
+    void aSilentWatchIsIdleOnlyIfTheClusterIs() throws Exception {
+        try (Capture capture = capture(1 << 20)) {
+            capture.mark(mark(STORED));
+            capture.mark(mark(STORED + 1));
+            assertThat(capture.behind()).isTrue();
+        }
+        assertThat(batches()).containsExactly("idle");
+    }
+
+    @Test
+    void aSkippedRevisionEndsTheCapture() throws Exception {
+        try (Capture capture = capture(1 << 20)) {
+            assertThatThrownBy(() -> capture.accept(response(false, 11, 13))).hasMessageContaining("from 11 to 13");
+        }
+        assertThat(batches()).containsExactly("11-11:1");
+    }
+
+    @Test
+    void aFullSpoolStopsGrowing() throws Exception {
+        try (Capture capture = capture(1)) {
+            capture.accept(response(false, LongStream.rangeClosed(11, 1000).toArray()));
+            assertThat(spool.hasRoom()).isFalse();
+        }
+        assertThat(batches()).hasSize(129).endsWith("139-1000:862");
+    }
+
+    @Test
+    void lateChangesAreDatedByTheFirstReadThatSawThem() {
+        EventTimes times = new EventTimes();
+        times.sighted(5, 100);
+        times.sighted(5, 150);
+        times.sighted(7, 200);
+        assertThat(LongStream.rangeClosed(4, 8).map(revision -> times.date(revision, 900)))
+                .containsExactly(100L, 100L, 200L, 200L, 900L);
+        assertThat(times.date(9, 800)).as("after the clock went back").isEqualTo(900);
+    }
+
+    @Test
+    void theLeasesAreCalledCompleteOnlyWhenAllTheirTimesAreKnown() {
+        long[] both = {1, 2};
+        Set<Long> ended = leases.listed(both);
+        leases.learned(leases.unasked(), 60);
+        assertThat(leases.news(both, ended)).isEqualTo(new LeaseLedger.News(Map.of(1L, 60L), Set.of(), false));
+        leases.learned(leases.unasked(), 70);
+        assertThat(leases.news(both, leases.listed(both)))
+                .isEqualTo(new LeaseLedger.News(Map.of(1L, 60L, 2L, 70L), Set.of(), true));
+        long[] one = {2};
+        assertThat(leases.news(one, leases.listed(one))).isEqualTo(new LeaseLedger.News(Map.of(), Set.of(1L), false));
+    }
+}
