@@ -282,7 +282,7 @@ public final class Archive implements Closeable {
                     .toList();
         });
         if (committed) return item;
-        // The journal decides, since another writer may be adopting the object.
+        // The journal decides, since others may be adopting or reading the object.
         Fact discarded = Fact.Pruned.of(List.of(item.name()));
         if (journal().append(ledger -> ledger.item(item.name()) == null ? List.of(discarded) : null)) {
             store.delete(item.path());

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -44,9 +45,11 @@ final class Adoption {
 
     private final List<Era> eras;
     private final List<Item> placed = new ArrayList<>();
+    private final boolean recordsLost;
     private long lastId;
 
-    private Adoption(List<Timeline> recorded, long lastId) {
+    private Adoption(List<Timeline> recorded, long lastId, boolean recordsLost) {
+        this.recordsLost = recordsLost;
         eras = recorded.stream().map(Era::new).toList();
         this.lastId = lastId;
     }
@@ -55,12 +58,13 @@ final class Adoption {
      * Returns the unrecorded objects in their timelines, which is 0 where in doubt.
      *
      * @param begun the timelines whose first record was read
+     * @param recordsLost whether the journal is damaged, in which case the objects may well have been committed
      */
-    static List<Item> place(List<Timeline> recorded, Set<Long> begun, List<Item> unrecorded) {
+    static List<Item> place(List<Timeline> recorded, Set<Long> begun, boolean recordsLost, List<Item> unrecorded) {
         if (unrecorded.isEmpty()) return List.of();
         long lastId = Stream.concat(begun.stream(), recorded.stream().map(Timeline::id))
                 .reduce(0L, Math::max);
-        Adoption adoption = new Adoption(recorded, lastId);
+        Adoption adoption = new Adoption(recorded, lastId, recordsLost);
         List<Item> left = new ArrayList<>(unrecorded);
         left.sort(BY_TIME);
         adoption.replaceLostBeginnings(left, begun);
@@ -91,14 +95,13 @@ final class Adoption {
         for (Item item : left) {
             while (index + 1 < eras.size()
                     && eras.get(index + 1).fromSeconds <= item.name().seconds()) {
-                if (index >= 0) otherEnds.add(eras.get(index).ends.last());
                 index++;
             }
             long start = Timeline.start(item);
             if (index >= 0
                     && !item.name().base()
-                    && eras.get(index).ends.contains(start)
-                    && !otherEnds.contains(start)) {
+                    && !otherEnds.contains(start)
+                    && continuesOnly(eras.get(index), start)) {
                 eras.get(index).ends.add(item.last());
                 placed.add(item.in(eras.get(index).id));
             } else {
@@ -110,7 +113,16 @@ final class Adoption {
         left.addAll(rest);
     }
 
-    /** What follows the journal's end supersedes it only if it goes further, or went on well after it. */
+    /** The writer of another timeline may have been anywhere in it. After a loss, only a visible end raises doubt. */
+    private boolean continuesOnly(Era era, long revision) {
+        return era.ends.contains(revision)
+                && eras.stream()
+                        .filter(other -> other.id != era.id)
+                        .noneMatch(
+                                other -> recordsLost ? other.ends.contains(revision) : revision <= other.ends.last());
+    }
+
+    /** What follows the journal's end supersedes it only if a crashed writer's leftovers cannot explain it. */
     private void beginTimelines(List<Item> left) {
         if (eras.isEmpty()) {
             for (List<Item> history : split(left)) move(history, ++lastId, left);
@@ -121,10 +133,19 @@ final class Adoption {
         for (List<Item> history :
                 split(later.stream().dropWhile(item -> !item.name().base()).toList())) {
             Item end = history.getLast();
-            boolean wentOn = end.name().seconds() > last.untilSeconds + RACE_SECONDS
-                    && history.stream().anyMatch(item -> !item.name().base());
-            if (wentOn || end.last() > last.ends.last()) move(history, ++lastId, left);
+            boolean muchLater = end.name().seconds() > last.untilSeconds + RACE_SECONDS;
+            boolean further = end.last() > last.ends.last();
+            boolean chained = hasChain(history);
+            if (further ? muchLater || chained || recordsLost : muchLater && chained) move(history, ++lastId, left);
         }
+    }
+
+    private static boolean hasChain(List<Item> history) {
+        Set<Long> bases = history.stream()
+                .filter(item -> item.name().base())
+                .map(Item::last)
+                .collect(Collectors.toSet());
+        return history.stream().anyMatch(item -> bases.contains(item.first() - 1));
     }
 
     private void move(List<Item> history, long timeline, List<Item> left) {

@@ -61,7 +61,8 @@ public final class Catalog {
         Map<Long, Fact.Began> origins = new HashMap<>();
         for (Fact.Began began : facts(Fact.Began.class)) origins.put(began.timeline(), began);
         List<Timeline> recorded = group(origins, List.of());
-        unrecorded = Adoption.place(recorded, origins.keySet(), found);
+        unrecorded =
+                Adoption.place(recorded, origins.keySet(), !after.problems().isEmpty(), found);
         timelines = unrecorded.isEmpty() ? recorded : group(origins, unrecorded);
         for (Fact.Verified verdict : facts(Fact.Verified.class)) verdicts.put(verdict.base(), verdict);
     }

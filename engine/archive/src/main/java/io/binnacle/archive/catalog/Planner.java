@@ -87,6 +87,11 @@ public final class Planner {
                 .limit(NAMED_MAX)
                 .forEach(stray ->
                         warnings.add(stray.path() + " is not used: it has no record and may be of another history"));
+        // A copy may know of revisions whose objects never arrived.
+        long seen = timeline.seen().isEmpty() ? 0 : timeline.seen().getLast().revision();
+        if (seen > timeline.last()) {
+            throw refusal("the objects for revisions " + (timeline.last() + 1) + "-" + seen + " are missing");
+        }
         return reach(timeline, timeline.last(), Instant.MAX);
     }
 

@@ -20,13 +20,6 @@ public record Sha256(long first, long second, long third, long fourth) {
         }
     }
 
-    /** Hashes the content. */
-    public static Sha256 of(Bytes content) {
-        MessageDigest digest = digest();
-        digest.update(content.array(), content.offset(), content.length());
-        return finish(digest);
-    }
-
     static Sha256 finish(MessageDigest digest) {
         return decode(Bytes.of(digest.digest()));
     }

@@ -184,6 +184,11 @@ public final class Ledger {
                 || pruned.values().stream().anyMatch(prune -> prune.names().contains(name));
     }
 
+    /** Whether the name is recorded or pinned. */
+    public boolean needs(ObjectName name) {
+        return item(name) != null || pins.values().stream().anyMatch(pin -> pin.covers(name));
+    }
+
     /** The objects that await deletion, oldest first. */
     public List<Fact.Pruned> pruned() {
         return List.copyOf(pruned.values());
@@ -220,7 +225,7 @@ public final class Ledger {
             if (one.authRevision() != 0) authRevision = one.authRevision();
         }
         Fact.Digest digest = digests.values().stream()
-                .max(Comparator.comparingLong(one -> one.revision() == revision ? Long.MAX_VALUE : one.revision()))
+                .max(Comparator.comparingLong(Fact.Digest::revision))
                 .orElse(new Fact.Digest(false, 0, Bytes.EMPTY));
         return new Tip(
                 timeline,

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param base the newest base
  * @param delta the last delta
  * @param authRevision the revision of users and roles at the newest base that stated one
- * @param digestRevision the revision that the digest is of; 0 if there is none
+ * @param digestRevision the highest revision with a digest; 0 if there is none
  * @param digest blinded if the archive is encrypted
  * @param time the last sign of a writer
  * @param restored the last restore since the timeline began

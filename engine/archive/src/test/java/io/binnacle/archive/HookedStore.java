@@ -1,0 +1,68 @@
+package io.binnacle.archive;
+
+import io.binnacle.objects.ObjectStore;
+import io.binnacle.objects.StoredObject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Lets a test act before and after each request. */
+record HookedStore(ObjectStore store, Hook hook) implements ObjectStore {
+
+    /** Is told of events such as {@code create NAME} and {@code created NAME}. */
+    interface Hook {
+        void on(String event) throws IOException;
+    }
+
+    /** Acts at the first event that begins with the text. */
+    static HookedStore once(ObjectStore store, String text, Hook hook) {
+        AtomicInteger times = new AtomicInteger();
+        return new HookedStore(store, event -> {
+            if (event.startsWith(text) && times.getAndIncrement() == 0) hook.on(event);
+        });
+    }
+
+    /** A store whose user dies between storing an object and recording it. */
+    static HookedStore crashing(ObjectStore store) {
+        return once(store, "created v2/", _ -> {
+            throw new IOException("killed");
+        });
+    }
+
+    @Override
+    public boolean create(String name, Content content) throws IOException {
+        hook.on("create " + name);
+        boolean created = store.create(name, content);
+        hook.on("created " + name);
+        return created;
+    }
+
+    @Override
+    public InputStream read(String name, long offset) throws IOException {
+        hook.on("read " + name);
+        return store.read(name, offset);
+    }
+
+    @Override
+    public List<StoredObject> list(String folder, String after) throws IOException {
+        hook.on("list " + folder);
+        List<StoredObject> listing = store.list(folder, after);
+        hook.on("listed " + folder);
+        return listing;
+    }
+
+    @Override
+    public boolean delete(String name) throws IOException {
+        hook.on("delete " + name);
+        return store.delete(name);
+    }
+
+    @Override
+    public String location() {
+        return store.location();
+    }
+
+    @Override
+    public void close() {}
+}

@@ -1,0 +1,217 @@
+package io.binnacle.etcdbrctl.inspect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.binnacle.archive.Archive;
+import io.binnacle.archive.History;
+import io.binnacle.archive.format.Keyring;
+import io.binnacle.archive.journal.Item;
+import io.binnacle.archive.journal.Observation;
+import io.binnacle.base.command.Console;
+import io.binnacle.base.command.Output;
+import io.binnacle.etcdbrctl.Etcdbrctl;
+import io.binnacle.objects.FolderStore;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands, run in process on folders. */
+class InspectTest {
+    private record Outcome(int exit, String out, String err) {
+        JsonNode json() throws IOException {
+            return new ObjectMapper().readTree(out);
+        }
+    }
+
+    @TempDir
+    Path home;
+
+    private History history;
+    private Archive archive;
+    private Item last;
+
+    @BeforeEach
+    void backUp() throws IOException {
+        history = new History(home);
+        archive = history.open(new FolderStore(home.resolve("a")));
+        archive.beginTimeline(0, 1, "first\u001b[2J", history.file(1, 1, false), Observation.NONE);
+        history.delta(archive, 2, 3);
+        history.base(archive, 3);
+        last = history.delta(archive, 4, 5);
+    }
+
+    private Console console(OutputStream out, OutputStream err) {
+        return new Console(
+                Map.of("PATH", System.getenv("PATH")),
+                home,
+                InputStream.nullInputStream(),
+                new Output(out),
+                new Output(err),
+                false);
+    }
+
+    private Outcome run(int exit, String line, String... more) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        List<String> words =
+                Stream.concat(Stream.of(line.split(" ", -1)), Stream.of(more)).toList();
+        Outcome outcome = new Outcome(
+                Etcdbrctl.run(words, console(out, err)),
+                out.toString(StandardCharsets.UTF_8),
+                err.toString(StandardCharsets.UTF_8));
+        assertThat(outcome.exit).as("%s", outcome).isEqualTo(exit);
+        return outcome;
+    }
+
+    private List<String> unmet(String flags) throws IOException {
+        return run(1, "status -o json " + flags)
+                .json()
+                .get("conditions")
+                .valueStream()
+                .filter(one -> !one.get("status").asBoolean())
+                .map(one -> one.get("type").asText())
+                .toList();
+    }
+
+    @Test
+    void listAndShowDescribeTheBackups() throws IOException {
+        assertThat(run(0, "list --store-folder a").out)
+                .contains("restorable: 1-5", "first\\x1b")
+                .doesNotContain("Incr");
+        JsonNode list = run(0, "list --store-folder a --deltas -o json").json();
+        assertThat(list.get("objects")).hasSize(4);
+        assertThat(list.at("/timelines/0/restorable/0/lastRevision").asLong()).isEqualTo(5);
+        assertThat(run(0, "show --store-folder a 4").out)
+                .contains(last.path(), last.sha256().toString());
+        assertThat(run(0, "show --store-folder a -o json " + last.name().file())
+                        .json()
+                        .get("changes")
+                        .asInt())
+                .isEqualTo(2);
+        assertThat(run(0, "show --store-folder a latest --changes").out)
+                .contains("PUT \"/secret/5\"")
+                .hasLineCount(2);
+        assertThat(run(1, "show --store-folder a 6").err).contains("see list --deltas");
+    }
+
+    @Test
+    void statusFailsWhenBackupsAreAbsentStaleUnverifiedOrBroken() throws IOException {
+        assertThat(unmet("--store-folder none")).containsExactly("BackupFresh");
+        assertThat(unmet("--store-folder a")).containsExactly("BackupFresh", "LastVerified");
+        history.now = Instant.now();
+        archive.idle(1, 5, Observation.NONE);
+        archive.verified(History.latest(archive), "");
+        run(0, "status --store-folder a --max-age 24h");
+        Files.delete(home.resolve("a/" + last.path()));
+        assertThat(unmet("--store-folder a --max-age 24h")).containsExactly("ChainComplete", "NothingMissing");
+    }
+
+    @Test
+    void pruneDeletesWhatItsDryRunNames() throws IOException {
+        String prune = "prune --store-folder a --keep-hourly 5";
+        assertThat(run(0, prune).out).contains("no newer base of its timeline is verified", "Deleted 0 B");
+        archive.verified(History.latest(archive), "");
+        JsonNode named = run(0, prune + " --dry-run -o json").json().get("deleted");
+        assertThat(run(0, prune + " -o json").json().get("deleted")).hasSize(2).isEqualTo(named);
+        assertThat(home.resolve("a/" + named.get(0).asText())).doesNotExist();
+    }
+
+    @Test
+    void copyEncryptsAndRotatesKeys() throws IOException {
+        Files.writeString(home.resolve("old"), "a".repeat(64));
+        Files.writeString(home.resolve("new"), "b".repeat(64));
+        run(0, "copy --source-store-folder a --store-folder b --encryption-key-file old");
+        run(
+                0,
+                "copy --source-store-folder b --store-folder c --source-encryption-key-file old",
+                "--encryption-key-command",
+                "cat new");
+        run(0, "show latest --changes --store-folder c --encryption-key-file new");
+        assertThat(run(1, "show latest --changes --store-folder c").err)
+                .contains(History.keys("b").currentId());
+        assertThat(unmet("--store-folder c --encryption-key-file old")).contains("KeyUsable");
+    }
+
+    @Test
+    void copyHonoursItsLimitsAndDropsTheFinalMark() throws IOException {
+        String copy = "copy -o json --source-store-folder a --store-folder b --wait-for-final-snapshot";
+        Outcome none = run(0, copy + " --wait-for-final-snapshot-timeout 1ms --max-backup-age 1");
+        assertThat(none.err).contains("No final base", "No source backups");
+        Item end = archive.putBase(1, history.file(1, 5, true), Observation.NONE);
+        assertThat(run(0, copy + " --max-backups-to-copy 2")
+                        .json()
+                        .get("copied")
+                        .asInt())
+                .isEqualTo(3);
+        assertThat(home.resolve("b/" + end.path().replace(".final", ""))).exists();
+        Files.delete(home.resolve("a/" + last.path()));
+        assertThat(run(0, "show 4 --changes --store-folder a --secondary-store-folder b").err)
+                .contains("reading its copy");
+        assertThat(run(1, "copy --source-store-folder a --store-folder c").err).contains(last.path() + " is missing");
+    }
+
+    @Test
+    void badOptionsAreRefusedWithTheirName() {
+        Map.of(
+                        "prune --keep-window=-1h",
+                        "--keep-window must not be negative",
+                        "prune --keep-daily 1 --garbage-collection-policy LimitBased",
+                        "not both",
+                        "list --compression-policy xz",
+                        "xz: Compression Policy",
+                        "list --encryption-key-file=",
+                        "--encryption-key-file is empty",
+                        "list --encryption-key-file none",
+                        "no such file",
+                        "list --timeline 9",
+                        "no timeline 9",
+                        "prune --ignore-journal",
+                        "journal is ignored",
+                        "copy --source-store-folder a",
+                        "are both")
+                .forEach((line, message) ->
+                        assertThat(run(1, line + " --store-folder a").err).contains(message));
+    }
+
+    private KeyCommand keyCommand(String line, Duration timeout) {
+        return new KeyCommand(
+                "--flag",
+                line,
+                console(OutputStream.nullOutputStream(), OutputStream.nullOutputStream()),
+                timeout,
+                history);
+    }
+
+    @Test
+    void aKeyCommandIsBoundedKeepsItsSecretsAndRunsAgainLater() throws IOException {
+        Duration patient = Duration.ofMinutes(5);
+        assertThatThrownBy(keyCommand("echo hunter2; exit 3", patient)::keys)
+                .hasMessageContaining("exit code 3")
+                .hasMessageNotContaining("hunter2");
+        assertThatThrownBy(keyCommand("yes", patient)::keys).hasMessageContaining("more than 64 KiB");
+        assertThatThrownBy(keyCommand("exec sleep 600", Duration.ofMillis(10))::keys)
+                .hasMessageContaining("did not finish");
+        KeyCommand command = keyCommand("cat keys", patient);
+        Files.writeString(home.resolve("keys"), "a".repeat(64));
+        Keyring first = command.keys();
+        Files.writeString(home.resolve("keys"), "b".repeat(64));
+        assertThat(command.keys()).isSameAs(first);
+        history.now = history.now.plus(KeyCommand.AGE_MAX);
+        assertThat(command.keys().currentId()).isEqualTo(History.keys("b").currentId());
+    }
+}
