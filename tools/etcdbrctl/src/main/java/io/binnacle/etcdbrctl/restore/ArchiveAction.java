@@ -8,7 +8,9 @@ import io.binnacle.base.command.Flag;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.etcdbrctl.cli.Log;
 import io.binnacle.etcdbrctl.inspect.ArchiveFlags;
+import io.binnacle.etcdbrctl.store.StoreFlags;
 import java.io.IOException;
+import java.nio.file.Path;
 
 /** A command's work with the archive that its flags name. */
 @FunctionalInterface
@@ -17,6 +19,11 @@ interface ArchiveAction {
     Flag ALLOW_EMPTY = Flag.bool("allow-empty-store", "exit with 0 and do nothing if the store holds no backup");
 
     void run(Invocation call, Archive archive) throws IOException, CommandFailure, InterruptedException;
+
+    /** Where the command makes its scratch directory. */
+    static Path tempDirectory(Invocation call) throws CommandFailure {
+        return StoreFlags.PRIMARY.read(call.flags(), call.console()).tempDirectory();
+    }
 
     /** Opens the archive around an action, and words its failures. */
     static Command.Action of(ArchiveAction action) {

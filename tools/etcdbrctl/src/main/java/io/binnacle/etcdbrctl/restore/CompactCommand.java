@@ -16,6 +16,7 @@ import io.binnacle.etcdbrctl.cli.Log;
 import io.binnacle.etcdbrctl.cli.Options;
 import io.binnacle.etcdbrctl.inspect.ArchiveFlags;
 import io.binnacle.etcdbrctl.kubernetes.SnapshotLeases;
+import io.binnacle.etcdbrctl.store.Scratch;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.restore.Database;
 import io.binnacle.restore.DatabaseFacts;
@@ -139,7 +140,7 @@ public final class CompactCommand {
 
     /** Existing jobs have their large volume where these flags point. */
     private Scratch scratch() throws IOException, CommandFailure {
-        Path usual = call.flags().given("data-dir") ? settings.dataDir() : Scratch.parent(call);
+        Path usual = call.flags().given("data-dir") ? settings.dataDir() : ArchiveAction.tempDirectory(call);
         return Scratch.in(Objects.requireNonNullElse(settings.replayDir(), usual));
     }
 

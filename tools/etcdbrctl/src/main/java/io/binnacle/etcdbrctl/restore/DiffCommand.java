@@ -12,6 +12,7 @@ import io.binnacle.etcdbrctl.cli.Options;
 import io.binnacle.etcdbrctl.cli.OutputFormat;
 import io.binnacle.etcdbrctl.cluster.ClusterFlags;
 import io.binnacle.etcdbrctl.inspect.ArchiveFlags;
+import io.binnacle.etcdbrctl.store.Scratch;
 import io.binnacle.restore.OrderedPairs;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,7 +54,7 @@ public final class DiffCommand {
         String first = call.arguments().getFirst();
         String second = call.arguments().getLast();
         if (first.equals(LIVE) && second.equals(LIVE)) throw Options.invalid("only one of the moments can be live");
-        try (Scratch scratch = Scratch.in(Scratch.parent(call))) {
+        try (Scratch scratch = Scratch.in(ArchiveAction.tempDirectory(call))) {
             if (first.equals(LIVE) || second.equals(LIVE)) {
                 withLive(moment(first.equals(LIVE) ? second : first), first.equals(LIVE), scratch.path());
             } else {

@@ -14,6 +14,7 @@ import io.binnacle.etcdbrctl.cli.Options;
 import io.binnacle.etcdbrctl.cli.OutputFormat;
 import io.binnacle.etcdbrctl.cluster.ClusterFlags;
 import io.binnacle.etcdbrctl.inspect.ArchiveFlags;
+import io.binnacle.etcdbrctl.store.Scratch;
 import io.binnacle.restore.LeaseChanges;
 import io.binnacle.restore.OrderedPairs;
 import java.io.BufferedInputStream;
@@ -86,7 +87,7 @@ public final class PutBackCommand {
     private void run(Archive archive) throws IOException, CommandFailure, InterruptedException {
         Replayer.Mode mode = flags.bool("dry-run") ? Replayer.Mode.LOOK : Replayer.Mode.PINNED;
         try (LiveCluster cluster = new LiveCluster(ClusterFlags.read(call));
-                Scratch scratch = Scratch.in(Scratch.parent(call));
+                Scratch scratch = Scratch.in(ArchiveAction.tempDirectory(call));
                 Replayed past = new Replayer(archive, scratch.path(), mode, new RestoreProgress(), log::warn)
                         .reach(moment, moment.planTarget(archive))) {
             Path spool = Files.createTempFile(scratch.path(), "writes-", "");

@@ -15,6 +15,7 @@ import io.binnacle.etcdbrctl.cluster.ClusterFlags;
 import io.binnacle.etcdbrctl.http.Response;
 import io.binnacle.etcdbrctl.http.WebServer;
 import io.binnacle.etcdbrctl.inspect.ArchiveFlags;
+import io.binnacle.etcdbrctl.store.Scratch;
 import io.binnacle.restore.InitialCluster;
 import io.binnacle.restore.OrderedPairs;
 import io.binnacle.restore.Rewrite;
@@ -99,7 +100,8 @@ public final class RestoreCommand {
         Cluster live = call.flags().given("endpoints") ? ClusterFlags.read(call) : null;
         InitialCluster cluster = restore.cluster();
         long beganNanos = System.nanoTime();
-        try (Scratch scratch = Scratch.in(Objects.requireNonNullElse(settings.replayDir(), Scratch.parent(call)));
+        try (Scratch scratch = Scratch.in(
+                        Objects.requireNonNullElse(settings.replayDir(), ArchiveAction.tempDirectory(call)));
                 Replayed past = restore.replayer(scratch.path(), false).reach(moment, moment.planTarget(archive))) {
             describe(restore.write(past, cluster, scratch.path().resolve("db")));
             progress.begin(RestoreProgress.Phase.DONE, 0, past.revision());

@@ -5,6 +5,7 @@ import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.format.DamagedObject;
 import io.binnacle.archive.journal.LiveHash;
 import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.etcdbrctl.store.Scratch;
 import io.binnacle.restore.Database;
 import io.binnacle.restore.DatabaseFacts;
 import io.binnacle.restore.MalformedDatabase;

@@ -14,6 +14,7 @@ import io.binnacle.base.command.Invocation;
 import io.binnacle.etcdbrctl.cli.Log;
 import io.binnacle.etcdbrctl.cli.Options;
 import io.binnacle.etcdbrctl.inspect.ArchiveFlags;
+import io.binnacle.etcdbrctl.store.Scratch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -64,7 +65,7 @@ public final class VerifyCommand {
         summary.put("level", level).put("objects", catalog.items().size());
         faults.addAll(catalog.problems());
         if (level.equals("hashes")) checkObjects(catalog);
-        try (Scratch scratch = Scratch.in(Scratch.parent(call))) {
+        try (Scratch scratch = Scratch.in(ArchiveAction.tempDirectory(call))) {
             Replayer replayer =
                     new Replayer(archive, scratch.path(), Replayer.Mode.LOOK, new RestoreProgress(), log::warn);
             Plan plan = replayer.locate(moment, moment.planTarget(archive));

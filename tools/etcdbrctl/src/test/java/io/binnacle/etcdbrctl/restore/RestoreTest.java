@@ -1,0 +1,223 @@
+package io.binnacle.etcdbrctl.restore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.binnacle.archive.Archive;
+import io.binnacle.archive.journal.Item;
+import io.binnacle.io.SystemDisk;
+import io.binnacle.objects.ObjectStore;
+import io.binnacle.objects.StoredObject;
+import io.binnacle.objects.sim.FaultyStore;
+import io.binnacle.restore.DataDirectory;
+import io.binnacle.restore.DatabaseFacts;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Restores a bucket with a base at revision 22 and nine deltas up to 136, whose keys look like Kubernetes'. */
+final class RestoreTest {
+    private static final String TWO = "restore --initial-cluster a=http://127.0.0.1:1,b=http://127.0.0.1:2 ";
+    private static final String A = TWO + "-d a --name a --initial-advertise-peer-urls http://127.0.0.1:1 ";
+    private static final String B = TWO + "-d b --name b --initial-advertise-peer-urls http://127.0.0.1:2 ";
+
+    private static final class Killed extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
+
+    private final Site site;
+    private final List<String> warnings = new ArrayList<>();
+
+    RestoreTest(@TempDir Path temp) throws IOException {
+        site = new Site(temp, "gzip-3.7");
+    }
+
+    private Restore restore(ObjectStore store, Consumer<RestoreProgress> listener) {
+        RestoreSettings settings = new RestoreSettings(
+                site.root.resolve("d"),
+                "a",
+                "a=http://127.0.0.1:1",
+                "token",
+                "http://127.0.0.1:1",
+                null,
+                2,
+                false,
+                0,
+                new RestoreSettings.Bump.By(0),
+                new LeasePolicy(false, 60));
+        return new Restore(
+                new Archive(store, Archive.Settings.plain()), settings, new RestoreProgress(listener), warnings::add);
+    }
+
+    @Test
+    void aRestoreThatIsStoppedAfterEveryStepNeedsNoObjectTwice() throws IOException {
+        FaultyStore store = new FaultyStore(site.store());
+        Set<String> used = new HashSet<>();
+        store.inject(FaultyStore.Fault.AWAY, used::contains, Integer.MAX_VALUE);
+        killAt(store, "\"phase\":\"base\"");
+        for (Item item : Moment.LATEST.planTarget(site.archive()).items()) {
+            killAt(store, "\"revision\":" + item.last() + ",");
+            used.add(item.path());
+        }
+        killAt(store, "\"phase\":\"writing\"");
+        killAt(store, "\"phase\":\"installing\"");
+        assertThat(restore(store, _ -> {}).latest()).isPresent();
+        site.assertRestored("d", 136);
+        assertThat(new SystemDisk().list(site.root.resolve("d"))).containsExactly("member");
+    }
+
+    private void killAt(ObjectStore store, String sign) {
+        Restore restore = restore(store, progress -> {
+            if (progress.json().contains(sign)) throw new Killed();
+        });
+        assertThatThrownBy(restore::latest).isInstanceOf(Killed.class);
+        assertThat(new DataDirectory(site.root.resolve("d")).isRestoreUnfinished())
+                .isTrue();
+    }
+
+    @Test
+    void workLeftByAnotherTargetIsCutBack() throws IOException {
+        killAt(site.store(), "\"revision\":108,");
+        site.run("restore -d d --to-revision 60 --mark-compacted=false").json();
+        site.assertRestored("d", 60);
+    }
+
+    @Test
+    void readOnlyCredentialsSuffice() throws IOException {
+        FaultyStore store = new FaultyStore(site.store());
+        store.inject(FaultyStore.Fault.READ_ONLY);
+        restore(store, _ -> {}).latest();
+        site.assertRestored("d", 136);
+        assertThat(warnings.toString()).contains("without protection", "not recorded");
+    }
+
+    @Test
+    void eachBumpPassesTheLastAndTheOldDataIsKept() throws IOException {
+        assertThat(site.run("restore -d d").number("startRevision")).isEqualTo(2_000_000_000L);
+        Site.Run second = site.run("restore -d d --to-revision 40");
+        assertThat(second.number("compactRevision")).isEqualTo(4_000_000_000L);
+        assertThat(DatabaseFacts.read(site.database("d")).revision()).isEqualTo(4_000_000_000L);
+        assertThat(DatabaseFacts.read(
+                                site.database(second.json().at("/oldData/0").asText()))
+                        .revision())
+                .isEqualTo(2_000_000_000L);
+        Site other = new Site(site.root.resolve("other"), "final");
+        assertThat(other.run("restore --dry-run").number("startRevision")).isEqualTo(5);
+        assertThat(other.run("restore --dry-run --mark-compacted").number("startRevision"))
+                .isEqualTo(2_000_000_000L);
+    }
+
+    @Test
+    void membersGetTheSameDatabaseOrAnotherClusterId() throws IOException {
+        JsonNode first = site.run(A).json();
+        assertThat(site.run(B).json().get("clusterId")).isEqualTo(first.get("clusterId"));
+        site.run(TWO + "--all-members -d all " + first.get("planFlags").asText())
+                .json();
+        for (String other : List.of("b", "all/a.etcd", "all/b.etcd")) {
+            assertThat(site.database(other)).hasSameBinaryContentAs(site.database("a"));
+            assertThat(Files.getPosixFilePermissions(site.database(other)))
+                    .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        }
+        JsonNode earlier = site.run(B + "--dry-run --to-revision 135 --bump-revision 1999999865")
+                .json();
+        assertThat(earlier.get("startRevision")).isEqualTo(first.get("startRevision"));
+        assertThat(earlier.get("clusterId")).isNotEqualTo(first.get("clusterId"));
+    }
+
+    @Test
+    void aMomentIsFoundByTimeOrByAKeysLastChange() throws IOException {
+        Site.Run before = site.run("restore --dry-run --before-change-of /leased");
+        assertThat(before.number("revision")).isEqualTo(64);
+        assertThat(site.run("restore --dry-run --to-time "
+                                + before.json().get("time").asText())
+                        .number("revision"))
+                .isEqualTo(64);
+        assertThat(site.run("restore --dry-run --before-change-of /leased --to-revision 64")
+                        .number("revision"))
+                .isEqualTo(21);
+        assertThat(site.run("restore -d d --before-change-of /typo").failure()).contains("no change of");
+    }
+
+    @Test
+    void aDryRunCountsKeysAndWritesNothing() throws IOException {
+        List<StoredObject> objects = site.store().list("", "");
+        JsonNode report = site.run("restore -d d --dry-run").json();
+        int keys = site.facts.at("/live/keys").size();
+        assertThat(report.get("keys").asInt()).isEqualTo(keys);
+        assertThat(report.get("deltaObjects").size()).isEqualTo(9);
+        assertThat(report.get("namespaces").toString())
+                .isEqualTo("[{\"namespace\":\"default\",\"keys\":" + (keys - 3) + "}]");
+        assertThat(site.store().list("", "")).isEqualTo(objects);
+        assertThat(site.root.resolve("d")).doesNotExist();
+        assertThat(site.root.resolve("temp")).isEmptyDirectory();
+    }
+
+    @Test
+    void historyGivesWayToTheQuota() throws IOException {
+        long withHistory = site.run("restore --dry-run --bump-revision 0").number("databaseBytes");
+        Site.Run run = site.run("restore -d d --bump-revision 0 --embedded-etcd-quota-bytes " + (withHistory - 1));
+        assertThat(run.number("compactRevision")).isEqualTo(136);
+        assertThat(DatabaseFacts.read(site.database("d")).sizeBytes()).isLessThan(withHistory);
+    }
+
+    @Test
+    void progressIsShownAsJsonLinesOverHttpAndAsBars() throws IOException {
+        List<String> served = new ArrayList<>();
+        ByteArrayOutputStream err = new ByteArrayOutputStream() {
+            @Override
+            public void flush() throws IOException {
+                Matcher port =
+                        Pattern.compile("(?s)on port (\\d+).*\"writing\"").matcher(toString(StandardCharsets.UTF_8));
+                if (!served.isEmpty() || !port.find()) return;
+                try (InputStream in = URI.create("http://127.0.0.1:" + port.group(1) + "/restore/progress")
+                        .toURL()
+                        .openStream()) {
+                    served.add(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+                }
+            }
+        };
+        assertThat(site.run("restore -d d --progress json --progress-address 127.0.0.1:0", err)
+                        .err())
+                .containsSubsequence("\"base\"", "\"deltas\"", "\"writing\"", "\"installing\"", "\"done\"");
+        assertThat(served.getFirst()).contains("\"phase\":\"writing\"", "\"revision\":136");
+        assertThat(site.run("restore --dry-run --progress always").err())
+                .containsSubsequence("\rbase", "100%", "\rdeltas", "100%", "\rwriting", "100%");
+    }
+
+    @Test
+    void badRequestsAreRefusedBeforeAnythingIsWritten() {
+        Map<String, String> refusals = Map.of(
+                "--to-revision 137", "end at revision 136",
+                "--to-revision 0", "revisions begin at 1",
+                "--to-time 2026-05-04T03:00", "a time with its zone",
+                "--latest --to-revision 30", "only one of",
+                "--timeline 9", "no timeline 9",
+                "--bump-revision 5 --mark-compacted=false", "only together",
+                "--leases some", "keep or drop",
+                "--name x", "couldn't find local name",
+                "--all-members --initial-cluster ../a=http://127.0.0.1:1", "cannot name a directory",
+                "--store-prefix none", "no backup");
+        refusals.forEach((flags, reason) ->
+                assertThat(site.run("restore -d d " + flags).failure()).contains(reason));
+        assertThat(site.run("restore -d d --store-prefix none --allow-empty-store")
+                        .exit())
+                .isZero();
+        assertThat(site.root.resolve("d")).doesNotExist();
+    }
+}

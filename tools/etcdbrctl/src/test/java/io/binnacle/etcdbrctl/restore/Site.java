@@ -1,0 +1,112 @@
+package io.binnacle.etcdbrctl.restore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.binnacle.archive.Archive;
+import io.binnacle.base.Check;
+import io.binnacle.base.SharedFolder;
+import io.binnacle.base.command.Console;
+import io.binnacle.base.command.Output;
+import io.binnacle.etcdbrctl.Etcdbrctl;
+import io.binnacle.objects.FolderStore;
+import io.binnacle.objects.ObjectStore;
+import io.binnacle.restore.Database;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** A working directory with a copy of a recorded bucket, in which the program runs in process. */
+final class Site {
+    record Run(int exit, String out, String err) {
+        /** The last line of a successful run. */
+        JsonNode json() throws IOException {
+            assertThat(exit).as(err).isZero();
+            return new ObjectMapper().readTree(out.lines().toList().getLast());
+        }
+
+        long number(String field) throws IOException {
+            return json().required(field).asLong();
+        }
+
+        String failure() {
+            assertThat(exit).as(out + err).isOne();
+            return err;
+        }
+    }
+
+    final Path root;
+    final Path container;
+    final JsonNode facts;
+
+    Site(Path root, String bucket) throws IOException {
+        this.root = Files.createDirectories(root);
+        container = root.resolve("bucket");
+        Path recorded = SharedFolder.file("golden/backup/buckets/" + bucket);
+        facts = SharedFolder.json(recorded.resolve("facts.json"));
+        for (JsonNode object : facts.get("objects")) {
+            String name = object.get("name").asText();
+            Files.write(file(name), Files.readAllBytes(recorded.resolve(name)));
+        }
+    }
+
+    /** A place in the container, whose directory then exists. */
+    Path file(String name) throws IOException {
+        Path file = container.resolve(name);
+        Files.createDirectories(Check.present(file.getParent()));
+        return file;
+    }
+
+    ObjectStore store() {
+        return new FolderStore(container.resolve("etcd-main"));
+    }
+
+    Archive archive() {
+        return new Archive(store(), Archive.Settings.plain());
+    }
+
+    /** Runs a command line whose words are separated by spaces. */
+    Run run(String line) {
+        return run(line, new ByteArrayOutputStream());
+    }
+
+    Run run(String line, ByteArrayOutputStream err) {
+        List<String> words = new ArrayList<>(List.of(line.strip().split(" +", -1)));
+        words.addAll(
+                1,
+                List.of(
+                        "--store-folder=" + container,
+                        "--store-prefix=etcd-main",
+                        "--snapstore-temp-directory=" + root.resolve("temp"),
+                        "--output=json"));
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        int exit = Etcdbrctl.run(
+                words,
+                new Console(Map.of(), root, InputStream.nullInputStream(), new Output(out), new Output(err), false));
+        return new Run(exit, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+    }
+
+    Path database(String dataDir) {
+        return root.resolve(dataDir).resolve("member/snap/db");
+    }
+
+    void assertRestored(String dataDir, long revision) throws IOException {
+        try (Database database = Database.open(database(dataDir))) {
+            assertThat(database.facts().revision()).isEqualTo(revision);
+            assertHash(database, revision);
+        }
+    }
+
+    void assertHash(Database database, long revision) throws IOException {
+        assertThat(Integer.toUnsignedLong(database.hash(revision, -1, root)))
+                .as("HashKV at %d", revision)
+                .isEqualTo(facts.requiredAt("/hashKV/" + revision).asLong());
+    }
+}
