@@ -405,7 +405,16 @@ public final class Faults {
                 String.valueOf(why.getMessage()).endsWith("could not retrieve cluster information from the given URLs");
         boolean joinsNobody =
                 unanswered && cluster.hosts().stream().allMatch(other -> other == host || other.life() == null);
-        return explained(host, why) || joinsNobody;
+        boolean early = String.valueOf(why.getMessage()).startsWith("error validating peerURLs")
+                && cluster.hosts().stream().noneMatch(other -> knows(other.life(), host));
+        return explained(host, why) || joinsNobody || early;
+    }
+
+    /** Whether a running member has applied the addition of this host. After a blackout, none may have yet. */
+    private boolean knows(@Nullable Life life, Host host) {
+        return life != null
+                && life.member().membership().members().stream()
+                        .anyMatch(member -> member.peerUrls().contains(cluster.peerUrl(host)));
     }
 
     /** Called when a process has opened its files and is about to run. Checks that nothing is missing from its log. */

@@ -168,13 +168,25 @@ final class ClusterBootstrap {
     private Decision join() throws StartError {
         ownUrls();
         checkDistinct();
-        RemoteCluster.Found found = remote.members(otherUrls(), JOINER_ASKS_NANOS);
-        if (found == null) {
-            throw new StartError(
-                    "cannot fetch cluster info from peer urls: could not retrieve cluster information from the given"
-                            + " URLs");
+        StartError mismatch = null;
+        for (String url : otherUrls()) {
+            RemoteCluster.Found found = remote.members(List.of(url), JOINER_ASKS_NANOS);
+            if (found == null) continue;
+            Map<String, Member> byName;
+            try {
+                byName = match(found);
+            } catch (StartError differs) { // that member may not have applied the addition yet
+                if (mismatch == null) mismatch = differs;
+                continue;
+            }
+            return join(found, byName);
         }
-        Map<String, Member> byName = match(found);
+        if (mismatch != null) throw mismatch;
+        throw new StartError(
+                "cannot fetch cluster info from peer urls: could not retrieve cluster information from the given URLs");
+    }
+
+    private Decision join(RemoteCluster.Found found, Map<String, Member> byName) throws StartError {
         checkVersions(found.members(), byName.get(setup.attributes().name()));
         long learners = found.members().stream().filter(Member::learner).count();
         if (learners > setup.cluster().learnersMax()) {

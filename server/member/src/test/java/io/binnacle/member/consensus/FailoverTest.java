@@ -2,6 +2,10 @@ package io.binnacle.member.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.apply.Outcome;
+import io.binnacle.raft.confchange.ConfChangeType;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +44,24 @@ class FailoverTest {
         group.pass(2000);
 
         assertThat(follower.member().isReady()).isTrue();
+    }
+
+    @Test
+    void aNewMemberJoinsAlthoughTheFirstOneItAsksLagsBehind() throws Exception {
+        SimGroup group = new SimGroup(SEED);
+        group.found("m1", "m2", "m3");
+        group.awaitReady();
+        long lagging = group.node("m1").member().id();
+        group.network.cut((from, to) -> from == lagging || to == lagging);
+        group.pass(5000);
+        Member added = new Member(0x4444, List.of(SimGroup.url("m4")), true, "", List.of());
+        assertThat(group.change(group.node("m2"), ConfChangeType.ADD_LEARNER_NODE, added.id(), added.toJson()))
+                .isInstanceOf(Outcome.Done.class);
+
+        SimGroup.Node joined = group.newcomer("m4", List.of("m1", "m2", "m3", "m4"));
+        joined.start(SimGroup.remote(url -> group.node(url.equals(SimGroup.url("m1")) ? "m1" : "m2")));
+
+        assertThat(joined.member().id()).isEqualTo(added.id());
     }
 
     private static void kill(String... members) throws Exception {

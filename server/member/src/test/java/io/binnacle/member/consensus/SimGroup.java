@@ -331,9 +331,15 @@ final class SimGroup {
 
     /** The cluster as reported by the given member. */
     static RemoteCluster remote(Node node) {
+        return remote(_ -> node);
+    }
+
+    /** The cluster as reported by the member at the first of the URLs. */
+    static RemoteCluster remote(Function<String, Node> byUrl) {
         return new RemoteCluster() {
             @Override
             public @Nullable Found members(List<String> peerUrls, long timeoutNanos) {
+                Node node = byUrl.apply(peerUrls.getFirst());
                 return new Found(
                         node.member().clusterId(), node.member().membership().members());
             }
