@@ -148,7 +148,8 @@ public final class TlsEncryption implements RpcServer.Encryption {
                     SelectedListenerFailureBehavior.ACCEPT,
                     settings.protocols()));
         }
-        if (settings.clientsShown()) builder.trustManager(new ShownCertificates(this::judge, settings.authorities()));
+        // Also if no certificate is asked for: without a trust manager, Netty loads all of the JDK's root CAs.
+        builder.trustManager(new ShownCertificates(this::judge, settings.authorities()));
         boolean common = !settings.clientsShown() || allCommon(own, settings.authorities());
         return build(builder, common, settings.versions(), settings.suites());
     }

@@ -25,7 +25,9 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,12 +35,14 @@ import org.slf4j.spi.LoggingEventBuilder;
 
 /**
  * TLS for a member's client side or peer side, built from flags and files. Errors use etcd's messages. Files are
- * validated when they are used.
+ * validated when they are first used. Confined to the startup thread.
  */
 public final class TlsSide {
 
     private static final Logger LOG = LoggerFactory.getLogger(TlsSide.class);
     private static final Duration YEAR = Duration.ofDays(365);
+    /** etcd uses P-521, which costs the JDK most of a second at each start. */
+    private static final String CURVE = "secp256r1";
     /** ALPN protocols. Clients that offer HTTP/1.1 or nothing get HTTP/1.1 without negotiation. */
     private static final List<String> PROTOCOLS = List.of("h2");
 
@@ -49,6 +53,10 @@ public final class TlsSide {
     private final TlsFlags flags;
     private final Offload offload;
     private final boolean selfMade;
+    /** The contexts built so far, by whether their port also serves plaintext. */
+    private final Map<Boolean, TlsEncryption> encryptions = new HashMap<>();
+
+    private boolean pairsChecked;
 
     private TlsSide(String name, TlsFlags flags, Offload offload, boolean selfMade) {
         this.name = name;
@@ -108,7 +116,7 @@ public final class TlsSide {
                 .addKeyValue("certificate-validity-bound-not-after", end.toString())
                 .log("automatically generate certificates");
         Made made = CertificateMaker.make(
-                new Subject("etcd", "", hosts, true, List.of(Subject.SERVER)), "secp521r1", now, end, null, random);
+                new Subject("etcd", "", hosts, true, List.of(Subject.SERVER)), CURVE, now, end, null, random);
         Files.createDirectories(
                 folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         Files.writeString(certificate, made.certificatePem());
@@ -179,6 +187,15 @@ public final class TlsSide {
      * @param plainToo whether the same address also serves plaintext
      */
     public TlsEncryption listening(boolean plainToo) throws StartError {
+        TlsEncryption known = encryptions.get(plainToo);
+        if (known == null) {
+            known = encryption(plainToo);
+            encryptions.put(plainToo, known);
+        }
+        return known;
+    }
+
+    private TlsEncryption encryption(boolean plainToo) throws StartError {
         try {
             checkPairs();
             boolean shown = flags.clientCertAuth() || !flags.authorities().isEmpty();
@@ -228,6 +245,7 @@ public final class TlsSide {
     }
 
     private void checkPairs() throws StartError, IOException, GeneralSecurityException {
+        if (pairsChecked) return;
         if (flags.certificate().isEmpty() || flags.key().isEmpty()) {
             throw new StartError("KeyFile and CertFile must both be present[key: " + flags.key() + ", cert: "
                     + flags.certificate() + "]");
@@ -246,6 +264,7 @@ public final class TlsSide {
             throw new StartError("AllowedCNs and AllowedHostnames are mutually exclusive (cns="
                     + quoted(flags.allowedNames()) + ", hostnames=" + quoted(flags.clientHosts()) + ")");
         }
+        pairsChecked = true;
     }
 
     private static String quoted(List<String> names) {
