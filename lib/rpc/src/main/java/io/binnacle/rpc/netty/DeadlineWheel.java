@@ -77,6 +77,13 @@ final class DeadlineWheel {
         waiting--;
     }
 
+    /** When {@link #advance} may next have work: at the first occupied slot, within one rotation. */
+    long nextNanos() {
+        long at = tick + 1;
+        while (at < tick + SLOTS && slots[(int) (at & (SLOTS - 1))] == null) at++;
+        return originNanos + at * TICK_NANOS;
+    }
+
     /** Fires all expired deadlines. */
     void advance(long nowNanos) {
         long until = ticks(nowNanos);

@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jctools.queues.varhandle.MpscUnboundedVarHandleArrayQueue;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An event loop as seen by services. Tasks from other threads collect in a separate queue and are run by a single event
@@ -30,7 +31,10 @@ final class NettyLoop implements Loop {
     private final ArrayList<Flushable> dirty = new ArrayList<>();
     private final DeadlineWheel wheel = new DeadlineWheel(System.nanoTime(), this::failed);
     private final Outflow outflow;
-    private boolean turning;
+    /** The wheel's next turn, if one is scheduled. */
+    private @Nullable Future<?> nextTurn;
+
+    private long nextTurnNanos;
 
     /** Something to flush at the end of a loop iteration. */
     interface Flushable {
@@ -134,24 +138,22 @@ final class NettyLoop implements Loop {
 
     void addDeadline(DeadlineWheel.Deadline deadline, long atNanos) {
         wheel.add(deadline, nanoTime(), atNanos);
-        if (!turning) nextTurn();
+        if (nextTurn == null || atNanos - nextTurnNanos < -DeadlineWheel.TICK_NANOS) scheduleTurn();
     }
 
     void removeDeadline(DeadlineWheel.Deadline deadline) {
         wheel.remove(deadline);
     }
 
-    private void nextTurn() {
-        turning = true;
-        var _ = eventLoop.schedule(turn, DeadlineWheel.TICK_NANOS, TimeUnit.NANOSECONDS);
+    private void scheduleTurn() {
+        if (nextTurn != null) nextTurn.cancel(false);
+        nextTurnNanos = wheel.nextNanos();
+        nextTurn = eventLoop.schedule(turn, nextTurnNanos - nanoTime(), TimeUnit.NANOSECONDS);
     }
 
     private void turnWheel() {
         wheel.advance(nanoTime());
-        if (wheel.isEmpty()) {
-            turning = false;
-        } else {
-            nextTurn();
-        }
+        nextTurn = null;
+        if (!wheel.isEmpty()) scheduleTurn();
     }
 }
