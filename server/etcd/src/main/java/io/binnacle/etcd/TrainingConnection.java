@@ -1,21 +1,32 @@
 package io.binnacle.etcd;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.DefaultHttp2HeadersEncoder;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2HeadersEncoder;
+import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import javax.net.SocketFactory;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
 /**
- * A minimal HTTP/2 client (RFC 9113) on one blocking socket, for {@link Training} only. Makes one call at a time,
- * discards responses and sends headers uncompressed. Single-threaded. Reads wait up to a minute because training runs
- * at the lowest priority.
+ * A minimal HTTP/2 client (RFC 9113) on one blocking socket, for {@link Training} only. It sends what Go's gRPC client
+ * sends: compressed headers, a timeout, and a ping after each response. Responses are discarded. Single-threaded. Reads
+ * wait up to a minute because training runs at the lowest priority.
  */
 final class TrainingConnection implements AutoCloseable {
     private static final byte[] PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
@@ -29,6 +40,7 @@ final class TrainingConnection implements AutoCloseable {
     private static final int PING = 6;
     private static final int GOAWAY = 7;
     private static final int WINDOW_UPDATE = 8;
+    private static final int INITIAL_WINDOW = 4;
     private static final int ACK = 1; // for SETTINGS and PING
     private static final int END_STREAM = 1; // for DATA and HEADERS
     private static final int END_HEADERS = 4;
@@ -38,11 +50,13 @@ final class TrainingConnection implements AutoCloseable {
     private final DataInputStream in;
     private final DataOutputStream out;
     private final String authority;
+    private final DefaultHttp2HeadersEncoder headers =
+            new DefaultHttp2HeadersEncoder(Http2HeadersEncoder.NEVER_SENSITIVE, true, 16, 0);
     private int nextStream = 1;
 
     private TrainingConnection(Socket socket, String authority) throws IOException {
         this.socket = socket;
-        this.in = new DataInputStream(socket.getInputStream());
+        this.in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
         this.out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
         this.authority = authority;
     }
@@ -52,7 +66,7 @@ final class TrainingConnection implements AutoCloseable {
         TrainingConnection connection =
                 new TrainingConnection(connect(address, sockets, "h2"), "127.0.0.1:" + address.getPort());
         connection.out.write(PREFACE);
-        connection.frame(SETTINGS, 0, 0, new byte[0]);
+        connection.frame(SETTINGS, 0, 0, new byte[] {0, INITIAL_WINDOW, WINDOW_BYTES >> 24, 0, 0, 0});
         connection.frame(WINDOW_UPDATE, 0, 0, new byte[] {WINDOW_BYTES >> 24, 0, 0, 0});
         return connection;
     }
@@ -83,45 +97,49 @@ final class TrainingConnection implements AutoCloseable {
         return socket;
     }
 
-    /** Makes a single-message gRPC call and waits for it to complete. */
-    void call(String path, byte[] message) throws IOException {
-        await(send(path, message, END_STREAM), END_STREAM);
+    /** Makes a gRPC call for each message, all at once, and waits for them to complete. */
+    void call(String path, List<byte[]> messages) throws IOException {
+        for (byte[] message : messages) send(path, message, END_STREAM);
+        await(messages.size());
+        frame(WINDOW_UPDATE, 0, 0, new byte[] {0, 0, 0, 1});
+        frame(PING, 0, 0, new byte[8]);
     }
 
-    /**
-     * Starts a gRPC call, sends one message and waits for the first response or the end of the stream. Leaves the call
-     * open.
-     */
+    /** Starts a gRPC call, sends one message and leaves the call open. */
     void open(String path, byte[] message) throws IOException {
-        await(send(path, message, 0), 0);
+        send(path, message, 0);
     }
 
-    private int send(String path, byte[] message, int dataFlags) throws IOException {
+    private void send(String path, byte[] message, int dataFlags) throws IOException {
         int stream = nextStream;
         nextStream += 2;
-        StringBuilder block = new StringBuilder();
-        field(block, ":method", "POST");
-        field(block, ":scheme", "http");
-        field(block, ":path", path);
-        field(block, ":authority", authority);
-        field(block, "content-type", "application/grpc");
-        field(block, "te", "trailers");
-        frame(HEADERS, END_HEADERS, stream, block.toString().getBytes(StandardCharsets.ISO_8859_1));
-        byte[] prefixed = new byte[5 + message.length]; // compression flag (0), then a four-byte length
-        prefixed[3] = (byte) (message.length >> 8);
-        prefixed[4] = (byte) message.length;
-        System.arraycopy(message, 0, prefixed, 5, message.length);
-        frame(DATA, dataFlags, stream, prefixed);
-        return stream;
-    }
-
-    /** HPACK's literal field without indexing, new name, no Huffman code (RFC 7541 §6.2.2); lengths below 127. */
-    private static void field(StringBuilder block, String name, String value) {
-        block.append('\0')
-                .append((char) name.length())
-                .append(name)
-                .append((char) value.length())
-                .append(value);
+        Http2Headers fields = new DefaultHttp2Headers()
+                .method("POST")
+                .scheme("http")
+                .path(path)
+                .authority(authority)
+                .add("content-type", "application/grpc")
+                .add("user-agent", "training")
+                .add("te", "trailers");
+        if (dataFlags == END_STREAM && stream % 3 != 0) fields.add("grpc-timeout", 90_000_000 + stream + "u");
+        ByteBuf block = ByteBufAllocator.DEFAULT.buffer(); // the kind of buffer that the server's own encoder sees
+        try {
+            headers.encodeHeaders(stream, fields, block);
+            frame(HEADERS, END_HEADERS, stream, ByteBufUtil.getBytes(block));
+        } catch (Http2Exception impossible) {
+            throw new IOException(impossible);
+        } finally {
+            block.release();
+        }
+        frame(
+                DATA,
+                dataFlags,
+                stream,
+                ByteBuffer.allocate(5 + message.length)
+                        .put((byte) 0)
+                        .putInt(message.length)
+                        .put(message)
+                        .array());
     }
 
     private void frame(int type, int flags, int stream, byte[] payload) throws IOException {
@@ -133,9 +151,9 @@ final class TrainingConnection implements AutoCloseable {
         out.write(payload);
     }
 
-    private void await(int stream, int flagsWanted) throws IOException {
+    private void await(int calls) throws IOException {
         out.flush();
-        while (true) { // until the stream ends or a read times out
+        for (int ended = 0; ended < calls; ) {
             int typed = in.readInt();
             int type = typed & 0xff;
             int flags = in.readUnsignedByte();
@@ -149,8 +167,7 @@ final class TrainingConnection implements AutoCloseable {
                     }
                 }
                 case DATA, HEADERS -> {
-                    boolean ended = (flags & END_STREAM) != 0;
-                    if (from == stream && (ended || (flagsWanted == 0 && type == DATA))) return;
+                    if ((flags & END_STREAM) != 0) ended++;
                 }
                 case RST_STREAM, GOAWAY ->
                     throw new IOException("refused: frame of type " + type + " for stream " + from);
@@ -163,6 +180,7 @@ final class TrainingConnection implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        headers.close();
         socket.close();
     }
 }
