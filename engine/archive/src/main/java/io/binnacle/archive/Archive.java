@@ -130,7 +130,13 @@ public final class Archive implements Closeable {
         Catalog catalog = catalog();
         Predicate<Item> usable = item ->
                 (avoid.isEmpty() || !avoid.contains(item.path())) && (!catalog.missing(item) || reader.hasCopy(item));
-        return new Planner(catalog, location(), usable, reader::openDelta).plan(target, timeline);
+        Plan plan = new Planner(catalog, location(), usable, reader::openDelta).plan(target, timeline);
+        List<Item> plain =
+                plan.items().stream().filter(item -> !item.name().encrypted()).toList();
+        if (plain.isEmpty() || keys().isEmpty()) return plan;
+        String others = plain.size() > 1 ? " and " + (plain.size() - 1) + " more" : "";
+        return plan.withWarning("not encrypted, so not authenticated by the keys: "
+                + plain.getFirst().path() + others);
     }
 
     /**
@@ -284,7 +290,7 @@ public final class Archive implements Closeable {
         if (committed) return item;
         // The journal decides, since others may be adopting or reading the object.
         Fact discarded = Fact.Pruned.of(List.of(item.name()));
-        if (journal().append(ledger -> ledger.item(item.name()) == null ? List.of(discarded) : null)) {
+        if (journal().append(ledger -> ledger.needs(item.name()) ? null : List.of(discarded))) {
             store.delete(item.path());
         }
         return null;

@@ -94,6 +94,34 @@ class PlanTest extends ArchiveCase {
     }
 
     @Test
+    void aTimeWithinAnOutageWarnsButOneWithinIdlenessDoesNot() throws IOException {
+        Instant idle = history.begin(archive, 1).time().plusSeconds(100);
+        for (int period = 0; period < 10; period++) {
+            history.pass(20);
+            archive.idle(1, 1, Observation.NONE);
+        }
+        Instant stopped = history.delta(archive, 2, 3).time();
+        history.pass(600);
+        Instant resumed = history.delta(archive, 4, 9).firstTime();
+        history.delta(archive, 10, 10);
+        assertThat(at(idle).warnings()).isEmpty();
+        assertThat(at(stopped.plusSeconds(300)).warnings())
+                .singleElement()
+                .asString()
+                .contains(stopped + " to " + resumed, "from 4 on");
+    }
+
+    @Test
+    void withKeysAnUnencryptedObjectIsPointedOut() throws IOException {
+        Item plain = history.begin(archive, 1);
+        history.keys = History.keys("a");
+        history.delta(archive, 2, 3);
+        assertThat(restore().warnings()).singleElement().asString().endsWith(plain.path());
+        history.base(archive, 3);
+        assertThat(restore().warnings()).isEmpty();
+    }
+
+    @Test
     void aTimeFindsTheBaseWithTheUsersOfThatMoment() throws IOException {
         Item before = history.begin(archive, 10);
         Item after = history.base(archive, 10);

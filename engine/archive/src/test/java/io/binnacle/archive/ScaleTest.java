@@ -13,6 +13,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.objects.FolderStore;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -37,12 +38,14 @@ class ScaleTest extends ArchiveCase {
     @Test
     void aDayOfRecordsOpensWithFewRequestsInLittleMemory() throws IOException {
         Item base = history.begin(archive, 1);
+        List<ObjectName> names = new ArrayList<>();
         for (long revision = 2; revision <= DAY_SECONDS; revision++) {
             ObjectName name = ObjectName.ofDelta(revision, revision, history.pass(1), Codec.GZIP);
-            store.put(name.path(), new byte[1]);
+            names.add(name);
             archive.append(base.storedAs(name, 1, base.sha256(), ""));
             if (revision % 3600 == 0) archive.journal().trim();
         }
+        for (ObjectName name : names) store.put(name.path(), new byte[1]);
         AtomicInteger reads = new AtomicInteger();
         Archive fresh =
                 history.open(new HookedStore(store, event -> reads.addAndGet(event.startsWith("read") ? 1 : 0)));
@@ -76,6 +79,7 @@ class ScaleTest extends ArchiveCase {
             }
             long written = cpuMillis();
             archive.reader().check(item);
+            assertThat(item.last()).isEqualTo(1_000_001);
             System.out.println(
                     codec + ": written in " + (written - start) + " ms of CPU, read in " + (cpuMillis() - written));
         }

@@ -30,6 +30,12 @@ public record Plan(
         List<LiveHash> hashes,
         List<String> warnings) {
 
+    /** This plan with one more warning. */
+    public Plan withWarning(String warning) {
+        List<String> all = Stream.concat(warnings.stream(), Stream.of(warning)).toList();
+        return new Plan(timeline, base, deltas, revision, time, leases, compactRevision, hashes, all);
+    }
+
     /** The base and the deltas. */
     public List<Item> items() {
         return Stream.concat(Stream.of(base), deltas.stream()).toList();

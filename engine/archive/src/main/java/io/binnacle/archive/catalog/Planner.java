@@ -135,8 +135,8 @@ public final class Planner {
         }
         for (Item delta : timeline.deltasAfter(revision)) {
             if (delta.first() > revision + 1) continue;
-            if (delta.events() > 0
-                    && Instant.EPOCH.plusNanos(delta.firstNanos()).isAfter(time)) {
+            if (delta.events() > 0 && delta.firstTime().isAfter(time)) {
+                warnOfSilence(timeline, revision, delta, time);
                 return revision;
             }
             if (!usable.test(delta)) {
@@ -155,6 +155,17 @@ public final class Planner {
             warnings.add("timeline " + timeline.id() + " ends with " + end + ", before " + time);
         }
         return revision;
+    }
+
+    /** Changes are dated when a writer receives them, so those made while none ran seem later than they were. */
+    private void warnOfSilence(Timeline timeline, long revision, Item next, Instant time) {
+        timeline.seen().stream()
+                .filter(seen -> seen.revision() == revision)
+                .max(Comparator.comparing(Fact.Seen::time))
+                .filter(last -> last.time().isBefore(time) && last.silentUntil(next.firstTime()))
+                .ifPresent(last -> warnings.add("nothing was recorded from " + last.time() + " to " + next.firstTime()
+                        + "; if no writer ran then, revisions from " + (revision + 1) + " on may be older than "
+                        + time));
     }
 
     /** Reads to the end, because only then are the times known to be undamaged. */

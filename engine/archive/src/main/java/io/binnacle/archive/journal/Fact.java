@@ -3,6 +3,7 @@ package io.binnacle.archive.journal;
 import io.binnacle.archive.format.ObjectName;
 import io.binnacle.base.Bytes;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,14 @@ public sealed interface Fact
             long authRevision,
             @Nullable LiveHash hash)
             implements Fact {
+
+        /** A writer that records nothing for longer than this may have been down. */
+        private static final Duration SILENCE = Duration.ofSeconds(30);
+
+        /** Whether a writer that was next heard of at that time may have been down in between. */
+        public boolean silentUntil(Instant next) {
+            return time.plus(SILENCE).isBefore(next);
+        }
 
         /** This statement about another timeline. */
         public Seen in(long other) {

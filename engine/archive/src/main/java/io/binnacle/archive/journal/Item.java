@@ -75,6 +75,11 @@ public record Item(
         return name.path();
     }
 
+    /** The time of its first change. */
+    public Instant firstTime() {
+        return Instant.EPOCH.plusNanos(firstNanos);
+    }
+
     /** The moment that its last revision stands for. */
     public Instant time() {
         return Instant.EPOCH.plusNanos(lastNanos);

@@ -103,12 +103,16 @@ public final class Ledger {
         lastDeltas.merge(delta.timeline(), delta, (old, next) -> next.last() > old.last() ? next : old);
     }
 
-    /** Of a run of statements without news, only the last is kept. */
     private void see(Fact.Seen next) {
-        if (seen.size() > 1 && next.repeats(seen.getLast()) && seen.getLast().repeats(seen.get(seen.size() - 2))) {
-            seen.removeLast();
-        }
+        if (seen.size() > 1 && redundant(seen.get(seen.size() - 2), seen.getLast(), next)) seen.removeLast();
         seen.add(next);
+    }
+
+    /** Without news, the last statement at a revision stays only if a silence follows or would then seem to. */
+    private static boolean redundant(Fact.Seen before, Fact.Seen last, Fact.Seen next) {
+        if (!last.repeats(before) || !next.repeats(last)) return false;
+        return next.revision() == last.revision()
+                || (before.revision() != last.revision() && !last.silentUntil(next.time()));
     }
 
     private void remove(Fact.Pruned prune) {

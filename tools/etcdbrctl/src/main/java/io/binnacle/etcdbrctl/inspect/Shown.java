@@ -56,7 +56,7 @@ final class Shown {
         fields.put("lastRevision", item.last());
         if (item.events() > 0) {
             fields.put("changes", item.events());
-            fields.put("firstTime", Instant.EPOCH.plusNanos(item.firstNanos()));
+            fields.put("firstTime", item.firstTime());
         }
         fields.put("time", item.time());
         fields.put("storedBytes", item.storedBytes());
