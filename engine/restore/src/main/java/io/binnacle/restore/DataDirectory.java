@@ -1,5 +1,6 @@
 package io.binnacle.restore;
 
+import io.binnacle.base.Check;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
 import java.io.Closeable;
@@ -10,12 +11,13 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A member's data directory, as the place a restore ends in. All of a member's state is in the subdirectory
  * {@code member}, so only that is ever renamed. This also works if the directory is a mount point or a link, or its
- * parent is read-only.
+ * parent is read-only. A log that is kept elsewhere is replaced while there is no {@code member}.
  */
 public final class DataDirectory {
     private static final DateTimeFormatter STAMP =
@@ -26,18 +28,28 @@ public final class DataDirectory {
     private final Path member;
     private final Path work;
     private final Path staged;
+    /** The log's directory if it is not the usual one. */
+    private final @Nullable Path separateLog;
 
     /** The directory need not exist. */
     public DataDirectory(Path root) {
-        this(BoltAccess.DISK, root);
+        this(root, null);
     }
 
-    DataDirectory(Disk disk, Path root) {
+    /** Takes the member's {@code --wal-dir}, or null if it has none. */
+    public DataDirectory(Path root, @Nullable Path wal) {
+        this(BoltAccess.DISK, root, wal);
+    }
+
+    DataDirectory(Disk disk, Path root, @Nullable Path wal) {
         this.disk = disk;
         this.root = root.toAbsolutePath();
         this.member = this.root.resolve("member");
         this.work = this.root.resolve("restore.part");
         this.staged = work.resolve("member");
+        Path log = wal == null ? null : wal.toAbsolutePath();
+        this.separateLog =
+                log == null || log.normalize().equals(member.resolve("wal").normalize()) ? null : log;
     }
 
     /** Where a restore keeps its files until it is done. */
@@ -50,14 +62,28 @@ public final class DataDirectory {
         return Files.exists(work) && !Files.exists(member);
     }
 
+    /** Whether there is a database but no log beside it, as with a member that has a {@code --wal-dir}. */
+    public boolean lacksLog() {
+        return Files.exists(member.resolve("snap")) && !Files.exists(member.resolve("wal"));
+    }
+
     /** Creates the work directory and keeps other restores out until the result is closed. */
     public Closeable claim() throws IOException {
         checkStopped();
+        checkSeparateLog();
         disk.createDirectories(work);
         DiskFile lock = disk.open(work.resolve("lock"), Disk.Open.CREATE_OR_OPEN);
         if (lock.tryLock(DiskFile.Lock.FLOCK_EXCLUSIVE)) return lock::close;
         lock.close();
         throw new IOException("another restore is writing to " + root + ": wait for it or stop it");
+    }
+
+    private void checkSeparateLog() throws IOException {
+        if (separateLog == null) return;
+        Path log = separateLog.normalize();
+        if (log.startsWith(member.normalize()) || root.normalize().startsWith(log)) {
+            throw new IOException("the log directory " + log + " must neither hold " + member + " nor lie in it");
+        }
     }
 
     private void checkStopped() throws IOException {
@@ -82,8 +108,31 @@ public final class DataDirectory {
         try (DiskFile database = disk.open(staged.resolve("snap/db"), Disk.Open.WRITE)) {
             database.sync();
         }
-        new RestoredMember(cluster).writeLog(disk, name, staged.resolve("wal"), staged.resolve("snap"));
+        Path log = stagedLog();
+        disk.deleteTree(log);
+        disk.createDirectories(Check.present(log.getParent()));
+        new RestoredMember(cluster).writeLog(disk, name, log, staged.resolve("snap"));
+        keepOwner(staged);
+        keepOwner(log);
         disk.syncDirectory(staged);
+    }
+
+    private Path stagedLog() {
+        return separateLog == null ? staged.resolve("wal") : Path.of(separateLog + ".restore.part");
+    }
+
+    /** Files that root has made go to the owner of the old ones, or the member could not open them. */
+    private void keepOwner(Path tree) throws IOException {
+        Path old = Files.exists(member) ? member : root;
+        Object user = Files.getAttribute(old, "unix:uid");
+        if (user.equals(0) || !Files.getAttribute(tree, "unix:uid").equals(0)) return;
+        Object group = Files.getAttribute(old, "unix:gid");
+        try (Stream<Path> paths = Files.walk(tree)) {
+            for (Path path : paths.toList().reversed()) {
+                Files.setAttribute(path, "unix:gid", group, LinkOption.NOFOLLOW_LINKS);
+                Files.setAttribute(path, "unix:uid", user, LinkOption.NOFOLLOW_LINKS);
+            }
+        }
     }
 
     /**
@@ -93,28 +142,44 @@ public final class DataDirectory {
      */
     public @Nullable Path install(Instant now) throws IOException {
         Path old = setAside(now);
-        disk.rename(staged, member);
-        disk.syncDirectory(root);
+        if (separateLog != null) move(stagedLog(), separateLog);
+        move(staged, member);
         disk.deleteTree(work);
         return old;
     }
 
     /**
-     * Moves the member's data to {@code quarantine-TIME/member}, unless a member is running on it.
+     * Moves the member's data to {@code quarantine-TIME/member}, unless a member is running on it. A separate
+     * log gets {@code .quarantine-TIME} added to its name.
      *
      * @return that quarantine, which is itself a data directory, or null if there was no data
      */
     public @Nullable Path setAside(Instant now) throws IOException {
-        if (!Files.exists(member, LinkOption.NOFOLLOW_LINKS)) return null;
         checkStopped();
+        checkSeparateLog();
         String name = "quarantine-" + STAMP.format(now);
-        Path quarantine = root.resolve(name);
-        for (int number = 2; disk.exists(quarantine); number++) quarantine = root.resolve(name + "-" + number);
-        disk.createDirectories(quarantine);
-        disk.syncDirectory(root);
-        disk.rename(member, quarantine.resolve("member"));
-        disk.syncDirectory(quarantine);
-        disk.syncDirectory(root);
+        Path quarantine = null;
+        if (Files.exists(member, LinkOption.NOFOLLOW_LINKS)) {
+            quarantine = unused(root.resolve(name));
+            disk.createDirectories(quarantine);
+            disk.syncDirectory(root);
+            move(member, quarantine.resolve("member"));
+            disk.syncDirectory(root);
+        }
+        if (separateLog != null && disk.exists(separateLog)) {
+            move(separateLog, unused(Path.of(separateLog + "." + name)));
+        }
         return quarantine;
+    }
+
+    private Path unused(Path wanted) throws IOException {
+        Path path = wanted;
+        for (int number = 2; disk.exists(path); number++) path = Path.of(wanted + "-" + number);
+        return path;
+    }
+
+    private void move(Path from, Path to) throws IOException {
+        disk.rename(from, to);
+        disk.syncDirectory(Check.present(to.getParent()));
     }
 }

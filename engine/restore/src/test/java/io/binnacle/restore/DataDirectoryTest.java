@@ -2,6 +2,8 @@ package io.binnacle.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.abort;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.io.Disk;
@@ -9,6 +11,7 @@ import io.binnacle.io.DiskFile;
 import io.binnacle.io.ForwardingDisk;
 import io.binnacle.io.SystemDisk;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -56,13 +59,13 @@ final class DataDirectoryTest {
         for (int steps = 0; ; steps++) {
             Path root = withOldData(temp.resolve("after" + steps));
             try {
-                restore(new DataDirectory(new DyingDisk(steps), root));
+                restore(new DataDirectory(new DyingDisk(steps), root, null));
                 assertThat(steps).isGreaterThan(6);
                 return;
             } catch (IOException e) {
                 assertThat(e).hasStackTraceContaining("killed");
             }
-            DataDirectory directory = new DataDirectory(SystemDisk.unsynced(), root);
+            DataDirectory directory = new DataDirectory(SystemDisk.unsynced(), root, null);
             if (!directory.isRestoreUnfinished()
                     && !Files.readString(root.resolve(DATABASE)).equals("old")) {
                 assertThat(root.resolve("member/wal")).isNotEmptyDirectory();
@@ -88,6 +91,22 @@ final class DataDirectoryTest {
         }
         try (var _ = directory.claim()) {
             assertThatThrownBy(directory::claim).hasMessageContaining("another restore");
+        }
+    }
+
+    @Test
+    void rootLeavesTheFilesToTheirOldOwner(@TempDir Path temp) throws Exception {
+        assumeTrue(Files.getAttribute(temp, "unix:uid").equals(0), "only root can give files away");
+        try {
+            Files.setAttribute(withOldData(temp).resolve("member"), "unix:uid", 4711);
+        } catch (FileSystemException e) {
+            abort("this root cannot give files away: " + e.getMessage());
+        }
+        restore(new DataDirectory(temp));
+        try (Stream<Path> paths = Files.walk(temp.resolve("member"))) {
+            for (Path path : paths.toList()) {
+                assertThat(Files.getAttribute(path, "unix:uid")).isEqualTo(4711);
+            }
         }
     }
 

@@ -118,7 +118,9 @@ public final class Restore {
     }
 
     private SortedMap<String, DataDirectory> directories(InitialCluster cluster) throws IOException {
-        if (!allMembers) return new TreeMap<>(Map.of(settings.name(), new DataDirectory(settings.dataDir())));
+        if (!allMembers) {
+            return new TreeMap<>(Map.of(settings.name(), new DataDirectory(settings.dataDir(), settings.walDir())));
+        }
         SortedMap<String, DataDirectory> members = new TreeMap<>();
         for (InitialCluster.Founder member : cluster.members()) {
             if (member.name().contains("/")) {

@@ -10,12 +10,14 @@ import io.binnacle.base.command.Flag;
 import io.binnacle.base.command.FlagType;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.etcdbrctl.cli.Options;
 import io.binnacle.etcdbrctl.cluster.Cluster;
 import io.binnacle.etcdbrctl.cluster.ClusterFlags;
 import io.binnacle.etcdbrctl.http.Response;
 import io.binnacle.etcdbrctl.http.WebServer;
 import io.binnacle.etcdbrctl.inspect.ArchiveFlags;
 import io.binnacle.etcdbrctl.store.Scratch;
+import io.binnacle.restore.DataDirectory;
 import io.binnacle.restore.InitialCluster;
 import io.binnacle.restore.OrderedPairs;
 import io.binnacle.restore.Rewrite;
@@ -77,11 +79,24 @@ public final class RestoreCommand {
             if (call.flags().bool("dry-run")) {
                 rehearse();
             } else {
+                checkLog();
                 describe(restore.to(moment));
                 log.info("Successfully restored the etcd data directory.");
             }
         }
         summary.print(call.out());
+    }
+
+    /** A member that found its old log beside the new database would apply entries of another history. */
+    private void checkLog() throws CommandFailure {
+        if (settings.walDir() != null && call.flags().bool("all-members")) {
+            throw Options.invalid("--wal-dir is one member's, so it does not go with --all-members");
+        }
+        if (settings.walDir() == null && new DataDirectory(settings.dataDir()).lacksLog()) {
+            Path usual = settings.dataDir().resolve("member/wal");
+            throw CommandFailure.of(
+                    1, "there is no log in " + usual + ": give the member's --wal-dir, or that path if it has none");
+        }
     }
 
     private @Nullable WebServer serveProgress() throws IOException, CommandFailure {

@@ -43,6 +43,8 @@ public final class RestoreFlags {
                 Flag.of(FlagType.STRING, "data-dir", "default.etcd", "the member's data directory")
                         .letter('d')
                         .offeringDirectories(),
+                Flag.of(FlagType.STRING, "wal-dir", "", "the member's --wal-dir, if it has one")
+                        .offeringDirectories(),
                 Flag.of(FlagType.STRING, "name", "default", "the member's name"),
                 Flag.of(
                         FlagType.STRING,
@@ -84,6 +86,7 @@ public final class RestoreFlags {
         if (flags.string("data-dir").isEmpty()) throw Options.invalid("--data-dir is empty");
         return new RestoreSettings(
                 console.file(flags.string("data-dir")),
+                flags.string("wal-dir").isEmpty() ? null : console.file(flags.string("wal-dir")),
                 flags.string("name"),
                 flags.string("initial-cluster"),
                 flags.string("initial-cluster-token"),

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
  * Where and how to restore.
  *
  * @param dataDir the member's data directory
+ * @param walDir the member's log directory, or null for the usual one
  * @param name the member's name
  * @param initialCluster the new cluster, as {@code name=url,name=url}
  * @param token the new cluster's token
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record RestoreSettings(
         Path dataDir,
+        @Nullable Path walDir,
         String name,
         String initialCluster,
         String token,

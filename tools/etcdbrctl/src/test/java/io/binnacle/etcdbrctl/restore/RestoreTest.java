@@ -51,6 +51,7 @@ final class RestoreTest {
     private Restore restore(ObjectStore store, Consumer<RestoreProgress> listener) {
         RestoreSettings settings = new RestoreSettings(
                 site.root.resolve("d"),
+                null,
                 "a",
                 "a=http://127.0.0.1:1",
                 "token",
@@ -96,6 +97,18 @@ final class RestoreTest {
         killAt(site.store(), "\"revision\":108,");
         site.run("restore -d d --to-revision 60 --mark-compacted=false").json();
         site.assertRestored("d", 60);
+    }
+
+    @Test
+    void aSeparateLogIsReplacedAndCannotBeForgotten() throws IOException {
+        site.run("restore -d d --wal-dir logs/wal").json();
+        assertThat(site.run("restore -d d").failure()).contains("--wal-dir");
+        assertThat(site.run("restore -d d --wal-dir .").failure()).contains("must neither hold");
+        Path stale = Files.createFile(site.root.resolve("logs/wal/stale.wal"));
+        site.run("restore -d d --wal-dir logs/wal").json();
+        assertThat(stale).doesNotExist();
+        assertThat(site.root.resolve("logs/wal")).isDirectoryContaining("glob:**0.wal");
+        assertThat(site.root.resolve("logs")).isDirectoryRecursivelyContaining("glob:**/wal.quarantine-*/stale.wal");
     }
 
     @Test
