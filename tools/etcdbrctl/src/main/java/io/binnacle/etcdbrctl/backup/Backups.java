@@ -67,6 +67,11 @@ public final class Backups implements Closeable {
         return archive;
     }
 
+    /** Whether changes are stored between bases. */
+    public boolean takesDeltas() {
+        return settings.takesDeltas();
+    }
+
     /** Throws unless a member serves linearizable reads. */
     public void requireCluster() throws IOException, InterruptedException {
         try (Member member = new Members(cluster).open()) {

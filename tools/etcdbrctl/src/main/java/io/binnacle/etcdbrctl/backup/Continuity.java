@@ -13,13 +13,10 @@ import io.binnacle.restore.Database;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out whether a member continues the history that the store holds. */
 record Continuity(Context context, Member member) {
-    /** Older servers drop the deletions at the compact revision, so a watch there may stay silent. */
-    private static final long COMPACTED_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /** The tip must have been read before this call, so that the cluster cannot merely seem to be behind. */
     Standing check(@Nullable Tip tip) throws IOException, InterruptedException {
@@ -85,10 +82,9 @@ record Continuity(Context context, Member member) {
         Digest digest = new Digest();
         try (Changes changes = member.watch(revision)) {
             for (boolean more = true; more; ) {
-                Changes.Response response = changes.next(
-                        compacted ? COMPACTED_PATIENCE_NANOS : context.cluster().callNanos());
+                Changes.Response response = changes.next(context.cluster().callNanos());
                 if (response == null) {
-                    if (compacted) break;
+                    if (compacted) break; // older servers drop the deletions at the compact revision
                     throw new IOException("etcd at " + member.url() + " did not send revision " + revision);
                 }
                 more = response.fragment();
