@@ -1,5 +1,6 @@
 package io.binnacle.prove;
 
+import io.binnacle.prove.backup.BackupProof;
 import io.binnacle.prove.cases.ToolCases;
 import io.binnacle.prove.cluster.LeaderKillProof;
 import io.binnacle.prove.cluster.MixedProof;
@@ -60,7 +61,8 @@ enum Proof {
     PEERS(8, 1),
     ROLLING(4, 1),
     PARTITION(10, 1),
-    ROTATION(100, 100);
+    ROTATION(100, 100),
+    BACKUP(1_000, 100);
 
     private static final int DIFFERENCES_SHOWN_MAX = 20;
     private static final int PARTITIONED = 3;
@@ -139,6 +141,7 @@ enum Proof {
                             .run();
                 case PARTITION -> partitions(newer, server, directory);
                 case ROTATION -> new RotationProof(server, directory).run(count);
+                case BACKUP -> BackupProof.run(server, newer.server(), directory, seed, count);
                 case FUZZ -> new FuzzProof(newer.server(), server, directory, seed).run(count);
             };
         } catch (StartFailure e) {

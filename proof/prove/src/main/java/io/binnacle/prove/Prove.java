@@ -35,7 +35,8 @@ public final class Prove {
                 fuzz (1000000 requests), frames (1000000 frames), sim (10000 seeds), soak (60 minutes), mutations,
                 leader (100 dead leaders), mixed (300 migrations from real etcd), peers (8 clusters with real etcd),
                 rolling (4 swaps of all members), partition (10 rounds of cut networks),
-                rotation (100 new certificates), extremes (1000000 requests); without it, all
+                rotation (100 new certificates), extremes (1000000 requests), backup (1000 restored revisions);
+                without it, all
           --ordinary-network runs in a separate network namespace, with 1,500-byte packets and small buffers
           --server etcd runs the proof on real etcd 3.7, to validate the proof itself
           --part N runs about N of the count and exits; the next run on the same commit continues from there
