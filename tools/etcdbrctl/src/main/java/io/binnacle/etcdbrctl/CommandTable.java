@@ -7,6 +7,7 @@ import io.binnacle.base.command.Flag;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.etcdbrctl.cli.Log;
 import io.binnacle.etcdbrctl.cli.OutputFormat;
+import io.binnacle.etcdbrctl.initialize.InitializeCommand;
 import io.binnacle.etcdbrctl.inspect.CopyCommand;
 import io.binnacle.etcdbrctl.inspect.ListCommand;
 import io.binnacle.etcdbrctl.inspect.PruneCommand;
@@ -17,6 +18,7 @@ import io.binnacle.etcdbrctl.restore.DiffCommand;
 import io.binnacle.etcdbrctl.restore.PutBackCommand;
 import io.binnacle.etcdbrctl.restore.RestoreCommand;
 import io.binnacle.etcdbrctl.restore.VerifyCommand;
+import io.binnacle.etcdbrctl.sidecar.ServerCommand;
 import io.binnacle.etcdbrctl.snapshot.SnapshotCommand;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,6 +57,8 @@ final class CommandTable {
         commands.add(CopyCommand.command());
 
         // Running beside a member
+        commands.add(ServerCommand.command());
+        commands.add(InitializeCommand.command());
 
         commands.add(completion());
         return commands;

@@ -1,0 +1,43 @@
+package io.binnacle.etcdbrctl.initialize;
+
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Flag;
+import io.binnacle.base.command.FlagType;
+import io.binnacle.base.command.GoQuote;
+import io.binnacle.base.command.Invocation;
+import io.binnacle.etcdbrctl.cli.Options;
+import java.util.Locale;
+
+/** When a member may start without data, if neither the cluster nor a backup can supply any. */
+enum EmptyStart {
+    /** If nothing shows that there ever was data. */
+    AUTO,
+    /** Never: the cluster is known to have been running. */
+    NEVER,
+    /** Also if its data is unusable, or its cluster has a backup but no quorum. */
+    ALWAYS;
+
+    private static final String VARIABLE = "ETCDBRCTL_EMPTY_START";
+
+    static final Flag FLAG = Flag.of(
+                    FlagType.STRING,
+                    "empty-start",
+                    "auto",
+                    "when a member may start without data: auto (if there never was any), never or always; also "
+                            + VARIABLE)
+            .offering("auto", "never", "always");
+
+    static EmptyStart read(Invocation call) throws CommandFailure {
+        String word = call.flags().string(FLAG.name());
+        if (!call.flags().given(FLAG.name())) {
+            word = call.console().environment().getOrDefault(VARIABLE, word);
+        }
+        if (FLAG.candidates().contains(word)) return valueOf(word.toUpperCase(Locale.ROOT));
+        throw Options.invalid(
+                "--empty-start and " + VARIABLE + " take auto, never or always, not " + GoQuote.quote(word));
+    }
+
+    boolean allows(boolean hadData) {
+        return this == ALWAYS || (this == AUTO && !hadData);
+    }
+}

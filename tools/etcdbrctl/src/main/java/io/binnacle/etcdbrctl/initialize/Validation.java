@@ -1,0 +1,123 @@
+package io.binnacle.etcdbrctl.initialize;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.binnacle.api.etcdserverpb.InternalRaftRequest;
+import io.binnacle.api.raftpb.Entry;
+import io.binnacle.api.raftpb.WalSnapshot;
+import io.binnacle.api.wire.ProtoFormatException;
+import io.binnacle.base.Bytes;
+import io.binnacle.bolt.BoltException;
+import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.io.Disk;
+import io.binnacle.io.SystemDisk;
+import io.binnacle.restore.Database;
+import io.binnacle.restore.DatabaseFacts;
+import io.binnacle.wal.SnapFiles;
+import io.binnacle.wal.WalContents;
+import io.binnacle.wal.WalException;
+import io.binnacle.wal.WalReading;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Judges a stopped member's files by reading them. Only what they contain can make them unusable: a lock, a missing
+ * permission or a failed read is an exception, and no reason to replace them.
+ */
+final class Validation {
+    private final Disk disk = new SystemDisk();
+    private final Path snapshots;
+    private final Path database;
+    private final Path wal;
+
+    Validation(Path dataDir, Path wal) {
+        this.snapshots = dataDir.resolve("member/snap");
+        this.database = snapshots.resolve("db");
+        this.wal = wal;
+    }
+
+    /**
+     * Examines the files.
+     *
+     * @param full whether to read every page of the database and every record of the log
+     * @param backupRevision the revision that the files must reach, or 0
+     */
+    Finding examine(boolean full, long backupRevision) throws IOException {
+        boolean hasLog = !Files.notExists(wal) && WalReading.exists(disk, wal);
+        if (Files.notExists(database) || Files.size(database) == 0) {
+            return hasLog ? new Finding.Unusable(database + " is missing or empty") : new Finding.Blank();
+        }
+        try (Database opened = Database.open(database)) {
+            DatabaseFacts facts = opened.facts();
+            if (!hasLog) {
+                boolean unused = facts.revision() <= 1 && facts.authRevision() <= 1;
+                return unused ? new Finding.Blank() : new Finding.Unusable("there is no log in " + wal);
+            }
+            if (!full && facts.revision() >= backupRevision) return new Finding.Valid();
+            List<String> faults = full ? opened.check() : List.of();
+            if (!faults.isEmpty()) return new Finding.Unusable(database + ": " + faults.getFirst());
+            return examineLog(opened.appliedIndex(), facts.revision(), backupRevision);
+        } catch (IOException e) {
+            if (!isDamage(e)) throw e;
+            return new Finding.Unusable(Log.describe(e));
+        }
+    }
+
+    private static boolean isDamage(IOException failure) {
+        if (failure.getCause() instanceof BoltException bolt) {
+            return switch (bolt.kind()) {
+                case INVALID_DATABASE, VERSION_MISMATCH, CHECKSUM_ERROR, CORRUPT_PAGE, TRUNCATED -> true;
+                case LOCKED, DISK_FAILED, CLOSED -> false;
+            };
+        }
+        return failure instanceof WalException
+                || failure instanceof SnapFiles.Damaged
+                || failure.getCause() instanceof ProtoFormatException;
+    }
+
+    /** The database trails the log after a crash. Each write that it has yet to apply adds one revision at most. */
+    private Finding examineLog(long applied, long revision, long backupRevision) throws IOException {
+        WalSnapshot start = WalReading.newestSnapshot(disk, wal);
+        String name = SnapFiles.name(start.term(), start.index());
+        if (Files.exists(snapshots.resolve(name))) new SnapFiles(disk, snapshots).read(name);
+        if (applied < start.index()) {
+            // A member that has received a database puts it in place when it starts.
+            if (Files.exists(snapshots.resolve(SnapFiles.databaseName(start.index())))) return new Finding.Valid();
+            return new Finding.Unusable(
+                    "the database ends at index " + applied + ", before the snapshot at " + start.index());
+        }
+        WalContents log = WalReading.readOnly(
+                disk,
+                wal,
+                start,
+                entry -> new Entry(
+                        entry.type(),
+                        entry.typeSet(),
+                        entry.term(),
+                        entry.index(),
+                        entry.index() > applied && mayWrite(entry) ? Bytes.EMPTY : null));
+        if (log.lastIndex() < applied) {
+            return new Finding.Unusable(
+                    "the log ends at index " + log.lastIndex() + ", before the database at " + applied);
+        }
+        long revisionMax = revision
+                + log.entries().stream().filter(entry -> entry.data() != null).count();
+        // A member's first election begins term 2. Before it, an earlier revision is one that somebody restored.
+        boolean justRestored = start.term() == 1 && log.entries().isEmpty();
+        if (justRestored || revisionMax >= backupRevision) return new Finding.Valid();
+        return new Finding.Unusable(
+                "it reaches revision " + revisionMax + " at most, but the backup reaches " + backupRevision);
+    }
+
+    private static boolean mayWrite(Entry entry) {
+        if (entry.type() != 0 || entry.data() == null) return false;
+        try {
+            InternalRaftRequest request =
+                    InternalRaftRequest.parseFrom(entry.data().asByteBuffer());
+            return request.hasPut() || request.hasDeleteRange() || request.hasTxn() || request.hasLeaseRevoke();
+        } catch (InvalidProtocolBufferException _) {
+            return false; // a request of the v2 API
+        }
+    }
+}

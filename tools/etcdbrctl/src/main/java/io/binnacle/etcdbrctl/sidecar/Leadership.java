@@ -1,0 +1,125 @@
+package io.binnacle.etcdbrctl.sidecar;
+
+import io.binnacle.api.etcdserverpb.StatusResponse;
+import io.binnacle.etcdbrctl.backup.Backup;
+import io.binnacle.etcdbrctl.backup.BackupEvent;
+import io.binnacle.etcdbrctl.backup.BackupListener;
+import io.binnacle.etcdbrctl.backup.Backups;
+import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.etcdbrctl.cluster.Calls;
+import io.binnacle.etcdbrctl.report.BackupReport;
+import io.binnacle.etcdbrctl.report.Failure;
+import io.binnacle.etcdbrctl.report.Metric;
+import io.binnacle.etcdbrctl.report.Monitor;
+import java.io.IOException;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the backup while the member beside this process leads. Around a hand-over two sidecars may both write for a
+ * moment; the archive's journal keeps that harmless. One thread polls and closes, and any thread may ask.
+ */
+final class Leadership implements AutoCloseable {
+    private final Calls member;
+    private final Duration period;
+    private final @Nullable Backups backups;
+    private final boolean takesDeltas;
+    private final BackupListener leases;
+    private final Monitor monitor;
+
+    private volatile @Nullable StatusResponse status;
+    private volatile @Nullable Backup backup;
+    private volatile boolean backupWorks;
+    private boolean polled;
+
+    Leadership(
+            Calls member,
+            Duration period,
+            @Nullable Backups backups,
+            boolean takesDeltas,
+            BackupListener leases,
+            Monitor monitor) {
+        this.member = member;
+        this.period = period;
+        this.backups = backups;
+        this.takesDeltas = takesDeltas;
+        this.leases = leases;
+        this.monitor = monitor;
+    }
+
+    /** Asks the member for its role, acts on it and waits for the period. */
+    void poll() throws InterruptedException {
+        try {
+            StatusResponse latest = member.status();
+            monitor.metrics().set(Metric.IS_LEARNER, latest.getIsLearner() ? 1 : 0);
+            status = latest;
+        } catch (IOException e) {
+            if (status != null) monitor.failed(Failure.CLUSTER, "lost the member: " + Log.describe(e));
+            if (!polled) monitor.log().warn("waiting for the member: " + Log.describe(e));
+            status = null;
+        }
+        polled = true;
+        if (!leads()) {
+            close();
+        } else if (backups != null && backup == null) {
+            monitor.log().info("The member leads: starting backups");
+            BackupReport report = new BackupReport(monitor);
+            backupWorks = false;
+            backup = backups.start(event -> {
+                report.on(event);
+                leases.on(event);
+                judge(event);
+            });
+        }
+        Thread.sleep(period);
+    }
+
+    private void judge(BackupEvent event) {
+
+        switch (event) {
+            case BackupEvent.Fresh _ -> backupWorks = true;
+            case BackupEvent.Surveyed _ when !takesDeltas -> backupWorks = true;
+            case BackupEvent.Failed failed -> {
+                boolean fallsBehind = switch (failed.duty()) {
+                    case WATCH, DELTA -> true;
+                    case BASE -> !takesDeltas;
+                    case VERIFY, PRUNE, SYNC -> false;
+                };
+                if (fallsBehind) backupWorks = false;
+            }
+            case BackupEvent _ -> {}
+        }
+    }
+
+    /** What the member said last, or null if it did not respond. */
+    @Nullable
+    StatusResponse status() {
+        return status;
+    }
+
+    boolean leads() {
+        StatusResponse latest = status;
+        return latest != null && latest.getLeader() == latest.getHeader().getMemberId();
+    }
+
+    /** The running backup, or null unless the member leads. */
+    @Nullable
+    Backup backup() {
+        return backup;
+    }
+
+    boolean isHealthy() {
+        return leads() && (backups == null || (backup != null && backupWorks));
+    }
+
+    /** Stops the backup, if it runs. */
+    @Override
+    public void close() {
+        Backup running = backup;
+        if (running == null) return;
+        backup = null;
+        running.close();
+        monitor.metrics().writing(false);
+        monitor.log().info("Stopped backups");
+    }
+}

@@ -1,0 +1,119 @@
+package io.binnacle.etcdbrctl.sidecar;
+
+import io.binnacle.archive.Archive;
+import io.binnacle.archive.catalog.Timeline;
+import io.binnacle.archive.format.ObjectName;
+import io.binnacle.archive.journal.Item;
+import io.binnacle.base.Check;
+import io.binnacle.base.command.GoNumbers;
+import io.binnacle.etcdbrctl.backup.Backup;
+import io.binnacle.etcdbrctl.backup.Stored;
+import io.binnacle.etcdbrctl.cli.JsonObject;
+import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.etcdbrctl.http.Request;
+import io.binnacle.etcdbrctl.http.Response;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** {@code /snapshot/*}. Only the leader's sidecar serves these itself. Thread-safe. */
+final class SnapshotPaths {
+    @FunctionalInterface
+    private interface Query {
+        @Nullable
+        JsonObject ask(Backup backup, Archive archive) throws IOException, InterruptedException;
+    }
+
+    private final @Nullable Archive archive;
+    private final Leadership leadership;
+    private final Forwarder forwarder;
+    private final Log log;
+    /** A catalog takes memory in proportion to the store, so requests take turns to read one. */
+    private final Object listing = new Object();
+
+    SnapshotPaths(@Nullable Archive archive, Leadership leadership, Forwarder forwarder, Log log) {
+        this.archive = archive;
+        this.leadership = leadership;
+        this.forwarder = forwarder;
+        this.log = log;
+    }
+
+    Response full(Request request) throws IOException, InterruptedException {
+        try {
+            String word = request.parameter("final");
+            boolean isFinal = !word.isEmpty() && GoNumbers.parseBool(word);
+            return serve(request, (backup, _) -> json(backup.full(isFinal)));
+        } catch (GoNumbers.Malformed e) {
+            log.warn("Could not parse request parameter 'final' to bool: " + e.getMessage());
+            return Response.empty(400);
+        }
+    }
+
+    Response delta(Request request) throws IOException, InterruptedException {
+        return serve(request, (backup, _) -> json(backup.delta()));
+    }
+
+    Response latest(Request request) throws IOException, InterruptedException {
+        return serve(request, (_, stored) -> {
+            synchronized (listing) {
+                return latest(stored.catalog().current(), stored.location().replaceFirst("/?$", "/"));
+            }
+        });
+    }
+
+    private static JsonObject latest(@Nullable Timeline timeline, String location) {
+        JsonObject full = null;
+        List<JsonObject> deltas = List.of();
+        if (timeline != null && !timeline.bases().isEmpty()) {
+            Item base = timeline.bases().getLast();
+            full = listed(base.name(), location);
+            deltas = timeline.deltasAfter(base.last()).stream()
+                    .map(delta -> listed(delta.name(), location))
+                    .toList();
+        }
+        JsonObject latest = new JsonObject().put("fullSnapshot", full);
+        return deltas.isEmpty()
+                ? latest.put("deltaSnapshots", (JsonObject) null)
+                : latest.objects("deltaSnapshots", deltas);
+    }
+
+    private Response serve(Request request, Query query) throws IOException, InterruptedException {
+        if (archive == null) {
+            log.warn("Ignoring a snapshot request, as no store is configured");
+            return Response.empty(405);
+        }
+        Backup backup = leadership.backup();
+        if (backup == null) return forwarder.forward(request, leadership.status());
+        log.info(request.method() + " " + request.target().getRawPath() + " from "
+                + request.from().getHostAddress());
+        return Response.text(200, String.valueOf(query.ask(backup, archive)));
+    }
+
+    private static JsonObject listed(ObjectName name, String location) {
+        return json(
+                name,
+                name.created(),
+                location + name.folder().substring(0, name.folder().indexOf('/') + 1));
+    }
+
+    private static @Nullable JsonObject json(@Nullable Stored stored) {
+        return stored == null ? null : json(Check.present(ObjectName.parse(stored.name())), stored.created(), "");
+    }
+
+    private static JsonObject json(ObjectName name, Instant created, String prefix) {
+        return new JsonObject()
+                .put("createdOn", created.toString())
+                .put("immutabilityExpriyTime", "0001-01-01T00:00:00Z") // clients expect this spelling
+                .put("versionID", (JsonObject) null)
+                .put("kind", name.kind())
+                .put("snapDir", name.folder().replaceAll("^v[12]/|/$", ""))
+                .put("snapName", name.file())
+                .put("prefix", prefix)
+                .put("compressionSuffix", name.suffix().replace(".final", ""))
+                .put("startRevision", name.first())
+                .put("lastRevision", name.last())
+                .put("isChunk", false)
+                .put("isFinal", name.isFinal());
+    }
+}
