@@ -5,7 +5,6 @@ import io.binnacle.archive.BaseFile;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.Observation;
-import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.base.command.Command;
 import io.binnacle.base.command.CommandFailure;
@@ -27,10 +26,8 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** {@code compact}: folds a base and its deltas into one snapshot, for the store or for a file. */
@@ -107,10 +104,11 @@ public final class CompactCommand {
         try (Scratch scratch = scratch()) {
             Path database = scratch.path().resolve("db");
             DatabaseFacts facts = fold(plan, scratch, database);
-            // The cluster itself was not compacted, so the record must not say so.
-            Observation seen = new Observation(Map.of(), Set.of(), false, 0, facts.authRevision(), null, Bytes.EMPTY);
+
             Item base = archive.putBase(
-                    plan.timeline(), new BaseFile(database, false, facts.revision(), plan.time(), false), seen);
+                    plan.timeline(),
+                    new BaseFile(database, false, facts.revision(), plan.time(), false),
+                    Observation.NONE);
             if (base == null) throw new IOException("another writer got ahead in the meantime: run compact again");
             return base;
         }

@@ -21,12 +21,12 @@ import java.util.function.Predicate;
 record KeySelection(KeyRange range, Predicate<Bytes> filter) {
     static final KeySelection ALL = new KeySelection(KeyRange.ALL, _ -> true);
 
-    private static final List<String> WAYS = List.of("key", "prefix", "namespace");
+    private static final List<String> WAYS = List.of("etcd-key", "prefix", "namespace");
 
     static Flag[] flags() {
         return new Flag[] {
-            Flag.of(FlagType.STRING, "key", "", "only this key, or the keys from it to --range-end"),
-            Flag.of(FlagType.STRING, "range-end", "", "the first key after the range that begins at --key"),
+            Flag.of(FlagType.STRING, "etcd-key", "", "only this key, or the keys from it to --range-end"),
+            Flag.of(FlagType.STRING, "range-end", "", "the first key after the range that begins at --etcd-key"),
             Flag.of(FlagType.STRING, "prefix", "", "only the keys with this prefix"),
             Flag.of(FlagType.STRING, "namespace", "", "only this Kubernetes namespace and the objects in it"),
             KubernetesKey.PREFIX
@@ -39,8 +39,8 @@ record KeySelection(KeyRange range, Predicate<Bytes> filter) {
 
     static KeySelection read(FlagValues flags) throws CommandFailure {
         List<String> given = WAYS.stream().filter(flags::given).toList();
-        if (given.size() > 1) throw Options.invalid("give only one of --key, --prefix and --namespace");
-        if (flags.given("range-end") && !flags.given("key")) throw Options.invalid("--range-end needs --key");
+        if (given.size() > 1) throw Options.invalid("give only one of --etcd-key, --prefix and --namespace");
+        if (flags.given("range-end") && !flags.given("etcd-key")) throw Options.invalid("--range-end needs --etcd-key");
         if (given.isEmpty()) return ALL;
         String value = flags.string(given.getFirst());
         // An unset shell variable must not select everything.
@@ -48,7 +48,7 @@ record KeySelection(KeyRange range, Predicate<Bytes> filter) {
         if (flags.given("prefix")) return prefix(value);
         if (flags.given("namespace")) return namespace(value, KubernetesKey.prefix(flags));
         KeyRange range = KeyRange.of(bytes(value), bytes(flags.string("range-end")));
-        if (range.isEmpty()) throw Options.invalid("--range-end must come after --key");
+        if (range.isEmpty()) throw Options.invalid("--range-end must come after --etcd-key");
         return new KeySelection(range, _ -> true);
     }
 

@@ -50,7 +50,9 @@ public final class PutBackCommand {
     private PutBackCommand(Invocation call) throws CommandFailure {
         this.call = call;
         flags = call.flags();
-        if (!KeySelection.isGiven(flags)) throw Options.invalid("say what to put back: --key, --prefix or --namespace");
+        if (!KeySelection.isGiven(flags)) {
+            throw Options.invalid("say what to put back: --etcd-key, --prefix or --namespace");
+        }
         if (!Moment.isGiven(flags)) {
             throw Options.invalid("say from when: --to-revision, --to-time, --before-change-of or --latest");
         }

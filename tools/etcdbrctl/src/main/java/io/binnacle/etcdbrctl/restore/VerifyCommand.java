@@ -64,6 +64,7 @@ public final class VerifyCommand {
         Catalog catalog = archive.catalog();
         summary.put("level", level).put("objects", catalog.items().size());
         faults.addAll(catalog.problems());
+        faults.addAll(archive.checkJournal());
         if (level.equals("hashes")) checkObjects(catalog);
         try (Scratch scratch = Scratch.in(ArchiveAction.tempDirectory(call))) {
             Replayer replayer =

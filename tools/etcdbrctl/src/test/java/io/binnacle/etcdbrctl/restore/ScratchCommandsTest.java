@@ -110,7 +110,7 @@ final class ScratchCommandsTest {
                 .startsWith("changed\t/leased\t")
                 .doesNotContain("two");
         assertThat(site.run("diff 64 65 --output table --show-values").out()).contains("-> \"two\" of revision 65");
-        assertThat(site.run("diff 22 latest --key /a --range-end /c").number("added"))
+        assertThat(site.run("diff 22 latest --etcd-key /a --range-end /c").number("added"))
                 .isEqualTo(2);
         assertThat(site.run("diff latest 22 --prefix /b").number("removed")).isOne();
         assertThat(site.run("diff 22 yesterday").failure()).contains("not a revision");
