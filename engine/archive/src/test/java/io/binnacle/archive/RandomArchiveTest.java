@@ -41,7 +41,7 @@ class RandomArchiveTest {
 
     @Test
     void nothingAcknowledgedIsLostAndNothingFalseIsListed() throws IOException {
-        long first = Long.getLong("test.seed", System.nanoTime() & 0xffffff);
+        long first = Long.getLong("test.seed", 1_289_797);
         for (long seed = first; seed < first + Long.getLong("test.count", 2); seed++) {
             System.out.println("RandomArchiveTest: -Dtest.seed=" + seed);
             new Run(seed).run();

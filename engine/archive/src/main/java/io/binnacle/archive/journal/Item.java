@@ -35,8 +35,9 @@ public record Item(
         implements Fact {
 
     /** The order within a timeline. */
-    public static final Comparator<Item> BY_REVISION =
-            Comparator.comparingLong(Item::last).thenComparingLong(item -> item.name.seconds());
+    public static final Comparator<Item> BY_REVISION = Comparator.comparingLong(Item::last)
+            .thenComparingLong(item -> item.name.seconds())
+            .thenComparingLong(Item::lastNanos);
 
     /** Shares the strings, which few items differ in. */
     public Item {
