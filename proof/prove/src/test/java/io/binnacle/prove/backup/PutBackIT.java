@@ -1,0 +1,192 @@
+package io.binnacle.prove.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
+import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
+import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
+import io.binnacle.api.etcdserverpb.LeaseRevokeResponse;
+import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
+import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
+import io.binnacle.api.etcdserverpb.TxnRequest;
+import io.binnacle.base.command.Console;
+import io.binnacle.base.command.Output;
+import io.binnacle.etcdbrctl.Etcdbrctl;
+import io.binnacle.prove.Needs;
+import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.process.ServerProcess;
+import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.StartFailure;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands that compare a backup with a running member, whose limits are below etcd's defaults. */
+final class PutBackIT {
+    private static final int TXN_OPS_MAX = 100;
+
+    private final BackupFolder folder;
+    private final ServerProcess server;
+    private final String address;
+    private final EtcdClient client;
+
+    PutBackIT(@TempDir Path temp) throws StartFailure {
+        folder = new BackupFolder(temp);
+        List<String> flags = List.of(
+                "--unsafe-no-fsync",
+                "--max-txn-ops=" + TXN_OPS_MAX,
+                "--max-request-bytes=100000",
+                "--heartbeat-interval=10",
+                "--election-timeout=50");
+        server = ServerProcess.start(Needs.etcd37().server(), ServerSetup.recorded(temp.resolve("member"), flags));
+        address = server.setup().clientAddress();
+        client = new EtcdClient(address, "");
+    }
+
+    @AfterEach
+    void stop() {
+        client.close();
+        server.close();
+    }
+
+    @Test
+    void aNamespaceComesBackWithItsLeasesAndNothingElseChanges() {
+        backUp();
+        for (String kind : List.of("pods", "services/specs", "example.com/widgets")) {
+            put("/registry/" + kind + "/shop/a", kind);
+        }
+        put("/registry/namespaces/shop", "namespace");
+        client.call(
+                        "/etcdserverpb.Lease/LeaseGrant",
+                        LeaseGrantRequest.newBuilder().setID(7).setTTL(9000).build(),
+                        LeaseGrantResponse.parser())
+                .orThrow();
+        client.put(Kv.put("/registry/events/shop/e", "event").setLease(7).build())
+                .orThrow();
+        Map<String, String> shop = everything();
+        for (String other : List.of("pods/shop2/a", "pods/other/shop", "minions/shop", "example.com/gadgets/shop")) {
+            put("/registry/" + other, "other");
+        }
+        backUp();
+        deleteAll();
+        client.call(
+                        "/etcdserverpb.Lease/LeaseRevoke",
+                        LeaseRevokeRequest.newBuilder().setID(7).build(),
+                        LeaseRevokeResponse.parser())
+                .orThrow();
+        put("/registry/pods/shop/new", "new");
+        backUp();
+
+        String moment = " --before-change-of /registry/namespaces/shop";
+        assertThat(run(0, "restore --dry-run -o json" + moment))
+                .contains("{\"namespace\":\"shop\",\"keys\":5,\"added\":5,\"changed\":0,\"removed\":1}");
+        String line = "put-back -o json --namespace shop" + moment;
+        assertThat(run(0, line + " --dry-run --yes --leases drop")).contains("\"added\":4", "\"leasedOmitted\":1");
+        assertThat(run(1, line)).contains("nothing was written");
+        assertThat(everything()).hasSize(1);
+        assertThat(run(0, line + " --yes")).contains("\"newerKept\":1", "\"written\":5");
+        assertThat(run(0, line + " --yes --delete-newer")).contains("\"unchanged\":5", "\"written\":1");
+        assertThat(everything()).isEqualTo(shop);
+        LeaseTimeToLiveResponse lease = client.call(
+                        "/etcdserverpb.Lease/LeaseTimeToLive",
+                        LeaseTimeToLiveRequest.newBuilder()
+                                .setID(7)
+                                .setKeys(true)
+                                .build(),
+                        LeaseTimeToLiveResponse.parser())
+                .orThrow();
+        assertThat(lease.getGrantedTTL()).isEqualTo(9000);
+        assertThat(lease.getKeysCount()).isOne();
+    }
+
+    @Test
+    void manyKeysFitTheServersLimitsAndAConcurrentChangeSurvives() {
+        for (int batch = 0; batch < 101; batch++) {
+            TxnRequest.Builder txn = Kv.txn();
+            for (int key = 0; key < TXN_OPS_MAX; key++) txn.addSuccess(Kv.op(Kv.put("/k/" + batch + "/" + key, "old")));
+            client.txn(txn.build()).orThrow();
+        }
+        for (int key = 0; key < 12; key++) put("/k/large" + key, "x".repeat(90_000));
+        Map<String, String> expected = everything();
+        backUp();
+        deleteAll();
+        InputStream slowToAnswer = new ByteArrayInputStream("yes\n".getBytes(StandardCharsets.UTF_8)) {
+            @Override
+            public synchronized int read() {
+                if (pos == 0) put("/k/50/50", "theirs");
+                return super.read();
+            }
+        };
+        assertThat(run(1, "put-back --prefix /k/ --latest", slowToAnswer))
+                .containsOnlyOnce("skipped\t")
+                .contains("skipped\t/k/50/50\tit changed after the diff");
+        expected.put("/k/50/50", "theirs");
+        assertThat(everything()).isEqualTo(expected);
+        assertThat(run(0, "diff latest live -o json"))
+                .contains("{\"added\":0,\"changed\":1,\"removed\":0,\"unchanged\":10111}");
+    }
+
+    @Test
+    void anEncryptedValueNeedsItsEncryptionKeyToBeInUse() {
+        put("/registry/secrets/a/s", "k8s:enc:aescbc:v1:key1:cipher");
+        backUp();
+        put("/registry/secrets/a/s", "k8s:enc:aescbc:v1:key10:cipher");
+        put("/registry/configmaps/a/c", "k8s:enc:aescbc:v1:key1:cipher");
+        String line = "put-back --etcd-key /registry/secrets/a/s --latest --yes";
+        assertThat(run(1, line))
+                .contains("no live value is encrypted with k8s:enc:aescbc:v1:key1 ")
+                .doesNotContain("cipher");
+        assertThat(run(0, line + " --dry-run --allow-unused-encryption-key")).contains("level=warning");
+        put("/registry/secrets/b/t", "k8s:enc:aescbc:v1:key1:other");
+        run(0, line);
+        assertThat(everything()).containsEntry("/registry/secrets/a/s", "k8s:enc:aescbc:v1:key1:cipher");
+        assertThat(run(1, "put-back --etcd-key /typo --latest")).contains("no such key");
+        assertThat(run(1, "put-back --prefix= --latest")).contains("--prefix is empty");
+    }
+
+    private void backUp() {
+        folder.run("snapshot", folder.writerFlags(address, "--once")).output();
+    }
+
+    private void put(String key, String value) {
+        client.put(Kv.put(key, value).build()).orThrow();
+    }
+
+    private void deleteAll() {
+        client.delete(Kv.delete("/").setRangeEnd(Kv.bytes("0")).build()).orThrow();
+    }
+
+    private Map<String, String> everything() {
+        Map<String, String> all = new TreeMap<>();
+        client.everything()
+                .getKvsList()
+                .forEach(pair ->
+                        all.put(pair.getKey().toStringUtf8(), pair.getValue().toStringUtf8()));
+        return all;
+    }
+
+    private String run(int exit, String line) {
+        return run(exit, line, InputStream.nullInputStream());
+    }
+
+    private String run(int exit, String line, InputStream in) {
+        List<String> words = new ArrayList<>(List.of(line.split(" ", -1)));
+        words.addAll(folder.flags("--endpoints=" + address));
+        ByteArrayOutputStream both = new ByteArrayOutputStream();
+        Output out = new Output(both);
+        int actual = Etcdbrctl.run(words, new Console(Map.of(), folder.directory(), in, out, out, false));
+        String text = both.toString(StandardCharsets.UTF_8);
+        assertThat(actual).as(text).isEqualTo(exit);
+        return text;
+    }
+}

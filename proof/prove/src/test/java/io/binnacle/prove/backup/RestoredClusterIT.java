@@ -1,0 +1,183 @@
+package io.binnacle.prove.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.api.etcdserverpb.AuthUserListRequest;
+import io.binnacle.api.etcdserverpb.AuthUserListResponse;
+import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.prove.Needs;
+import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.process.ServerCommand;
+import io.binnacle.prove.process.ServerProcess;
+import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.StartFailure;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Restored directories start under the source's version of etcd and under Binnacle. */
+final class RestoredClusterIT {
+    private static final List<String> FLAGS = List.of(
+            "--unsafe-no-fsync",
+            "--max-txn-ops=" + RandomHistory.TXN_OPS_MAX,
+            "--heartbeat-interval=50",
+            "--election-timeout=500");
+
+    /** A moment inside a delta, and its keys. */
+    private record Past(RandomHistory.Moment moment, RangeResponse keys) {
+        String flag() {
+            return "--to-revision=" + moment.revision();
+        }
+    }
+
+    private final Path temp;
+    private final BackupFolder folder;
+
+    RestoredClusterIT(@TempDir Path temp) {
+        Needs.longRun();
+        this.temp = temp;
+        folder = new BackupFolder(temp);
+    }
+
+    @Test
+    void aBackupOfEtcd35Starts() throws Exception {
+        startsUnder(Needs.etcd35().server());
+    }
+
+    @Test
+    void aBackupOfEtcd36Starts() throws Exception {
+        startsUnder(Needs.etcd36().server());
+    }
+
+    @Test
+    void aBackupOfEtcd37Starts() throws Exception {
+        startsUnder(Needs.etcd37().server());
+    }
+
+    private void startsUnder(ServerCommand source) throws Exception {
+        Past past = backUp(source);
+        for (ServerCommand command : List.of(source, Needs.ourServer())) {
+            folder.run("restore", folder.flags("--data-dir=member", past.flag()))
+                    .output();
+            serve(command, "member", past, client -> {
+                assertThat(client.hashKv(past.moment().revision()).orThrow().getHash())
+                        .isEqualTo(past.moment().hash());
+                assertThat(folder.run("restore", folder.flags("--data-dir=member"))
+                                .stderr())
+                        .contains("a member is running");
+            });
+        }
+        folder.run("restore", folder.flags("--data-dir=member", past.flag(), "--mark-compacted"))
+                .output();
+        serve(source, "member", past, client -> {
+            assertThat(client.awaitReads()).isEqualTo(2_000_000_000L);
+            assertThat(client.range(Kv.get("anchor")
+                                    .setRevision(past.moment().revision())
+                                    .build())
+                            .toString())
+                    .contains("compacted");
+        });
+    }
+
+    @Test
+    void etcdutlRestoresAMomentsSnapshotFile() throws Exception {
+        Past past = backUp(Needs.etcd37().server());
+        folder.run("compact", folder.flags("--snapshot-file=past.db", past.flag()))
+                .output();
+        Process restore = new ProcessBuilder(Needs.etcd37().utl(), "snapshot", "restore", "past.db")
+                .directory(temp.toFile())
+                .redirectError(temp.resolve("log").toFile())
+                .start();
+        try {
+            assertThat(restore.waitFor(2, TimeUnit.MINUTES)).isTrue();
+            assertThat(restore.exitValue()).as(folder.log()).isZero();
+        } finally {
+            restore.destroyForcibly();
+        }
+        serve(
+                Needs.etcd37().server(),
+                "default.etcd",
+                past,
+                client ->
+                        assertThat(client.awaitReads()).isEqualTo(past.moment().revision()));
+    }
+
+    @Test
+    void membersRestoredOneByOneFormAMixedCluster() throws Exception {
+        Past past = backUp(Needs.etcd37().server());
+        int[] ports = {ServerSetup.freePort(), ServerSetup.freePort()};
+        String cluster = "--initial-cluster=m0=http://127.0.0.1:" + ports[0] + ",m1=http://127.0.0.1:" + ports[1];
+        List<ServerSetup> setups = new ArrayList<>();
+        for (int member = 0; member < ports.length; member++) {
+            String name = "--name=m" + member;
+            String peer = "--initial-advertise-peer-urls=http://127.0.0.1:" + ports[member];
+            folder.run(
+                            "restore",
+                            folder.flags("--data-dir=m" + member, name, peer, cluster, past.flag(), "--mark-compacted"))
+                    .output();
+            int port = ServerSetup.freePort();
+            List<String> identity = List.of(name, peer, cluster, "--advertise-client-urls=http://127.0.0.1:" + port);
+            setups.add(new ServerSetup(
+                    temp.resolve("m" + member), ServerSetup.LOOPBACK, port, ports[member], identity, FLAGS));
+        }
+        try (var _ = ServerProcess.launch(Needs.etcd37().server(), setups.getFirst());
+                var _ = ServerProcess.start(Needs.ourServer(), setups.getLast());
+                EtcdClient theirs = new EtcdClient(setups.getFirst().clientAddress(), "");
+                EtcdClient ours = new EtcdClient(setups.getLast().clientAddress(), "")) {
+            long revision = EtcdClient.await(
+                            "a put", () -> ours.put(Kv.put("new", "").build()))
+                    .getHeader()
+                    .getRevision();
+            assertThat(theirs.awaitReads()).isGreaterThan(2_000_000_000L);
+            assertThat(theirs.hashKv(revision).orThrow().getHash())
+                    .isEqualTo(ours.hashKv(revision).orThrow().getHash());
+        }
+    }
+
+    private Past backUp(ServerCommand source) throws StartFailure {
+        long seed = Long.getLong("test.seed", System.nanoTime() >>> 20);
+        System.out.println("RestoredClusterIT: -Dtest.seed=" + seed);
+        ServerSetup setup = ServerSetup.recorded(temp.resolve("member"), FLAGS);
+        List<String> once = folder.writerFlags(setup.clientAddress(), "--once");
+        try (var _ = ServerProcess.start(source, setup);
+                RandomHistory history = new RandomHistory(setup.clientAddress(), seed)) {
+            history.addUser();
+            history.steps(10);
+            folder.run("snapshot", once).output();
+            long compacted = history.steps(10).revision();
+            history.steps(1);
+            folder.run("snapshot", once).output();
+            history.compact(compacted);
+            folder.run("snapshot", once).output();
+            history.steps(10);
+            history.calm();
+            Past past = new Past(history.steps(1), history.client().everything());
+            history.steps(5);
+            folder.run("snapshot", once).output();
+            return past;
+        }
+    }
+
+    private void serve(ServerCommand command, String directory, Past past, Consumer<EtcdClient> check)
+            throws StartFailure {
+        ServerSetup setup = ServerSetup.recorded(temp.resolve(directory), FLAGS);
+        try (var _ = ServerProcess.start(command, setup);
+                EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
+            client.awaitReads();
+            assertThat(client.everything().getKvsList()).isEqualTo(past.keys().getKvsList());
+            AuthUserListResponse users = client.call(
+                            "/etcdserverpb.Auth/UserList",
+                            AuthUserListRequest.getDefaultInstance(),
+                            AuthUserListResponse.parser())
+                    .orThrow();
+            assertThat(users.getUsersCount()).isOne();
+            check.accept(client);
+            client.put(Kv.put("new", "").build()).orThrow();
+        }
+    }
+}
