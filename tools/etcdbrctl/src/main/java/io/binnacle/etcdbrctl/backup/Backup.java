@@ -32,7 +32,7 @@ public final class Backup implements AutoCloseable {
             if (event instanceof BackupEvent.Crashed) refuseRequests(event.message());
         });
         follower = new Follower(context, signals);
-        bases = new Bases(context, signals);
+        bases = new Bases(context, signals, follower);
         taking = new Routine(context, BackupEvent.Duty.BASE, signals.bases(), bases);
         verifying = new Routine(
                 context, BackupEvent.Duty.VERIFY, signals.verifier(), new Verifier(context, signals, bases));

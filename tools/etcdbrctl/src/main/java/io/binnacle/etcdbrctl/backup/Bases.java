@@ -16,6 +16,7 @@ final class Bases implements Routine.Step {
 
     private final Context context;
     private final Signals signals;
+    private final Follower follower;
     private final Members members;
     private final Requests ordinary;
     private final Requests finals;
@@ -25,9 +26,10 @@ final class Bases implements Routine.Step {
     private Instant extraAllowed = Instant.EPOCH;
     private boolean tookAny;
 
-    Bases(Context context, Signals signals) {
+    Bases(Context context, Signals signals, Follower follower) {
         this.context = context;
         this.signals = signals;
+        this.follower = follower;
         this.members = new Members(context.cluster());
         this.ordinary = new Requests(signals.bases()::ring);
         this.finals = new Requests(signals.bases()::ring);
@@ -55,9 +57,8 @@ final class Bases implements Routine.Step {
         long ticket = requests.open();
         try (Member member = members.open()) {
             if (!context.settings().takesDeltas() && !tookAny) context.archive().adopt();
-            Tip tip = context.archive().tip();
-            if (ticket == 0) return takeIfDue(member, tip);
-            requests.stored(Stored.of(takeRequested(member, tip, isFinal)));
+            if (ticket == 0) return takeIfDue(member);
+            requests.stored(Stored.of(takeRequested(member, isFinal)));
             requests.serve(ticket);
             return Instant.EPOCH;
         } catch (IOException e) {
@@ -67,8 +68,8 @@ final class Bases implements Routine.Step {
         }
     }
 
-    private Item takeRequested(Member member, @Nullable Tip tip, boolean isFinal)
-            throws IOException, InterruptedException {
+    private Item takeRequested(Member member, boolean isFinal) throws IOException, InterruptedException {
+        Tip tip = context.archive().tip();
         Standing standing = new Continuity(context, member).check(tip);
         Item newest = tip == null ? null : tip.base();
         if (isFinal
@@ -83,7 +84,9 @@ final class Bases implements Routine.Step {
         return take(member, standing, new BackupEvent.BaseNeeded("it was requested", false), isFinal);
     }
 
-    private Instant takeIfDue(Member member, @Nullable Tip tip) throws IOException, InterruptedException {
+    private Instant takeIfDue(Member member) throws IOException, InterruptedException {
+        boolean attaching = context.settings().takesDeltas() && !follower.settled();
+        Tip tip = context.archive().tip();
         Instant now = Instant.now();
         Instant scheduled = scheduled(tip == null ? null : tip.base(), now);
         BackupEvent.BaseNeeded need = new BackupEvent.BaseNeeded("it is due", false);
@@ -94,7 +97,7 @@ final class Bases implements Routine.Step {
             if (now.isBefore(extraAllowed)) return extraAllowed.isBefore(scheduled) ? extraAllowed : scheduled;
         }
         Standing standing = new Continuity(context, member).check(tip);
-        if (context.settings().takesDeltas() && !(standing instanceof Standing.Continues)) {
+        if (attaching && !(standing instanceof Standing.Continues)) {
             return now.plus(context.settings().deltaPeriod()); // the follower takes this one
         }
         take(member, standing, need, false);

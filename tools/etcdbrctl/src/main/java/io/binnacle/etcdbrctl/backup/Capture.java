@@ -5,6 +5,7 @@ import io.binnacle.archive.format.DeltaWriter;
 import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
+import io.binnacle.etcdbrctl.cli.Log;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
@@ -68,15 +69,27 @@ final class Capture implements Closeable {
         for (Change change : response.changes()) {
             if (change.revision() <= storedRevision) continue;
             if (change.revision() != revision || whole) begin(change);
-            if (delta == null) {
-                delta = context.archive().newDelta(context.scratch());
-                openedNanos = System.nanoTime();
-            }
-            delta.add(new Change(change.delete(), change.pair(), revisionNanos));
+            write(new Change(change.delete(), change.pair(), revisionNanos));
             digest.add(change.pair());
             if (change.pair().lease() != 0) leases.saw(change.pair().lease());
         }
         if (!response.fragment()) whole = true;
+    }
+
+    private void write(Change change) throws IOException {
+        try {
+            if (delta == null) {
+                delta = context.archive().newDelta(context.scratch());
+                openedNanos = System.nanoTime();
+            }
+            delta.add(change);
+        } catch (IOException e) {
+            throw unwritable(e);
+        }
+    }
+
+    private static IOException unwritable(IOException cause) {
+        return new IOException("writing to --snapstore-temp-directory: " + Log.describe(cause), cause);
     }
 
     private void begin(Change first) throws IOException {
@@ -124,7 +137,11 @@ final class Capture implements Closeable {
     }
 
     private void seal(LeaseLedger.News news, @Nullable Mark reached) throws IOException {
-        if (delta != null) delta.finish();
+        try {
+            if (delta != null) delta.finish();
+        } catch (IOException e) {
+            throw unwritable(e);
+        }
         Observation seen = new Observation(
                 news.granted(),
                 news.ended(),

@@ -54,6 +54,12 @@ final class Follower {
         return session != null;
     }
 
+    /** Whether a session runs and has caught up, so that it needs no base of its own; for any thread. */
+    boolean settled() {
+        Session running = session;
+        return running != null && running.caughtUp();
+    }
+
     /** Makes {@link #run} return once what has arrived is stored; for any thread. Returns whether a session ran. */
     boolean stop() {
         stopping = true;
@@ -95,14 +101,13 @@ final class Follower {
     private void follow(Member member, Standing standing, long revision, @Nullable Base base)
             throws IOException, InterruptedException {
         duty = BackupEvent.Duty.WATCH;
-        Upload upload = new Upload(context, signals, standing);
-        Session next = new Session(context, signals, member, upload, revision);
+        Session next = new Session(context, signals, member, new Upload(context, signals, standing), revision);
         session = next;
         try {
             next.run(base);
         } finally {
             session = null;
-            if (upload.caughtUp()) {
+            if (next.caughtUp()) {
                 failures = 0;
                 lostRaces = 0;
             }

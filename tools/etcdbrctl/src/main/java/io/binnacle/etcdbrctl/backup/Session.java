@@ -68,6 +68,11 @@ final class Session {
         if (failure.isPresent()) throw failure.get();
     }
 
+    /** Whether the backup has been complete at some point; for any thread. */
+    boolean caughtUp() {
+        return upload.caughtUp();
+    }
+
     /** Stops reading from the member; for any thread. */
     void end(@Nullable IOException failure) {
         outcome.complete(Optional.ofNullable(failure));
