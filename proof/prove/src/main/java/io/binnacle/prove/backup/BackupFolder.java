@@ -33,6 +33,10 @@ import java.util.stream.Stream;
  * @param acknowledged the objects that writers have reported as saved
  */
 record BackupFolder(Path directory, Set<String> acknowledged) {
+    /** A JVM that lives for seconds spends more on its optimizing compiler than it gains. */
+    static final String SHORT_RUN = "-XX:TieredStopAtLevel=1";
+
+    /** An empty store. */
     BackupFolder(Path directory) {
         this(directory, ConcurrentHashMap.newKeySet());
     }
@@ -86,7 +90,7 @@ record BackupFolder(Path directory, Set<String> acknowledged) {
         String launcher = Repository.root().resolve("bin/etcdbrctl").toString();
         ProcessBuilder builder = new ProcessBuilder(
                 Stream.concat(Stream.of(launcher, command), flags.stream()).toList());
-        builder.environment().put("BINNACLE_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+        builder.environment().put("BINNACLE_JAVA_OPTS", SHORT_RUN);
         return builder.directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("log").toFile())

@@ -52,7 +52,8 @@ public final class BackupProof {
     public static Optional<String> run(ServerCommand server, ServerCommand etcd, Path directory, long seed, int count)
             throws StartFailure {
         for (int turn = 0; turn < 2; turn++) {
-            ServerCommand source = turn == 0 ? etcd : server;
+            ServerCommand source =
+                    turn == 0 ? etcd : server.under("env", "BINNACLE_JAVA_OPTS=" + BackupFolder.SHORT_RUN);
             try {
                 Path own = Files.createDirectory(directory.resolve("history" + turn));
                 new BackupProof(source, etcd, own, 2 * seed + turn).prove((count + turn) / 2);

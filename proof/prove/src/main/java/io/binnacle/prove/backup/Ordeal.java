@@ -77,7 +77,7 @@ final class Ordeal {
                     case USERS -> noteFacts(writer);
                     case BACKUP_KILLED, LARGE_VALUES -> history.steps(5);
                 }
-                conclude(writer, episode == Episode.WIDE_DELETE);
+                conclude(writer, episode == Episode.WIDE_DELETE || episode == Episode.LARGE_VALUES);
             }
         }
         return new Outcome(landmarks, Check.present(facts));
@@ -93,9 +93,10 @@ final class Ordeal {
 
     /** Perhaps compacts and takes a base. After a bulky episode it does both, so that later restores stay cheap. */
     private void conclude(EmbeddedWriter writer, boolean bulky) throws IOException, InterruptedException {
-        long stored = history.steps(8).revision();
+        long stored = history.steps(bulky ? 3 : 8).revision();
         writer.settle();
         if (bulky || random.nextBoolean()) history.compact(stored - random.nextInt(2));
+        if (bulky) history.defragment();
         if (bulky || random.nextInt(4) == 0) {
             Thread request = request(writer, true);
             history.steps(5);

@@ -1,17 +1,19 @@
 package io.binnacle.prove.backup;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Empty;
 import com.google.protobuf.MessageLite;
 import io.binnacle.api.etcdserverpb.AuthRoleAddRequest;
 import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
 import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
 import io.binnacle.api.etcdserverpb.CompactionRequest;
+import io.binnacle.api.etcdserverpb.DefragmentRequest;
+import io.binnacle.api.etcdserverpb.DefragmentResponse;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.HashKVResponse;
 import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
 import io.binnacle.api.etcdserverpb.PutRequest;
-import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.prove.client.Answer;
 import io.binnacle.prove.client.EtcdClient;
@@ -113,6 +115,15 @@ final class RandomHistory implements AutoCloseable {
         note();
     }
 
+    void defragment() {
+        EtcdClient.await(
+                "a defragmentation",
+                () -> client.call(
+                        "/etcdserverpb.Maintenance/Defragment",
+                        DefragmentRequest.getDefaultInstance(),
+                        DefragmentResponse.parser()));
+    }
+
     /** Ends the leases that could expire, so that the cluster stays as it is. */
     void calm() {
         while (!shortLeases.isEmpty()) revoke(shortLeases);
@@ -175,8 +186,8 @@ final class RandomHistory implements AutoCloseable {
     /** Repeats a call until it succeeds, or is refused with words that mean there is nothing left to do. */
     private void call(String method, MessageLite.Builder request, String done) {
         Waiting.until(method, Duration.ofMinutes(2), () -> {
-            Answer<PutResponse> answer = client.call("/etcdserverpb." + method, request.build(), PutResponse.parser());
-            return !(answer instanceof Answer.Failed<PutResponse>(int _, String why)) || why.contains(done);
+            Answer<Empty> answer = client.call("/etcdserverpb." + method, request.build(), Empty.parser());
+            return !(answer instanceof Answer.Failed<Empty>(int _, String why)) || why.contains(done);
         });
     }
 
