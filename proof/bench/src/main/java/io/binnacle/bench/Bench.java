@@ -106,7 +106,7 @@ public final class Bench {
         Comparison comparison = new Comparison();
         for (int run = 1; run <= options.runs(); run++) {
             Figures ofA = runOnce("A", run, scenario, a);
-            Figures ofB = runOnce("B", run, scenario, b);
+            Figures ofB = scenario.compares() ? runOnce("B", run, scenario, b) : ofA.blank();
             comparison.add(ofA, ofB);
         }
         StringBuilder body = new StringBuilder(scenario.about())

@@ -18,6 +18,8 @@ public enum Method {
     COMPACT("etcdserverpb.KV/Compact", MethodDescriptor.MethodType.UNARY),
     /** Maintenance.Status. */
     STATUS("etcdserverpb.Maintenance/Status", MethodDescriptor.MethodType.UNARY),
+    /** Maintenance.HashKV. */
+    HASH_KV("etcdserverpb.Maintenance/HashKV", MethodDescriptor.MethodType.UNARY),
     /** Maintenance.Defragment. */
     DEFRAGMENT("etcdserverpb.Maintenance/Defragment", MethodDescriptor.MethodType.UNARY),
     /** Maintenance.Snapshot. */

@@ -23,12 +23,9 @@ public record ProcReading(long cpuNanos, long anonymousBytes, long residentBytes
     /** Reads the current values. */
     public static ProcReading of(long pid) throws IOException {
         Path proc = Path.of("/proc", Long.toString(pid));
-        String stat = Files.readString(proc.resolve("stat"));
-        String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1); // starts at field 3, the state
-        long ticks = Long.parseLong(fields[11]) + Long.parseLong(fields[12]);
         String status = Files.readString(proc.resolve("status"));
         return new ProcReading(
-                ticks * NANOS_PER_TICK,
+                cpuNanos(pid),
                 value(status, "RssAnon:") << 10,
                 value(status, "VmRSS:") << 10,
                 voluntarySwitches(proc.resolve("task")));
@@ -51,6 +48,17 @@ public record ProcReading(long cpuNanos, long anonymousBytes, long residentBytes
     /** Reads only anonymous memory, for frequent sampling. */
     static long anonymousBytes(long pid) throws IOException {
         return value(Files.readString(Path.of("/proc", Long.toString(pid), "status")), "RssAnon:") << 10;
+    }
+
+    /** Reads the highest resident memory so far, including mapped files. */
+    static long peakResidentBytes(long pid) throws IOException {
+        return value(Files.readString(Path.of("/proc", Long.toString(pid), "status")), "VmHWM:") << 10;
+    }
+
+    static long cpuNanos(long pid) throws IOException {
+        String stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"));
+        String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1); // starts at field 3, the state
+        return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) * NANOS_PER_TICK;
     }
 
     private static long voluntarySwitches(Path tasks) throws IOException {

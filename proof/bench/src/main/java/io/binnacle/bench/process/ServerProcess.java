@@ -20,6 +20,9 @@ import java.util.stream.IntStream;
  */
 public final class ServerProcess implements AutoCloseable {
 
+    /** This flag is set to 8 GiB unless the command has it. */
+    public static final String QUOTA = "--quota-backend-bytes";
+
     private static final long START_SECONDS_MAX = 120;
     private static final long STOP_SECONDS_MAX = 60;
     private static final long POLL_NANOS = 2_000_000;
@@ -97,9 +100,8 @@ public final class ServerProcess implements AutoCloseable {
                         "--initial-advertise-peer-urls",
                         peer,
                         "--initial-cluster",
-                        cluster,
-                        "--quota-backend-bytes",
-                        Long.toString(8L << 30)));
+                        cluster));
+                if (!command.contains(QUOTA)) line.addAll(List.of(QUOTA, Long.toString(8L << 30)));
                 if (tls) line.addAll(List.of("--auto-tls", "--peer-auto-tls"));
                 members.add(
                         new ServerProcess(new Launch(List.copyOf(line), ports[2 * member], directories.get(member))));

@@ -53,7 +53,7 @@ public final class Tool {
         }
     }
 
-    private static Process start(List<String> command, Path output) throws IOException {
+    static Process start(List<String> command, Path output) throws IOException {
         return new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
@@ -67,6 +67,10 @@ public final class Tool {
         if (ended && process.exitValue() == 0) return;
         String text = Files.readString(output);
         throw new IOException((ended ? "exit " + process.exitValue() : "timed out after " + secondsMax + " s") + " of "
-                + String.join(" ", command) + "\n" + text.substring(Math.max(0, text.length() - 2000)));
+                + String.join(" ", command) + "\n" + tail(text));
+    }
+
+    static String tail(String output) {
+        return output.substring(Math.max(0, output.length() - 2000));
     }
 }

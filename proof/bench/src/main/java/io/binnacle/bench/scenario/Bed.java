@@ -127,7 +127,7 @@ public record Bed(
         });
     }
 
-    private static void delete(Path directory) throws IOException {
+    static void delete(Path directory) throws IOException {
         if (!Files.exists(directory)) return;
         Files.walkFileTree(directory, new SimpleFileVisitor<>() {
             @Override

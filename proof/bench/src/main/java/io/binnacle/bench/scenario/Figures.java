@@ -36,6 +36,13 @@ public final class Figures {
         return sorted.length % 2 == 1 ? sorted[half] : (sorted[half - 1] + sorted[half]) / 2;
     }
 
+    /** The same names without values, for a server that did not run. */
+    public Figures blank() {
+        Figures blank = new Figures();
+        for (Figure figure : figures) blank.figures.add(new Figure(figure.name(), figure.moreIsBetter(), Double.NaN));
+        return blank;
+    }
+
     /** The figures, in the order they were added. */
     public List<Figure> all() {
         return List.copyOf(figures);

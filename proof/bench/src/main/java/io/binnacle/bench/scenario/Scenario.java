@@ -11,6 +11,11 @@ public interface Scenario {
     /** A one-sentence description. */
     String about();
 
+    /** Whether server B runs it too. */
+    default boolean compares() {
+        return true;
+    }
+
     /** Runs it once. */
     Figures run(Bed bed) throws IOException, InterruptedException;
 }

@@ -24,7 +24,7 @@ public final class Scenarios {
 
     /** Returns all scenarios. */
     public static List<Scenario> all() {
-        return Stream.of(throughput(), etcdBenchmark(), oneMember(), threeMembers())
+        return Stream.of(throughput(), etcdBenchmark(), oneMember(), threeMembers(), backups())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -141,7 +141,11 @@ public final class Scenarios {
                 new CatchUp());
     }
 
-    private static EtcdBenchmark benchmark(Bed bed, Method method, String... arguments) throws IOException {
+    private static List<Scenario> backups() {
+        return List.of(new BackupRestore(), new BackupLarge(), new BackupBeside());
+    }
+
+    static EtcdBenchmark benchmark(Bed bed, Method method, String... arguments) throws IOException {
         Path program = bed.etcdBenchmark();
         if (program == null) {
             throw new MissingTool("etcd's benchmark (proof/interop/build proof/interop/target benchmark)");

@@ -16,7 +16,8 @@ final class ServerState {
     private static final int DB_SIZE = 3 << 3;
     private static final int MEMBER = 2 << 3;
     private static final int LEADER = 4 << 3;
-    private static final long SECONDS_MAX = 60;
+    private static final int HASH = 2 << 3;
+    private static final long SECONDS_MAX = 600;
 
     private ServerState() {}
 
@@ -28,6 +29,11 @@ final class ServerState {
     /** The size of the {@code db} file in bytes. */
     static long dbSizeBytes(ServerProcess server) throws IOException, InterruptedException {
         return ask(server, Request.empty(Method.STATUS), false);
+    }
+
+    /** The HashKV of the whole history. */
+    static long hash(ServerProcess server) throws IOException, InterruptedException {
+        return varint(new ProtoReader(Bytes.of(answer(server, Request.empty(Method.HASH_KV)))), HASH);
     }
 
     /** Whether the server is its cluster's leader. */

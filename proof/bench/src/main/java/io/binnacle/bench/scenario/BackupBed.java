@@ -1,0 +1,98 @@
+package io.binnacle.bench.scenario;
+
+import io.binnacle.bench.process.ServerProcess;
+import io.binnacle.bench.process.Tool;
+import io.binnacle.bench.process.WatchedProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Runs this repository's etcdbrctl on a folder that starts empty, and notes what it costs. */
+final class BackupBed {
+
+    static final String BASE_SAVED = "saved v2/Full-";
+    static final String VERIFIED = "verified that revision";
+
+    private static final long RESIDENT_BYTES_MAX = 256_000_000;
+    private static final long BUILD_SECONDS_MAX = 900;
+
+    private final String launcher =
+            Path.of(System.getProperty("bench.root", "."), "bin/etcdbrctl").toString();
+    private final Bed bed;
+    private final Figures figures;
+    private final Path directory;
+
+    BackupBed(Bed bed, Figures figures) throws IOException, InterruptedException {
+        this.bed = bed;
+        this.figures = figures;
+        directory = bed.directory().resolve("backup");
+        Bed.delete(directory);
+        Files.createDirectories(directory);
+        Tool.run(List.of(launcher, "--version"), BUILD_SECONDS_MAX); // builds it on first use
+    }
+
+    /** The log's line for a delta that ends at this revision. */
+    static String deltaSaved(long revision) {
+        return "saved v2/Incr-\\d+-0*" + revision + "-";
+    }
+
+    /** Starts a backup with the default settings, except that nothing depends on the time of day. */
+    WatchedProcess backUp(ServerProcess server) throws IOException {
+        return start(
+                "snapshot",
+                "--endpoints=http://127.0.0.1:" + server.clientPort(),
+                "--delta-snapshot-period=" + (bed.scale().isQuick() ? "1s" : "20s"),
+                "--schedule=@every 24h",
+                "--verification-schedule=@every 24h",
+                "--defragmentation-schedule=@every 24h");
+    }
+
+    /** Replaces the stopped server's data with the newest backup, and checks that the server then has this hash. */
+    void restore(long hash) throws IOException, InterruptedException {
+        try (Stream<Path> objects = Files.list(directory.resolve("store/v2"))) {
+            figures.less(
+                    "stored MB",
+                    objects.mapToLong(each -> each.toFile().length()).sum() / 1e6);
+        }
+        try (WatchedProcess restore = start("restore", "--data-dir=" + bed.emptyData())) {
+            WatchedProcess.Usage usage = restore.awaitExit();
+            noteTimes("restore", usage);
+            notePeak("restore", usage);
+        }
+        try (ServerProcess server = bed.again()) {
+            figures.check(ServerState.hash(server) == hash, "the restored store has another HashKV");
+        }
+    }
+
+    /** Waits for a backup's first base and its verification; returns the costs up to then. */
+    WatchedProcess.Usage noteBase(WatchedProcess backup) throws IOException, InterruptedException {
+        WatchedProcess.Usage saved = backup.awaitLog(BASE_SAVED);
+        noteTimes("start and base", saved);
+        WatchedProcess.Usage verified = backup.awaitLog(VERIFIED);
+        noteTimes("verification", verified.since(saved));
+        return verified;
+    }
+
+    void noteTimes(String what, WatchedProcess.Usage usage) {
+        figures.less(what + ", seconds", usage.nanos() / 1e9);
+        figures.less(what + ", CPU seconds", usage.cpuNanos() / 1e9);
+    }
+
+    void notePeak(String what, WatchedProcess.Usage usage) {
+        figures.less(what + ", peak resident MB", usage.peakResidentBytes() / 1e6);
+        figures.check(usage.peakResidentBytes() <= RESIDENT_BYTES_MAX, what + " took more than 256 MB");
+    }
+
+    private WatchedProcess start(String command, String... flags) throws IOException {
+        List<String> line = new ArrayList<>(List.of(
+                launcher,
+                command,
+                "--store-folder=" + directory.resolve("store"),
+                "--snapstore-temp-directory=" + directory.resolve("temp")));
+        line.addAll(List.of(flags));
+        return new WatchedProcess(line, directory.resolve(command + ".log"));
+    }
+}
