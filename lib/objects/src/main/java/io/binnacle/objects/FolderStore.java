@@ -18,6 +18,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -203,10 +204,12 @@ public final class FolderStore implements ObjectStore {
             if (inside.compareTo(after) < 0 && !after.startsWith(inside)) continue;
             if (!ObjectNames.isValid(name) || name.equals("lost+found")) continue;
             BasicFileAttributes found = explained("list", entry, () -> attributes(entry));
+            // A dangling link is listed, so that the loss of its object is noticed.
+            if (found == null) found = attributes(entry, LinkOption.NOFOLLOW_LINKS);
             if (found == null) continue;
             if (found.isDirectory()) {
                 collect(inside, after, into);
-            } else if (found.isRegularFile() && name.compareTo(after) > 0) {
+            } else if (!found.isOther() && name.compareTo(after) > 0) {
                 into.add(new StoredObject(
                         name, found.size(), found.lastModifiedTime().toInstant()));
             }
@@ -223,9 +226,9 @@ public final class FolderStore implements ObjectStore {
         }
     }
 
-    private static @Nullable BasicFileAttributes attributes(Path file) throws IOException {
+    private static @Nullable BasicFileAttributes attributes(Path file, LinkOption... options) throws IOException {
         try {
-            return Files.readAttributes(file, BasicFileAttributes.class);
+            return Files.readAttributes(file, BasicFileAttributes.class, options);
         } catch (NoSuchFileException e) {
             return null;
         }

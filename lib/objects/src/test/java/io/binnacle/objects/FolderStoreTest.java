@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -34,6 +35,13 @@ final class FolderStoreTest extends StoreContract {
                 throw new FileSystemException(link.toString(), null, "Operation not permitted");
             });
         }
+    }
+
+    @Test
+    void aDanglingLinkIsListedAndCannotBeRead() throws IOException {
+        Files.createSymbolicLink(folder.resolve("a"), folder.resolve("gone"));
+        assertThat(names(open(""), "", "")).containsExactly("a");
+        assertThatThrownBy(() -> text(open(""), "a")).isInstanceOf(NoSuchFileException.class);
     }
 
     @Test
